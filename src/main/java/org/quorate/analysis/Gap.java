@@ -2,6 +2,7 @@ package org.quorate.analysis;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.quorate.model.Clone;
 import org.quorate.model.ClusterPart;
 import org.quorate.text.Names;
 
@@ -56,7 +57,10 @@ public record Gap(String option, String taken, String text) {
         if (!facts.origins().sbd() && sbd.isByWatchdog()) {
             gaps.add(new Gap("SBD_WATCHDOG_TIMEOUT", Durations.seconds(sbd.watchdogTimeout())));
         }
-        facts.toldAttributes().unknown().forEach(attribute -> gaps.add(new Gap(attribute, "set on no node",
+        List<String> scores = facts.topology().all(Clone.class).filter(Clone::isPromotable).flatMap(facts.resources()::primitives)
+                .map(primitive -> "master-" + primitive.name()).toList();
+        List<String> unset = facts.toldAttributes().unknown().stream().filter(attribute -> !scores.contains(attribute)).toList();
+        unset.forEach(attribute -> gaps.add(new Gap(attribute, "set on no node",
                 "Node attribute %s is unknown: assuming that no node has it".formatted(attribute))));
         if (!facts.origins().corosync()) {
             int nodes = facts.nodes().clusterNodes().size();

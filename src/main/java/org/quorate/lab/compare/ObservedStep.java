@@ -55,7 +55,7 @@ public record ObservedStep(Facts facts, List<Outcome> past, Outcome predicted, L
         Outcome now = new Outcome(predicted.events(), Death.in(state.outage()), partitions,
                 targets.stream().map(Snapshot.Target::fencing).toList(), fates, List.of(), List.of(), downtimes(runs), false, "Pacemaker",
                 false,
-                condition(fates, stuck), predicted.decision());
+                condition(fates, stuck), predicted.decision(), Map.of());
         return Snapshot.observed(facts, past, now, state.millis(), new Snapshot.Observed(state.isStable(), targets,
                 runs.stream().filter(run -> run.fate().turn() != Turn.IDLE).toList(),
                 targets.stream().map(Snapshot.Target::fencing).collect(Collectors.toMap(FencingOutcome::node, this::attempts))));

@@ -7,14 +7,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.quorate.simulate.schedule.Action;
 import org.quorate.simulate.schedule.Action.Task;
 import org.quorate.simulate.schedule.Action.Wait;
 import org.quorate.simulate.schedule.CrmSimulate;
 import org.quorate.simulate.schedule.SchedulingProblem;
-import org.quorate.simulate.whatif.Engine;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.membership.PartitionOutcome;
+import org.quorate.simulate.whatif.placement.Engine;
+import org.quorate.simulate.whatif.state.ClusterCondition;
 
 /// Compares the actions of a prediction with crm_simulate's transition graphs. crm_simulate receives the lost nodes, quorum and the
 /// result of each fencing as its input.
@@ -42,32 +45,40 @@ public record ActionComparison(int actions, List<Difference> differences) {
     /// @param outcomes the predictions of all steps, of which the last is compared
     /// @throws java.io.UncheckedIOException if crm_simulate fails
     public static ActionComparison of(Function<Engine, WhatIf> whatIf, List<Outcome> outcomes, CrmSimulate tool) {
-        CrmActions scheduled = new CrmActions(tool);
-        WhatIf simulator = whatIf.apply(scheduled);
         Outcome prediction = outcomes.getLast();
-        simulator.next(outcomes.size() > 1 ? outcomes.get(outcomes.size() - 2).after() : simulator.running(), prediction.events());
+        Map<Action, Wait> scheduled = scheduled(whatIf, outcomes, tool);
         Map<Action, Wait> predicted = new LinkedHashMap<>();
         prediction.actions().forEach((action, wait) -> comparable(action, prediction.decision().problem())
                 .ifPresent(each -> predicted.put(each, wait)));
         Set<Action> all = new LinkedHashSet<>(predicted.keySet());
-        all.addAll(scheduled.all());
+        all.addAll(scheduled.keySet());
         return new ActionComparison(all.size(), all.stream()
-                .flatMap(action -> difference(action, predicted, scheduled).map(kind -> new Difference(action, kind)).stream()).toList());
+                .flatMap(action -> difference(predicted.get(action), scheduled.get(action)).map(kind -> new Difference(action, kind)).stream()).toList());
     }
 
-    private static Optional<Kind> difference(Action action, Map<Action, Wait> predicted, CrmActions scheduled) {
-        Wait wait = predicted.get(action);
-        if (wait == null) {
-            return Optional.of(Kind.ONLY_SCHEDULED);
+    private static Map<Action, Wait> scheduled(Function<Engine, WhatIf> whatIf, List<Outcome> outcomes, CrmSimulate tool) {
+        CrmActions engine = new CrmActions(tool);
+        WhatIf simulator = whatIf.apply(engine);
+        ClusterCondition before = outcomes.size() > 1 ? outcomes.get(outcomes.size() - 2).after() : simulator.running();
+        Outcome recovery = simulator.next(before, outcomes.getLast().events());
+        for (PartitionOutcome partition : recovery.partitions()) {
+            if (recovery.isQuorate() && !partition.acts()) {
+                List<String> others = before.up().stream().filter(node -> !partition.nodes().contains(node)).toList();
+                engine.addStopsWithoutQuorum(before.running().losing(others).quorate(false), recovery);
+            }
         }
-        if (!scheduled.all().contains(action)) {
-            return Optional.of(Kind.ONLY_PREDICTED);
+        // After the loss of all cluster nodes, no DC executes the transition.
+        return recovery.partitions().isEmpty() && !recovery.after().stuck().isEmpty() ? Map.of() : engine.actions();
+    }
+
+    private static Optional<Kind> difference(@Nullable Wait predicted, @Nullable Wait scheduled) {
+        if (predicted == null || scheduled == null) {
+            return Optional.of(predicted == null ? Kind.ONLY_SCHEDULED : Kind.ONLY_PREDICTED);
         }
-        return switch (wait) {
-            case FOR_FENCING -> Optional.of(Kind.WAIT_ONLY_PREDICTED).filter(_ -> !scheduled.waitsForFencing(action));
-            case NOT_FOR_FENCING -> Optional.of(Kind.WAIT_ONLY_SCHEDULED).filter(_ -> scheduled.waitsForFencing(action));
-            case UNSPECIFIED -> Optional.empty();
-        };
+        if (predicted == scheduled || predicted == Wait.UNSPECIFIED || scheduled == Wait.UNSPECIFIED) {
+            return Optional.empty();
+        }
+        return Optional.of(predicted == Wait.FOR_FENCING ? Kind.WAIT_ONLY_PREDICTED : Kind.WAIT_ONLY_SCHEDULED);
     }
 
     /// A prediction shows only the node from which a remote node is connected, and represents a guest's connection by its VM.

@@ -14,7 +14,11 @@ public record Action(Task task, String resource, String node) {
 
     /// Whether an action waits for fencing, directly or through other actions.
     public enum Wait {
-        FOR_FENCING, NOT_FOR_FENCING, UNSPECIFIED
+        FOR_FENCING, NOT_FOR_FENCING, UNSPECIFIED;
+
+        public static Wait of(boolean waits) {
+            return waits ? FOR_FENCING : NOT_FOR_FENCING;
+        }
     }
 
     public static Action fence(String node) {

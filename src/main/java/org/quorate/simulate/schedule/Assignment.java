@@ -31,18 +31,6 @@ public record Assignment(String engine, Map<String, Placed> places, List<String>
         return places.get(instance);
     }
 
-    /// The same places, with what is promoted there by a later plan. Resources that follow such a promotion get their later places.
-    public Assignment promoting(Assignment later) {
-        Map<String, Placed> promoted = new LinkedHashMap<>(places);
-        promoted.replaceAll((instance, placed) -> placed.runs() && later.places.entrySet().stream().anyMatch(other -> other.getValue().role() == Role.PROMOTED
-                && other.getValue().runsOn().equals(placed.runsOn()) && resource(other.getKey()).equals(resource(instance))) ? placed.promoted() : placed);
-        if (promoted.entrySet().stream().anyMatch(each -> each.getValue().role() != places.getOrDefault(each.getKey(), each.getValue()).role())) {
-            followedBy(later).places.forEach((instance, placed) ->
-                    promoted.merge(instance, placed, (first, second) -> first.runsOn().equals(second.runsOn()) ? first : second));
-        }
-        return new Assignment(engine, promoted, fenced, loopsEstimated || later.loopsEstimated);
-    }
-
     /// With the reasons of another engine for what neither of them starts: crm_simulate gives none. What cannot stop stays as that one has it, since
     /// crm_simulate plans such stops all the same.
     public Assignment explainedBy(Assignment other) {

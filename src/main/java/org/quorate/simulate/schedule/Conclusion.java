@@ -36,7 +36,7 @@ final class Conclusion {
         }
         List<String> fenced = new ArrayList<>();
         for (int node = 0; node < work.nodes; node++) {
-            if (work.standing.unclean[node] && !work.standing.isGuest(node) && fencing.canFence(node)) {
+            if ((work.standing.unclean[node] || fencing.isStranded(node)) && !work.standing.isGuest(node) && fencing.canFence(node)) {
                 fenced.add(work.problem.nodes.get(node).name());
             }
         }

@@ -45,7 +45,9 @@ final class Feasibility {
             colocations();
             moves(stops);
         } while (changed);
-        return new Conclusion(work, this, fencing, stops, new Restarts(work, this)).assignment();
+        Restarts restarts = new Restarts(work, this);
+        new StartLoops(work, this, restarts).block();
+        return new Conclusion(work, this, fencing, stops, restarts).assignment();
     }
 
     /// what cannot be stopped where it is does not start elsewhere

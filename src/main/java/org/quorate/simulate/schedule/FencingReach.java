@@ -1,5 +1,7 @@
 package org.quorate.simulate.schedule;
 
+import java.util.stream.Stream;
+
 /// What can be fenced, and what stays where it is because its node cannot be. Where all devices of a lost node fail, the scheduler does not know: it plans
 /// its fencing again and again, and what needs no fencing goes on meanwhile.
 ///
@@ -48,6 +50,19 @@ final class FencingReach {
         Item connection = work.problem.connections[node];
         boolean lost = work.standing.unclean[node] || connection != null && connection.container == null;
         return lost && work.state.isBeyondFencing(node) && canFence(node);
+    }
+
+    /// Whether a remote node runs resources, has lost the holder of its connection, and gets no other.
+    ///
+    /// Source: lib/pacemaker/pcmk_sched_remote.c (`get_remote_node_state`)
+    boolean isStranded(int node) {
+        Item item = work.problem.connections[node];
+        if (item == null || item.container != null) {
+            return false;
+        }
+        Rsc connection = work.rsc(item);
+        return connection.assigned < 0 && connection.isActive() && work.standing.unclean[connection.runningOn[0]]
+                && Stream.of(work.rscs).anyMatch(rsc -> rsc.item.isPrimitive() && rsc.isActive() && rsc.runningOn[0] == node);
     }
 
     boolean canFence(int node) {

@@ -32,7 +32,7 @@ final class OrderingLoops {
                 : new KosarajuStrongConnectivityInspector<>(graph).stronglyConnectedSets().stream().filter(set -> set.size() > 1).toList();
     }
 
-    private static boolean isOfStarts(Ordering ordering) {
+    static boolean isOfStarts(Ordering ordering) {
         return (ordering.firstAction() == Ordering.Action.START || ordering.firstAction() == Ordering.Action.PROMOTE)
                 && ordering.thenAction() == Ordering.Action.START
                 && ordering.firsts().size() == 1
@@ -40,13 +40,12 @@ final class OrderingLoops {
                 && ordering.firsts().getFirst() != ordering.then();
     }
 
-    /// A primitive or clone itself, or the members of a group that start one after the other; none of anything else.
+    /// Returns the members of an ordered group, or else the resource itself.
     private static List<Item> members(Item item) {
-        return item.isPrimitive() || item.variant == Variant.CLONE ? List.of(item)
-                : item.variant == Variant.GROUP && item.ordered ? item.children : List.of();
+        return item.variant == Variant.GROUP && item.ordered ? item.children : List.of(item);
     }
 
-    /// Blocks those that are all to start now, and those that would all have to stop.
+    /// Blocks those that would all have to stop.
     static void block(Work work, Feasibility feasibility) {
         if (work.problem.circles.isEmpty()) {
             return;
@@ -61,8 +60,6 @@ final class OrderingLoops {
                     rsc.reason = Reason.DEADLOCK;
                     feasibility.block(rsc, Reason.DEADLOCK, Obstacle.NONE);
                 });
-            } else if (members.stream().allMatch(member -> starts(feasibility, member))) {
-                members.forEach(rsc -> feasibility.block(rsc, Reason.CIRCLE, Obstacle.NONE));
             }
         }
     }
@@ -86,17 +83,11 @@ final class OrderingLoops {
                         .allMatch(Ordering::symmetrical);
     }
 
-    /// Of a clone, nothing may run yet.
-    private static boolean starts(Feasibility feasibility, Rsc member) {
-        return member.item.isPrimitive() ? member.assigned >= 0 && isAnew(feasibility, member)
-                : instances(member).noneMatch(Rsc::isActive) && instances(member).anyMatch(rsc -> rsc.assigned >= 0);
-    }
-
     private static boolean isAnew(Feasibility feasibility, Rsc rsc) {
         return rsc.stop || !feasibility.isHere(rsc) && !feasibility.migrates(rsc);
     }
 
-    private static Stream<Rsc> instances(Rsc rsc) {
+    static Stream<Rsc> instances(Rsc rsc) {
         return rsc.children.isEmpty() ? Stream.of(rsc) : rsc.children.stream().flatMap(OrderingLoops::instances);
     }
 }

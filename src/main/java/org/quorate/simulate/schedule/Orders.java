@@ -1,6 +1,7 @@
 package org.quorate.simulate.schedule;
 
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.quorate.model.CibBoolean;
 
@@ -25,6 +26,20 @@ final class Orders {
             }
         }
         work.problem.orderings.forEach(this::apply);
+    }
+
+    /// Visits the orderings of starts that need no constraint: among a group's members, and after the container of a guest node.
+    static void implied(Work work, Rsc rsc, BiConsumer<Rsc, Rsc> ordering) {
+        if (rsc.isGroup() && rsc.item.ordered) {
+            for (int i = 1; i < rsc.children.size(); i++) {
+                ordering.accept(rsc.children.get(i - 1), rsc.children.get(i));
+            }
+        }
+        boolean isInGuest = rsc.assigned >= 0 && work.standing.isGuest(rsc.assigned);
+        Item container = isInGuest ? work.problem.connections[rsc.assigned].container : rsc.item.container;
+        if (container != null) {
+            ordering.accept(work.rsc(container), rsc);
+        }
     }
 
     private void inSequence(Rsc group) {

@@ -47,19 +47,24 @@ public record Placed(Optional<String> node, Role role, List<String> before, Opti
 
     /// Combines this plan with the previous one. An instance keeps the first cause of its stop.
     Placed after(Placed earlier) {
-        if (!runs() && !earlier.runs()) {
+        if (!runs() && !earlier.runs() && !earlier.isUndone()) {
             return earlier;
         }
         Obstacle cause = runs() && earlier.restartsAfter().isPresent() ? earlier.obstacle : obstacle;
         return new Placed(node, role, earlier.before, reason, stuck, tie, uncertain || earlier.uncertain, cause, starts || earlier.starts);
     }
 
-    Placed promoted() {
-        return new Placed(node, Role.PROMOTED, before, reason, stuck, tie, uncertain);
-    }
-
     /// The same where its start does not come about, since fencing that comes before it fails.
     public Placed undone() {
         return new Placed(node, Role.STOPPED, before, Optional.of(Reason.FENCING), stuck, tie, uncertain);
+    }
+
+    public boolean isUndone() {
+        return reason.equals(Optional.of(Reason.FENCING));
+    }
+
+    Placed unpromotedOn(String other) {
+        return new Placed(Optional.of(other), role == Role.PROMOTED ? Role.UNPROMOTED : role, before, reason, stuck, tie, uncertain,
+                obstacle, starts);
     }
 }

@@ -64,7 +64,8 @@ final class Preparation {
         rsc.migration = activity.migration().orElse(null);
         activity.bans().forEach((node, score) -> work.score(rsc, node, score, ScoreOrigin.FAILURE));
         if (marks.contains(Activity.Mark.NOWHERE)) {
-            work.ban(rsc, ScoreOrigin.FAILURE);
+            // A member's fail count bans the whole instance of a cloned group.
+            work.ban(rsc.item.isInAnonymousClone() && rsc.parent.isGroup() ? rsc.parent : rsc, ScoreOrigin.FAILURE);
         }
         for (int node : rsc.runningOn) {
             if (state.node(node).maintenance()) {

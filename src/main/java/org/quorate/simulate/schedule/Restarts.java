@@ -22,7 +22,7 @@ final class Restarts {
         do {
             changed = false;
             for (Rsc rsc : work.rscs) {
-                applyImplied(rsc);
+                Orders.implied(work, rsc, (first, then) -> follow(first, then, Ordering.Action.START));
             }
             work.problem.orderings.stream()
                     .filter(ordering -> ordering.symmetrical() && ordering.firsts().size() == 1 && ordering.minimum() == 0
@@ -38,19 +38,6 @@ final class Restarts {
 
     boolean starts(Rsc rsc) {
         return rsc.managed && rsc.assigned >= 0 && (cause(rsc) != null || rsc.stop || (!isHere(rsc) && !feasibility.migrates(rsc)));
-    }
-
-    private void applyImplied(Rsc rsc) {
-        if (rsc.isGroup() && rsc.item.ordered) {
-            for (int i = 1; i < rsc.children.size(); i++) {
-                follow(rsc.children.get(i - 1), rsc.children.get(i), Ordering.Action.START);
-            }
-        }
-        Item container = rsc.assigned >= 0 && work.standing.isGuest(rsc.assigned) ? work.problem.connections[rsc.assigned].container
-                : rsc.item.container;
-        if (container != null && (isHere(rsc) || rsc.item.connection)) {
-            follow(work.rsc(container), rsc, Ordering.Action.START);
-        }
     }
 
     private void apply(Ordering ordering) {

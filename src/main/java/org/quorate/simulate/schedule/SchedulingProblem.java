@@ -182,13 +182,13 @@ public final class SchedulingProblem {
     }
 
     /// Whether what agents say of the nodes that are up changes when a plan is carried out, as far as constraints ask for it.
-    public boolean isToldOtherwise(ClusterState before, Assignment plan) {
+    private boolean isToldOtherwise(ClusterState before, Assignment plan) {
         return !reading.asked.isEmpty() && !told(before, NodeState::online).equals(told(before.running(plan), NodeState::online));
     }
 
     /// Whether a plan starts something away from the guest node on which it has to be, or leaves it stopped to keep it from one. The
     /// scheduler can do so while it recovers the guest, which has no name for constraints then, and its next plan puts that right.
-    public boolean misjudgesGuests(Assignment plan) {
+    private boolean misjudgesGuests(Assignment plan) {
         for (Item item : items) {
             for (Colocation tie : item.thisWith) {
                 if (Math.abs(tie.score()) >= Score.LIMIT && tie.attribute() == null && runsOn(tie.primary(), plan)
@@ -308,18 +308,22 @@ public final class SchedulingProblem {
                 .map(item -> items.stream().filter(other -> other.isPrimitive() && other.top() == item.top() && other.base.equals(item.base)).map(other -> other.id).toList()).orElse(List.of());
     }
 
-    /// Whether some promotable clone runs and has nothing promoted.
-    public boolean lacksPromotion(Assignment assignment) {
-        return top.stream().filter(clone -> clone.promotable).anyMatch(clone -> {
-            List<Placed> running = items.stream().filter(item -> item.isPrimitive() && item.top() == clone).flatMap(item -> Optional.ofNullable(assignment.place(item.id)).stream())
-                    .filter(Placed::runs).toList();
-            return !running.isEmpty() && running.stream().noneMatch(placed -> placed.role() == Role.PROMOTED);
-        });
-    }
-
     /// Whether a resource starts only when all nodes that are lost have been fenced: `requires`, `fencing` for most.
     public boolean requiresFencing(String instance) {
         return item(instance).filter(item -> item.requires == Item.Requires.FENCING).isPresent();
+    }
+
+    /// Whether a start waits for the fencing of any node that a predicate selects. With `requires=quorum`, it waits only for a node
+    /// where the resource was not probed.
+    ///
+    /// Source: lib/pacemaker/pcmk_sched_fencing.c (`order_start_vs_fencing`)
+    public boolean startAwaitsFencing(String instance, Predicate<String> isFenced) {
+        return item(instance).filter(item -> switch (item.requires) {
+            case NOTHING -> false;
+            case FENCING -> true;
+            case QUORUM -> nodes.stream().anyMatch(node -> initial[item.index].at(node.index()) != Scores.ABSENT
+                    && !StartProbes.isProbed(item, node) && isFenced.test(node.name()));
+        }).isPresent();
     }
 
     /// Whether a partition without quorum may fence a remote node that it is connected to.

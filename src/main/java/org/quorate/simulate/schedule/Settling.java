@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.agents.RuntimeValue;
+import org.quorate.analysis.PromotionScores;
 
 /// What becomes of a state when the scheduler has its way.
 final class Settling {
@@ -75,7 +76,7 @@ final class Settling {
         for (Item item : problem.items) {
             Placed placed = assignment.place(item.id);
             int node = item.isPrimitive() && placed != null ? placed.runsOn().flatMap(problem::node).map(SchedulerNode::index).orElse(-1) : -1;
-            Optional<ShutdownLock> lock = before.activity(item).lock();
+            Optional<ShutdownLock> lock = before.activity(item).lock().or(() -> ShutdownLocks.created(before, item));
             if (node < 0 && lock.isPresent()) {
                 running[item.index] = Activity.locked(lock.get());
             } else if (node >= 0) {
@@ -91,11 +92,16 @@ final class Settling {
                 }
             }
         }
+        // An agent without replica states deletes its promotion score when it stops.
+        List<Item> scoring = problem.items.stream().filter(item -> item.isPrimitive() && item.top().promotable
+                && item.scores.equals(PromotionScores.PLAIN) && !running[item.index].nodes().equals(before.activity(item).nodes())).toList();
         List<NodeState> seen = new ArrayList<>();
         for (SchedulerNode node : problem.nodes) {
             NodeState state = before.node(node.index());
             Map<String, String> attributes = new HashMap<>(state.attributes());
             attributes.keySet().removeAll(problem.toldByAgents);
+            scoring.stream().filter(item -> before.activity(item).nodes().contains(node.index()))
+                    .forEach(item -> attributes.remove(item.scoreAttribute()));
             attributes.putAll(told.getOrDefault(node.index(), Map.of()));
             seen.add(state.with(attributes));
         }

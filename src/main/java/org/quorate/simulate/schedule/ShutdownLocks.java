@@ -1,5 +1,6 @@
 package org.quorate.simulate.schedule;
 
+import java.util.List;
 import java.util.Optional;
 
 /// With `shutdown-lock` a resource whose only node shuts down in order is kept for it.
@@ -18,6 +19,13 @@ final class ShutdownLocks {
     static boolean isLockable(Item item) {
         boolean single = item.isPrimitive() && (item.parent == null || item.parent.variant == Variant.GROUP && item.parent.parent == null);
         return single && !item.fenceDevice && !(item.connection && item.container == null);
+    }
+
+    /// Returns the lock that a resource gets when its node has shut down.
+    static Optional<ShutdownLock> created(ClusterState state, Item item) {
+        List<Integer> nodes = state.activity(item).nodes();
+        return state.problem().options.shutdownLock() && isLockable(item) && nodes.size() == 1 && state.node(nodes.getFirst()).shutdown()
+                ? Optional.of(new ShutdownLock(nodes.getFirst(), state.problem().now.getEpochSecond())) : Optional.empty();
     }
 
     void apply() {

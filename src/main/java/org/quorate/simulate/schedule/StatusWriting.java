@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.quorate.analysis.Node;
 import org.quorate.cib.XmlElement;
 
 /// Writes a state as the `<status>` that a cluster in it would have, so that `crm_simulate` can start from it.
@@ -61,7 +62,7 @@ public final class StatusWriting {
         List<XmlElement> children = new ArrayList<>();
         for (SchedulerNode node : problem.nodes) {
             NodeState now = state.node(node.index());
-            if (node.isRemote() ? state.hasRun() && (isConnected(node) || (now.known() && !node.listed())) : !now.unseen() && node.usable()) {
+            if (node.isRemote() ? state.hasRun() && hasEntry(node, now) : !now.unseen() && node.usable()) {
                 children.add(node(node, now));
             }
         }
@@ -72,6 +73,11 @@ public final class StatusWriting {
             children.add(new XmlElement("tickets", Map.of(), tickets));
         }
         return new XmlElement("status", Map.of(), children);
+    }
+
+    /// Startup fencing leaves an entry for a remote node that was never connected.
+    private boolean hasEntry(SchedulerNode node, NodeState now) {
+        return isConnected(node) || (now.known() && !node.listed()) || (!probed.isEmpty() && node.kind() == Node.Kind.REMOTE);
     }
 
     private boolean isConnected(SchedulerNode node) {
@@ -189,27 +195,21 @@ public final class StatusWriting {
         return new XmlElement(name, map, List.of());
     }
 
-    /// Adds constraints that ban instances from all nodes, which a status cannot express.
-    public static XmlElement banning(XmlElement cib, SchedulingProblem problem, Set<String> instances) {
-        return banning(cib, nowhere(problem, instances));
-    }
-
-    /// The resources of which no instance can run anywhere.
-    private static Set<String> nowhere(SchedulingProblem problem, Set<String> instances) {
-        return instances.stream().map(Assignment::resource).filter(resource -> instances.containsAll(problem.instances(resource)))
-                .collect(Collectors.toSet());
-    }
-
-    private static XmlElement banning(XmlElement cib, Set<String> resources) {
-        if (resources.isEmpty()) {
-            return cib;
-        }
+    /// Adds constraints for instances that can run nowhere, which a status cannot express. Other instances of their clones keep their nodes.
+    public static XmlElement banning(XmlElement cib, ClusterState state, Set<String> instances) {
+        SchedulingProblem problem = state.problem();
+        Predicate<Item> isBanned = item -> instances.contains(item.id) || state.activity(item).marks().contains(Activity.Mark.NOWHERE);
         List<XmlElement> bans = new ArrayList<>();
-        for (String resource : new TreeSet<>(resources)) {
-            String id = "nowhere-" + bans.size();
-            XmlElement everywhere = new XmlElement("expression", Map.of("id", id + "-expression", "attribute", "#uname", "operation", "defined"), List.of());
-            XmlElement rule = new XmlElement("rule", Map.of("id", id + "-rule", "score", "-INFINITY"), List.of(everywhere));
-            bans.add(new XmlElement("rsc_location", Map.of("id", id, "rsc", resource), List.of(rule)));
+        for (String resource : problem.items.stream().filter(isBanned).map(item -> item.base).distinct().toList()) {
+            List<List<Integer>> kept = problem.items.stream().filter(item -> item.base.equals(resource) && !item.orphan)
+                    .filter(isBanned.negate()).map(item -> state.activity(item).nodes()).toList();
+            // A constraint on a cloned primitive reaches its clone only while an instance is active.
+            Item first = problem.item(problem.instances(resource).getFirst()).orElseThrow();
+            String target = first.parent != null && first.parent.variant == Variant.CLONE && !first.isBundled() ? first.parent.id : resource;
+            if (!kept.contains(List.of())) {
+                problem.nodes.stream().filter(node -> kept.stream().noneMatch(nodes -> nodes.contains(node.index()))).forEach(node -> bans
+                        .add(element("rsc_location", "id", "nowhere-" + bans.size(), "rsc", target, "node", node.name(), "score", "-INFINITY")));
+            }
         }
         return with(cib, "configuration", configuration -> with(configuration, "constraints", constraints -> {
             List<XmlElement> all = new ArrayList<>(constraints.children());

@@ -2,11 +2,14 @@ package org.quorate.simulate.schedule;
 
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.cib.XmlElement;
 import org.quorate.simulate.schedule.Action.Task;
 
@@ -64,5 +67,24 @@ public final class TransitionGraph {
             }
         } while (pending.removeIf(synapse -> done.contains(synapse.id())));
         return actions;
+    }
+
+    /// Reduces the transition summary to what the graph achieves. The summary includes actions in a loop, and a promotion after
+    /// a restart that only the next transition executes.
+    public Assignment achieved(Assignment summary) {
+        Set<Action> done = Set.copyOf(executed(_ -> true));
+        Set<Action> planned = synapses.stream().flatMap(synapse -> synapse.action().stream()).collect(Collectors.toSet());
+        Map<String, Placed> places = new LinkedHashMap<>(summary.places());
+        places.replaceAll((instance, placed) -> {
+            Action start = new Action(Task.START, Assignment.resource(instance), placed.node().orElse(""));
+            if (Stream.of(start, start.as(Task.MIGRATE)).anyMatch(action -> planned.contains(action) && !done.contains(action))) {
+                return placed.before().stream().filter(node -> !done.contains(new Action(Task.STOP, start.resource(), node))).findFirst()
+                        .map(placed::unpromotedOn).orElseGet(placed::undone);
+            }
+            boolean lacksPromotion = placed.role() == Role.PROMOTED && !done.contains(start.as(Task.PROMOTE))
+                    && (placed.starts() || planned.contains(start.as(Task.PROMOTE)));
+            return lacksPromotion ? placed.unpromotedOn(start.node()) : placed;
+        });
+        return new Assignment(summary.engine(), places, summary.fenced());
     }
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Part;
+import org.quorate.simulate.schedule.Action;
 import org.quorate.simulate.schedule.Decision;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
@@ -34,9 +35,10 @@ import org.quorate.simulate.whatif.timeline.TimelineStep;
 /// @param loopsEstimated whether the built-in engine has overruled that one about what waits in a circle of orders
 /// @param after      how the cluster stands then
 /// @param decision   the scheduler's input and result
+/// @param actions    the actions that the fates and the timeline show
 public record Outcome(List<Event> events, List<Death> dead, List<PartitionOutcome> partitions, List<FencingOutcome> fenced, List<Fate> fates, List<Warning> warnings,
                       List<TimelineStep> timeline, Map<String, Downtime> downtimes, boolean isTimePartial, String engine, boolean loopsEstimated,
-                      ClusterCondition after, Decision decision) {
+                      ClusterCondition after, Decision decision, Map<Action, Action.Wait> actions) {
 
     public Outcome {
         events = List.copyOf(events);

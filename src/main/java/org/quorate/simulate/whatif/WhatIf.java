@@ -24,6 +24,7 @@ import org.quorate.simulate.StartState;
 import org.quorate.simulate.quorum.VoteRules;
 import org.quorate.simulate.quorum.VoteState;
 import org.quorate.simulate.schedule.Assignment;
+import org.quorate.simulate.schedule.Decision;
 import org.quorate.simulate.schedule.FreshStart;
 import org.quorate.simulate.schedule.LiveClusterState;
 import org.quorate.simulate.schedule.Placed;
@@ -198,7 +199,8 @@ public final class WhatIf {
 
     /// Predicts what becomes of each instance, without a timeline.
     public List<Fate> fates(FencingPlan plan) {
-        return placementStage.after(List.of(), plan, List.of()).allFates();
+        return placementStage.course(List.of(), plan, List.of(), placementStage.decide(plan.failures().condition(), plan.situation()))
+                .allFates();
     }
 
     /// Whether a service can be down although [#place] runs it: because of its replicas, or because a stop fails.
@@ -243,7 +245,7 @@ public final class WhatIf {
         }
         Outcome real = follow(before, Stream.concat(events.stream(), failures.stream()).toList());
         return new Outcome(events, real.dead(), real.partitions(), real.fenced(), real.fates(), real.warnings(), real.timeline(), real.downtimes(), real.isTimePartial(), real.engine(),
-                real.loopsEstimated(), real.after(), real.decision());
+                real.loopsEstimated(), real.after(), real.decision(), real.actions());
     }
 
     /// Predicts only the fencing after failures in the running cluster. This is much faster than [#next], because nothing is placed.
@@ -259,8 +261,10 @@ public final class WhatIf {
     private Outcome follow(ClusterCondition before, List<Event> events) {
         Failures failures = outageStage.after(before, events);
         Membership membership = membershipStage.after(failures);
-        FencingPlan plan = fencingStage.after(failures, membership);
-        Course course = placementStage.after(events, plan, plan.duties().stream().map(fencingStage::result).toList());
+        FencingPlan required = fencingStage.after(failures, membership);
+        Decision decision = placementStage.decide(failures.condition(), required.situation());
+        FencingPlan plan = fencingStage.withStranded(required, decision.assignment().fenced());
+        Course course = placementStage.course(events, plan, plan.duties().stream().map(fencingStage::result).toList(), decision);
         Timeline.Result timeline = timeline(before, course);
         return placementStage.afterAbort(course, timeline.postponed()).map(second -> outcome(before, second, timeline(before, second)))
                 .orElseGet(() -> outcome(before, course, timeline));
@@ -287,6 +291,7 @@ public final class WhatIf {
         warnings.addAll(ReplicaCaveats.warnings(running, course.before(), plan.situation(), after));
         Assignment assignment = course.decision().assignment();
         return new Outcome(course.events(), Death.in(plan.failures().outage()), plan.partitions(), course.fenced(), course.allFates(), warnings, timeline.steps(),
-                timeline.downtimes(), timeline.isPartial(), assignment.engine(), assignment.loopsEstimated(), after, course.decision());
+                timeline.downtimes(), timeline.isPartial(), assignment.engine(), assignment.loopsEstimated(), after, course.decision(),
+                timeline.actions());
     }
 }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.RealTool;
 import org.quorate.simulate.schedule.CrmSimulate;
 import org.quorate.simulate.schedule.KnownDifferences;
-import org.quorate.simulate.whatif.UnclearEventException;
+import org.quorate.simulate.whatif.event.UnclearEventException;
 
 /// Compares the actions of predictions with crm_simulate's transition graphs. No situation is excluded.
 class ActionAgreementTest {

@@ -4,24 +4,20 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
-import org.quorate.model.Info;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.CrmSimulate;
 import org.quorate.simulate.schedule.RandomCluster;
-import org.quorate.simulate.whatif.Engine;
 import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.UnclearEventException;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.UnclearEventException;
+import org.quorate.simulate.whatif.placement.Engine;
 
 /// A random cluster and a sequence of events, of which the last step is compared.
 record RandomSituation(String name, Facts facts, List<List<String>> steps) {
-
-    private static final Info TARGET = new Info("", "", "", "", Optional.of("2.1.5"), Optional.empty());
 
     /// Returns four situations, named `SEED/0` to `SEED/3`. The first is always the loss of a cluster node.
     static List<RandomSituation> of(int seed) {
@@ -42,7 +38,7 @@ record RandomSituation(String name, Facts facts, List<List<String>> steps) {
                 .map(Primitive::name).toList(), random);
         return switch (kind) {
             case 0 -> List.of(List.of(member));
-            case 1 -> List.of(List.of(member, "node:" + others.getFirst()));
+            case 1 -> List.of(List.of(member, others.size() > 1 ? "node:" + others.getFirst() : "crash:" + service));
             case 2 -> List.of(List.of("standby:" + member));
             case 3 -> List.of(List.of("shutdown:" + member));
             case 4 -> List.of(List.of("crash:" + service));
@@ -65,13 +61,17 @@ record RandomSituation(String name, Facts facts, List<List<String>> steps) {
 
     /// A failure of crm_simulate counts as a difference.
     List<String> differences(CrmSimulate tool) throws UnclearEventException {
-        WhatIf whatIf = WhatIf.of(facts, TARGET, Engine.BUILT_IN);
+        WhatIf whatIf = whatIf(Engine.BUILT_IN);
         List<Outcome> outcomes = whatIf.play(whatIf.words().instants(steps));
         try {
-            return ActionComparison.of(engine -> WhatIf.of(facts, TARGET, engine), outcomes, tool).differences().stream()
+            return ActionComparison.of(this::whatIf, outcomes, tool).differences().stream()
                     .map(ActionComparison.Difference::text).toList();
         } catch (UncheckedIOException failure) {
             return List.of(failure.toString());
         }
+    }
+
+    WhatIf whatIf(Engine engine) {
+        return WhatIf.of(facts, engine);
     }
 }

@@ -172,6 +172,9 @@ public final class RandomCluster {
         if (chance(15)) {
             values.put("symmetric-cluster", "false");
         }
+        if (extended) {
+            values.put("dc-version", "2.1.5");
+        }
         if (extended && chance(5)) {
             values.put("startup-fencing", "false");
         }

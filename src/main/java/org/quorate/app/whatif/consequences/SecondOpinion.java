@@ -12,14 +12,15 @@ import org.quorate.app.whatif.consequences.Row.Verdict;
 import org.quorate.app.whatif.play.DesignEngine;
 import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.platform.OperatingSystem;
+import org.quorate.simulate.agreement.ActionComparison;
 import org.quorate.simulate.schedule.CrmSimulate;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.placement.Engine;
-import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.text.Count;
 
-/// What Pacemaker's own scheduler says of the places that the built-in one gave, once it is asked. Belongs to the JavaFX thread.
+/// What Pacemaker's own scheduler says of the predicted actions, once it is asked. Belongs to the JavaFX thread.
 public final class SecondOpinion {
 
     private static final Verdict ASKING = new Verdict(Sign.WAITING, "Running crm_simulate", List.of());
@@ -58,7 +59,7 @@ public final class SecondOpinion {
         asked = instants;
         tell(ASKING);
         tasks.background().execute(() -> {
-            Verdict said = of(engine::by, instants, ours);
+            Verdict said = of(engine::by, ours);
             tasks.foreground().execute(() -> {
                 if (asked == instants) {
                     tell(said);
@@ -76,40 +77,28 @@ public final class SecondOpinion {
     ///
     /// @param whatIf predicts with an engine
     /// @param ours   what the built-in engine made of the same events
-    static Verdict of(Function<Engine, WhatIf> whatIf, List<List<Event>> instants, List<Outcome> ours) {
+    static Verdict of(Function<Engine, WhatIf> whatIf, List<Outcome> ours) {
         Optional<CrmSimulate> tool = CrmSimulate.find(PATIENCE_SECONDS);
         if (tool.isEmpty()) {
             return new Verdict(Sign.INFO, "crm_simulate is not installed",
                     List.of(OperatingSystem.current().clusterToolAdvice("pacemaker-cli-utils") + "."));
         }
         try {
-            return compared(ours.getLast(), whatIf.apply(Engine.crmSimulate(tool.get())).play(instants).getLast());
-        } catch (UncheckedIOException silent) {
+            return verdict(tool.get().name(), ActionComparison.of(whatIf, ours, tool.get()));
+        } catch (CrmSimulate.Failure | UncheckedIOException silent) {
             return new Verdict(Sign.WARNING, "crm_simulate failed", List.of(String.valueOf((silent.getCause() == null ? silent : silent.getCause()).getMessage())));
         }
     }
 
-    private static String place(Optional<Fate> fate) {
-        return fate.flatMap(Fate::to).map(node -> node + (fate.get().role().after() ? " (promoted)" : "")).orElse("stopped");
-    }
-
-    private static Verdict compared(Outcome ours, Outcome theirs) {
-        String name = theirs.placedBy();
-        List<String> different = new ArrayList<>();
-        for (Fate fate : ours.fates()) {
-            String here = place(Optional.of(fate));
-            String there = place(theirs.fate(fate.instance()));
-            if (!there.equals(here)) {
-                different.add("%s: %s (Quorate), %s (crm_simulate)".formatted(fate.instance(), here, there));
-            }
+    static Verdict verdict(String tool, ActionComparison comparison) {
+        int different = comparison.differences().size();
+        List<String> lines = new ArrayList<>(comparison.differences().stream().limit(MOST).map(ActionComparison.Difference::text).toList());
+        if (different > MOST) {
+            lines.add("and %d more".formatted(different - MOST));
         }
-        if (different.isEmpty()) {
-            return new Verdict(Sign.OK, "%s agrees with Quorate".formatted(name), List.of("All %d resource instances have the same placement.".formatted(ours.fates().size())));
-        }
-        List<String> lines = new ArrayList<>(different.subList(0, Math.min(MOST, different.size())));
-        if (different.size() > MOST) {
-            lines.add("and %d more".formatted(different.size() - MOST));
-        }
-        return new Verdict(Sign.WARNING, "%s places %d of %d instances differently".formatted(name, different.size(), ours.fates().size()), lines);
+        lines.add("Compared %s of the last step, and whether starts wait for fencing.".formatted(Count.of(comparison.actions(), "action")));
+        lines.add("Quorate's quorum and fencing results were the input of crm_simulate, which does not verify them.");
+        return different == 0 ? new Verdict(Sign.OK, "%s agrees with Quorate".formatted(tool), lines)
+                : new Verdict(Sign.WARNING, "%s differs in %s".formatted(tool, Count.of(different, "action")), lines);
     }
 }

@@ -115,7 +115,7 @@ final class Duties {
                 .forEach(remote -> add(remote, partitions.get(survivor), cause, outage, duties)));
     }
 
-    private void add(Node target, BitSet partition, Cause cause, Outage outage, List<Duty> duties) {
+    void add(Node target, BitSet partition, Cause cause, Outage outage, List<Duty> duties) {
         if (duties.stream().noneMatch(duty -> duty.target().equals(target))) {
             FenceAvailability.Outlook outlook = facts.fenceAvailability().outlookAmong(target, members.nodes(partition), outage);
             duties.add(new Duty(target, outlook, cause));

@@ -63,6 +63,7 @@ public record FencingPlan(Failures failures, Membership membership, List<Integer
         APART("the node is unreachable and may still be running resources"),
         OPERATION("an operation with on-fail=fence has failed on the node"),
         TICKET("a resource on the node has lost a ticket with loss-policy=fence"),
+        STRANDED("no cluster node can take over the connection to the node"),
         NO_QUORUM("the node has no quorum, and no-quorum-policy requires fencing"),
         STORAGE("the node cannot stop its cluster storage without quorum"),
         /// the others: sbd resets the node on which it runs

@@ -35,7 +35,7 @@ public sealed interface FencingReason {
         return switch (this) {
             case Due(Cause cause) -> switch (cause) {
                 case GONE -> "gone";
-                case APART -> "out-of-sight";
+                case APART, STRANDED -> "out-of-sight";
                 case OPERATION -> "operation-failed";
                 case TICKET -> "ticket";
                 case NO_QUORUM -> "no-quorum";

@@ -99,6 +99,20 @@ public final class FencingStage {
         return new FencingPlan(failures, membership, acting, winner, duties, unfenced, situation, warnings);
     }
 
+    /// Adds the remote nodes that the scheduler fences because their connection can run nowhere.
+    public FencingPlan withStranded(FencingPlan plan, List<String> scheduled) {
+        List<BitSet> partitions = plan.membership().partitions();
+        List<Duty> all = new ArrayList<>(plan.duties());
+        if (!partitions.isEmpty() && (plan.isQuorate() || all.isEmpty())) {
+            BitSet partition = partitions.get(plan.winner().orElse(0));
+            scheduled.stream().flatMap(name -> facts.nodes().find(name).stream()).filter(node -> node.kind() == Node.Kind.REMOTE)
+                    .forEach(remote -> duties.add(remote, partition, FencingPlan.Cause.STRANDED, plan.failures().outage(), all));
+        }
+        List<String> fenced = all.stream().filter(Duty::isPossible).map(duty -> duty.target().name()).toList();
+        return new FencingPlan(plan.failures(), plan.membership(), plan.acting(), plan.winner(), all, plan.unfenced(),
+                plan.situation().withGone(fenced), plan.warnings());
+    }
+
     private void waiting(ClusterCondition before, List<PartitionVotes> partitions, List<Duty> duties, List<Warning> warnings) {
         Set<String> fenced = duties.stream().filter(Duty::isPossible).map(duty -> duty.target().name()).collect(Collectors.toSet());
         List<String> waiting = partitions.stream().flatMap(partition -> partition.members().stream())

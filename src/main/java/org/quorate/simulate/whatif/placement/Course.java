@@ -2,8 +2,9 @@ package org.quorate.simulate.whatif.placement;
 
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.quorate.analysis.Node;
 import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.schedule.Decision;
@@ -50,7 +51,7 @@ public record Course(List<Event> events, FencingPlan plan, List<FencingOutcome> 
 
     public boolean isContainerAlive(String node) {
         return before().running().problem().container(node).map(container -> !plan.situation().failing().contains(container)
-                && Optional.ofNullable(before().placement().get(container)).map(this::isAlive).orElse(true)).orElse(true);
+                && Stream.of(container, node).map(before().placement()::get).filter(Objects::nonNull).allMatch(this::isAlive)).orElse(true);
     }
 
     /// Whether a node ran the container of a guest node or of a bundle's node.

@@ -1,8 +1,6 @@
 package org.quorate.simulate.whatif.placement;
 
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,12 +19,10 @@ import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.CloneNumbers;
 import org.quorate.simulate.schedule.Placed;
 import org.quorate.simulate.schedule.Reason;
-import org.quorate.simulate.schedule.Role;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
 import org.quorate.simulate.whatif.fencing.SharedLocks;
 import org.quorate.simulate.whatif.membership.QuorumLoss;
-import org.quorate.simulate.whatif.state.Situation;
 
 /// What becomes of each resource instance, and why.
 final class Fates {
@@ -64,30 +60,7 @@ final class Fates {
     }
 
     List<Fate> all() {
-        Set<String> restarting = restarting();
-        restarting.addAll(interrupted.keySet());
-        List<Fate> fates = new ArrayList<>();
-        places.forEach((instance, placed) -> fates.add(fate(instance, placed, restarting)));
-        return fates;
-    }
-
-    /// the guest nodes whose machines are started anew, and the remote nodes that were fenced and are connected again
-    private Set<String> restarting() {
-        Set<String> nodes = new HashSet<>();
-        facts.nodes().of(Node.Kind.REMOTE).map(Node::name).filter(this::isFencedAndBack).forEach(nodes::add);
-        facts.remotes().stream().filter(remote -> remote.node().kind() == Node.Kind.GUEST).forEach(remote -> {
-            String vm = remote.resource().name();
-            Optional<String> from = Optional.ofNullable(before.get(vm));
-            Optional<String> to = Optional.ofNullable(assignment.place(vm)).flatMap(Placed::runsOn);
-            if (plan.situation().failing().contains(vm) || from.isPresent() && !migrates(vm, from, to) && (!from.equals(to) || plan.situation().gone().contains(from.get()))) {
-                nodes.add(remote.node().name());
-            }
-        });
-        return nodes;
-    }
-
-    private boolean isFencedAndBack(String remote) {
-        return plan.situation().gone().contains(remote) && places.containsKey(remote) && places.get(remote).runs();
+        return places.entrySet().stream().map(each -> fate(each.getKey(), each.getValue())).toList();
     }
 
     /// The remote nodes of which the connection was held by a node that has lost quorum, by name, with that node: it stops what runs there before the
@@ -102,21 +75,19 @@ final class Fates {
                 .collect(Collectors.toMap(remote -> remote, before::get));
     }
 
-    private Fate fate(String instance, Placed placed, Set<String> restarting) {
+    private Fate fate(String instance, Placed placed) {
         Optional<String> from = Optional.ofNullable(before.get(instance));
         Optional<String> to = placed.runsOn();
-        Turn planned = turn(instance, from, to, restarting);
-        boolean interrupted = planned == Turn.KEPT && placed.restartsAfter().filter(this::startsAnew).isPresent();
-        Turn turn = interrupted ? Turn.RESTARTED : planned;
+        Turn turn = turn(instance, from, to);
         // crm_simulate takes every lost node for one that can be fenced
-        boolean held = !assignment.engine().equals(Assignment.BUILT_IN) && isHeldUp(instance, from, to, restarting);
+        boolean held = !assignment.engine().equals(Assignment.BUILT_IN) && isHeldUp(instance, from, to);
         if (turn == Turn.KEPT && plan.situation().silent().contains(instance)) {
             Optional<String> remote = Stream.of(instance, from.orElseThrow()).filter(name -> plan.situation().silent().contains(name)
                     && facts.nodes().find(name).isPresent()).findFirst();
             return new Fate(instance, from, Optional.empty(), Turn.LOST, Optional.of(isBlocked.test(instance) ? new FateReason.LeftBlocked() : new FateReason.Unnoticed(remote)));
         }
         if (to.isPresent() && !held) {
-            return new Fate(instance, from, to, turn, placed.restartsAfter().filter(_ -> interrupted || turn == Turn.MOVED)
+            return new Fate(instance, from, to, turn, placed.restartsAfter().filter(cause -> isOnlyCause(cause, instance, to.get()))
                     .<FateReason>map(FateReason.NeededStartsAnew::new).or(() -> moved(instance, from, turn)));
         }
         if (from.isEmpty()) {
@@ -142,15 +113,9 @@ final class Fates {
         return new Fate(instance, from, Optional.empty(), Turn.LOST, Optional.of(lost(instance, placed)));
     }
 
-    /// Whether something that others wait for starts: what stays stopped keeps those that run elsewhere from nothing.
-    ///
-    /// @param cause an instance, or a resource
-    private boolean startsAnew(String cause) {
-        List<Map.Entry<String, Placed>> instances = places.entrySet().stream()
-                .filter(each -> each.getKey().equals(cause) || Assignment.resource(each.getKey()).equals(cause)).toList();
-        return instances.isEmpty() || instances.stream().anyMatch(each -> each.getValue().runs()
-                && (!Optional.ofNullable(before.get(each.getKey())).equals(each.getValue().runsOn()) || each.getValue().restartsAfter().isPresent()
-                        || each.getValue().role() == Role.PROMOTED || plan.situation().failing().contains(each.getKey())));
+    /// A failure of the instance itself, or the restart of its guest node, is the more useful reason.
+    private boolean isOnlyCause(String cause, String instance, String node) {
+        return !plan.situation().failing().contains(instance) && !problem.container(node).equals(Optional.of(cause));
     }
 
     private Optional<FateReason> moved(String instance, Optional<String> from, Turn turn) {
@@ -177,40 +142,27 @@ final class Fates {
                 .findFirst().map(FateReason.TakenAlong::new);
     }
 
-    private Turn turn(String instance, Optional<String> from, Optional<String> to, Set<String> restarting) {
-        boolean again = to.filter(restarting::contains).isPresent() || restarting.contains(instance) || plan.situation().failing().contains(instance);
-        return from.isEmpty() ? Turn.STARTED : !from.equals(to) ? migrates(instance, from, to) ? Turn.MIGRATED : Turn.MOVED : again ? Turn.RESTARTED : Turn.KEPT;
-    }
-
-    /// Whether it moves live: from a node that is up or leaves in order, while nothing that it needs is stopped.
-    ///
-    /// Source: lib/pacemaker/pcmk_sched_migration.c (`pcmk__rsc_can_migrate`)
-    private boolean migrates(String instance, Optional<String> from, Optional<String> to) {
-        return mayMigrate(instance, from, to) && facts.startOrder().neededBy(instance).stream().noneMatch(first -> stops(first.name()));
-    }
-
-    private boolean stops(String instance) {
-        Optional<String> from = Optional.ofNullable(before.get(instance));
-        Optional<String> to = Optional.ofNullable(assignment.place(instance)).flatMap(Placed::runsOn);
-        return from.isPresent() && (plan.situation().failing().contains(instance) || !from.equals(to) && !mayMigrate(instance, from, to));
-    }
-
-    private boolean mayMigrate(String instance, Optional<String> from, Optional<String> to) {
-        Situation now = plan.situation();
-        return problem.isMigratable(instance) && to.isPresent() && !from.equals(to) && !now.failing().contains(instance)
-                && Optional.ofNullable(assignment.place(instance)).flatMap(Placed::restartsAfter).isEmpty()
-                && from.filter(node -> (!now.gone().contains(node) || now.left().contains(node)) && !isOnStuck(node)).isPresent();
+    private Turn turn(String instance, Optional<String> from, Optional<String> to) {
+        if (from.isEmpty()) {
+            return Turn.STARTED;
+        }
+        boolean starts = places.get(instance).starts();
+        if (from.equals(to)) {
+            return starts || interrupted.containsKey(from.get()) ? Turn.RESTARTED : Turn.KEPT;
+        }
+        boolean isLost = plan.situation().gone().contains(from.get()) && !plan.situation().left().contains(from.get());
+        return starts || isLost ? Turn.MOVED : Turn.MIGRATED;
     }
 
     /// Whether it, or the machine that it is to run in, waits for a node that the engine wants fenced and that cannot be. A live migration waits for nothing.
-    private boolean isHeldUp(String instance, Optional<String> from, Optional<String> to, Set<String> restarting) {
+    private boolean isHeldUp(String instance, Optional<String> from, Optional<String> to) {
         if (to.isEmpty() || assignment.fenced().stream().noneMatch(plan.situation().stuck()::contains)) {
             return false;
         }
-        Turn turn = turn(instance, from, to, restarting);
+        Turn turn = turn(instance, from, to);
         boolean starts = turn != Turn.KEPT && turn != Turn.MIGRATED;
         return starts && problem.requiresFencing(instance) || to.flatMap(this::machine).filter(places::containsKey)
-                .filter(vm -> isHeldUp(vm, Optional.ofNullable(before.get(vm)), places.get(vm).runsOn(), restarting)).isPresent();
+                .filter(vm -> isHeldUp(vm, Optional.ofNullable(before.get(vm)), places.get(vm).runsOn())).isPresent();
     }
 
     private boolean waitsForFencing(Placed placed) {

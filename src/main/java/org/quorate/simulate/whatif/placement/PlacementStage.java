@@ -8,6 +8,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.schedule.Decision;
+import org.quorate.simulate.schedule.GuestFencingLoop;
 import org.quorate.simulate.schedule.Reason;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.whatif.event.Event;
@@ -21,6 +22,8 @@ import org.quorate.simulate.whatif.state.Situation;
 /// Asks the scheduler where resources run after fencing, and derives the change for each instance.
 public final class PlacementStage {
 
+    private static final int MOST_TRANSITIONS = 4;
+
     private final Facts facts;
     private final SchedulingProblem problem;
     private final Engine engine;
@@ -31,35 +34,41 @@ public final class PlacementStage {
         this.engine = engine;
     }
 
-    public Course after(List<Event> events, FencingPlan plan, List<FencingOutcome> fenced) {
-        return course(events, plan, fenced, decide(plan.failures().condition(), plan.situation()));
-    }
-
     /// Places the instances again whose start an aborted transition has postponed. Empty if nothing changes.
     public Optional<Course> afterAbort(Course first, Set<String> postponed) {
         return SecondPlacement.of(engine, first, first.decision(), postponed)
                 .map(decision -> course(first.events(), first.plan(), first.fenced(), decision));
     }
 
-    /// Runs the scheduler a second time if started agents set promotion scores or attributes.
+    /// Runs the scheduler again while a transition changes its input, for example because started agents set promotion scores.
     public Decision decide(ClusterCondition before, Situation situation) {
         ClusterState state = before.replication().scored(FormerPrimary.refusing(before.former(), situation.in(before)));
-        Assignment planned = engine.assign(state, situation);
+        Assignment plan = engine.assign(state, situation);
         if (!situation.stuck().isEmpty()) {
-            return new Decision(state, planned);
+            return new Decision(state, plan);
         }
-        if (problem.lacksPromotion(planned)) {
-            ClusterState started = before.replication().scored(state.running(planned).banning(situation.banned()));
-            return new Decision(state, started, planned.promoting(engine.assign(started, situation)));
+        plan = GuestFencingLoop.executedPart(state, plan).orElse(plan);
+        Decision decision = new Decision(state, plan);
+        for (int count = 1; count < MOST_TRANSITIONS && needsAnotherPlan(state, plan, situation); count++) {
+            state = next(state, plan, before, situation);
+            plan = engine.assign(state, situation);
+            decision = decision.followedBy(state, plan);
         }
-        if (problem.isToldOtherwise(state, planned) || problem.misjudgesGuests(planned)) {
-            ClusterState next = before.replication().scored(state.running(planned).banning(situation.banned()));
-            return new Decision(next, planned.followedBy(engine.assign(next, situation)));
-        }
-        return new Decision(state, planned);
+        return decision;
     }
 
-    private Course course(List<Event> events, FencingPlan plan, List<FencingOutcome> fenced, Decision decision) {
+    static ClusterState next(ClusterState state, Assignment plan, ClusterCondition before, Situation situation) {
+        return before.replication().scored(situation.withBans(situation.after(state, plan), before));
+    }
+
+    /// A fenced remote node is usable once it is reconnected. An unmanaged resource counts as running on a lost node until that is fenced.
+    private boolean needsAnotherPlan(ClusterState state, Assignment plan, Situation situation) {
+        return problem.needsAnotherPlan(state, plan)
+                || situation.gone().stream().filter(problem::isConnection).map(plan::place).anyMatch(each -> each != null && each.runs())
+                || plan.places().values().stream().anyMatch(placed -> placed.isUndone() || placed.node().filter(situation.gone()::contains).isPresent());
+    }
+
+    public Course course(List<Event> events, FencingPlan plan, List<FencingOutcome> fenced, Decision decision) {
         ClusterCondition before = plan.failures().condition();
         Fates turns = new Fates(facts, problem, before.placement(), before::isBlocked, plan, decision.assignment(), QuorumLoss.of(facts));
         Promotions promotions = new Promotions(problem, before.running(), plan, decision.assignment(), turns.places());

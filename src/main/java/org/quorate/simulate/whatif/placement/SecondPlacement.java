@@ -29,13 +29,12 @@ final class SecondPlacement {
         Assignment planned = first.assignment();
         Map<String, Placed> running = new LinkedHashMap<>(planned.places());
         postponed.stream().filter(SecondPlacement::isSingle).forEach(running::remove);
-        ClusterState stopped = course.before().replication()
-                .scored(first.placedIn().running(with(planned, running)).banning(situation.banned()));
+        ClusterState stopped = PlacementStage.next(first.placedIn(), with(planned, running), course.before(), situation);
         Map<String, Placed> places = new LinkedHashMap<>(planned.places());
         planned.followedBy(engine.assign(stopped, situation)).places()
                 .forEach((instance, placed) -> places.merge(instance, placed, SecondPlacement::merged));
         return places.equals(planned.places()) ? Optional.empty()
-                : Optional.of(new Decision(stopped, first.promotedIn(), with(planned, places)));
+                : Optional.of(new Decision(stopped, first.promotedIn(), first.first(), with(planned, places)));
     }
 
     private static boolean losesStickiness(Fate fate, Course course) {
@@ -47,13 +46,8 @@ final class SecondPlacement {
         return Assignment.resource(instance).equals(instance);
     }
 
-    /// A resource that moves keeps the cause of its stop.
     private static Placed merged(Placed first, Placed second) {
-        if (first.runsOn().equals(second.runsOn())) {
-            return first;
-        }
-        return first.runs() && second.runs() ? new Placed(second.node(), second.role(), second.before(), second.reason(), second.stuck(),
-                second.tie(), second.uncertain(), first.obstacle()) : second;
+        return first.runsOn().equals(second.runsOn()) ? first : second;
     }
 
     private static Assignment with(Assignment planned, Map<String, Placed> places) {

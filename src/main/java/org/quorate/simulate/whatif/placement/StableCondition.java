@@ -44,7 +44,7 @@ public final class StableCondition {
         owed.keySet().removeAll(down);
         plan.duties().stream().filter(FencingPlan.Duty::isPossible).forEach(duty -> owed.remove(duty.target().name()));
         Set<FormerPrimary> former = new LinkedHashSet<>(changed.former());
-        ClusterState stable = settled.running(carriedOut(course.decision().assignment(), fates));
+        ClusterState stable = plan.situation().after(settled, carriedOut(course.decision().assignment(), fates));
         Replication replication = changed.replication().after(stable, plan.situation());
         FormerPrimary.replaced(facts, changed.replication().takeovers(changed, plan.situation(), replication)).forEach(former::add);
         replacedPrimaries(facts, fates).filter(each -> replication.known(each.resource()).isEmpty()).forEach(former::add);

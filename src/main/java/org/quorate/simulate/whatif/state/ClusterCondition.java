@@ -55,13 +55,13 @@ public record ClusterCondition(Set<Part> failed, Set<String> down, Set<String> s
     }
 
     /// What the scheduler calls an instance of the placement.
-    String scheduled(String instance) {
+    String numberedIn(ClusterState state, String instance) {
         String node = placement.get(instance);
-        return node == null ? instance : running.numbered(instance, node);
+        return node == null ? instance : state.numbered(instance, node);
     }
 
     public boolean isBlocked(String instance) {
-        return running.isBlocked(scheduled(instance));
+        return running.isBlocked(numberedIn(running, instance));
     }
 
     private static <T> Set<T> ordered(Set<T> set) {

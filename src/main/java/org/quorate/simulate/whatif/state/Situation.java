@@ -2,9 +2,11 @@ package org.quorate.simulate.whatif.state;
 
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.schedule.NodeState;
 
@@ -44,11 +46,19 @@ public record Situation(Set<String> returned, Set<String> gone, Set<String> left
         return new Situation(returned, gone, left, stuck, standby, maintenance, tickets, rest, failing, silent, quorum);
     }
 
+    /// Returns the state after a transition, in which the nodes were fenced or have shut down.
+    public ClusterState after(ClusterState before, Assignment plan) {
+        return before.running(plan).without(gone);
+    }
+
+    /// Returns the state from which the scheduler plans the recovery. Lost nodes are not fenced yet.
     public ClusterState in(ClusterCondition condition) {
         ClusterState before = condition.running();
         Map<String, UnaryOperator<NodeState>> nodes = new LinkedHashMap<>();
         returned.forEach(node -> nodes.put(node, _ -> NodeState.UP));
-        ClusterState state = before.with(nodes).leaving(left).without(gone).losing(stuck);
+        List<String> lost = gone.stream().filter(node -> !left.contains(node)).toList();
+        ClusterState leaving = before.with(nodes).shuttingDown(left);
+        ClusterState state = (quorum ? leaving.missing(lost) : leaving.without(lost)).losing(stuck);
         Map<String, UnaryOperator<NodeState>> rest = new LinkedHashMap<>();
         state.problem().nodeNames().forEach(name -> {
             NodeState now = state.node(name);
@@ -56,7 +66,26 @@ public record Situation(Set<String> returned, Set<String> gone, Set<String> left
                 rest.put(name, each -> each.resting(standby.contains(name), maintenance.contains(name)));
             }
         });
-        return state.with(rest).granting(tickets).failing(failing.stream().map(condition::scheduled).toList()).banning(banned)
+        List<String> failed = failing.stream().map(instance -> condition.numberedIn(state, instance)).toList();
+        return withBans(state.with(rest).granting(tickets).failing(failed), condition)
                 .quorate(quorum).beyondFencing(stuck);
+    }
+
+    /// An instance whose failure is unnoticed stays, whichever number it has in the state.
+    public ClusterState withBans(ClusterState state, ClusterCondition condition) {
+        Set<String> all = new HashSet<>(banned);
+        all.addAll(silent);
+        silent.forEach(instance -> all.remove(condition.numberedIn(state, instance)));
+        return state.banning(all.stream().filter(each -> banned.contains(each) || isOfBannedClone(each)).toList());
+    }
+
+    private boolean isOfBannedClone(String instance) {
+        return banned.stream().map(Assignment::resource).anyMatch(Assignment.resource(instance)::equals);
+    }
+
+    public Situation withGone(List<String> nodes) {
+        Set<String> all = new HashSet<>(gone);
+        all.addAll(nodes);
+        return new Situation(returned, all, left, stuck, standby, maintenance, tickets, banned, failing, silent, quorum);
     }
 }

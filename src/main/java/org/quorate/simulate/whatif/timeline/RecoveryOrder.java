@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
@@ -75,19 +76,28 @@ final class RecoveryOrder {
 
     /// Whether an action, or one that it waits for, starts or promotes a database without a typical time for that operation.
     boolean awaitsUnmeasuredDatabase(RecoveryAction action) {
-        Boolean known = unmeasured.putIfAbsent(action, false);
-        if (known != null) {
-            return known;
-        }
+        return dependsOn(action, this::isUnmeasuredDatabase, unmeasured);
+    }
+
+    private boolean isUnmeasuredDatabase(RecoveryAction action) {
         boolean lacksTime = switch (action.deed()) {
             case START -> action.primitive().times().start().isEmpty();
             case PROMOTE -> action.primitive().times().promote().isEmpty();
             case DEMOTE, STOP, MIGRATE, BOOT -> false;
         };
-        boolean awaits = (lacksTime && facts.agent(action.primitive()).is(AgentTrait.DATABASE))
-                || before.getOrDefault(action, List.of()).stream().anyMatch(this::awaitsUnmeasuredDatabase);
-        unmeasured.put(action, awaits);
-        return awaits;
+        return lacksTime && facts.agent(action.primitive()).is(AgentTrait.DATABASE);
+    }
+
+    /// Whether an action, or any that it waits for, matches.
+    boolean dependsOn(RecoveryAction action, Predicate<RecoveryAction> matches, IdentityHashMap<RecoveryAction, Boolean> answers) {
+        Boolean known = answers.putIfAbsent(action, false);
+        if (known != null) {
+            return known;
+        }
+        boolean depends = matches.test(action)
+                || before.getOrDefault(action, List.of()).stream().anyMatch(first -> dependsOn(first, matches, answers));
+        answers.put(action, depends);
+        return depends;
     }
 
     private void link(List<RecoveryAction> firsts, List<RecoveryAction> thens, BiPredicate<RecoveryAction, RecoveryAction> which) {

@@ -13,6 +13,7 @@ import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.OperationTimes;
 import org.quorate.model.Primitive;
+import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.whatif.event.Prose;
 import org.quorate.simulate.whatif.placement.Course;
 import org.quorate.simulate.whatif.placement.Fate;
@@ -88,32 +89,54 @@ final class RecoverySteps {
             return Stream.of(new RecoveryAction(Deed.BOOT, primitive, fate, Awaits.FENCING, OperationTimes.BOOT, 60 * SECOND));
         }
         if (primitive.isRemoteConnection()) {
-            return starts || fate.turn() == Turn.MIGRATED ? Stream.of(new RecoveryAction(Deed.START, primitive, fate, Awaits.REMOTE_FENCING, OperationTimes.of(facts, primitive, "start"), 60 * SECOND)) : Stream.empty();
+            return starts || fate.turn() == Turn.MIGRATED ? Stream.of(new RecoveryAction(Deed.START, primitive, fate, startAwaits(fate, course), OperationTimes.of(facts, primitive, "start"), 60 * SECOND)) : Stream.empty();
         }
         List<RecoveryAction> actions = new ArrayList<>();
         if (fate.role().before() && (!fate.role().after() || fate.turn() != Turn.KEPT) && fate.from().isPresent()) {
             actions.add(course.isAlive(fate.from().get())
                     ? new RecoveryAction(Deed.DEMOTE, primitive, fate, Awaits.PLAN, OperationTimes.of(facts, primitive, "demote"), limit(primitive, "demote"))
-                    : new RecoveryAction(Deed.DEMOTE, primitive, fate, Awaits.FENCING, 0, 0));
+                    : new RecoveryAction(Deed.DEMOTE, primitive, fate, impliedAwaits(fate, course), 0, 0));
         }
         if (fate.turn() == Turn.MIGRATED) {
             actions.add(new RecoveryAction(Deed.MIGRATE, primitive, fate, Awaits.PLAN, OperationTimes.of(facts, primitive, "migrate_to"),
                     limit(primitive, "migrate_to") + limit(primitive, "migrate_from")));
         }
+        if (fate.to().isEmpty() && fate.turn() != Turn.BLOCKED && fate.from().filter(node -> !course.isAlive(node)).isPresent()) {
+            actions.add(stop(primitive, fate, course));
+        }
         if (starts && !primitive.isFenceDevice()) {
             if (fate.turn() != Turn.STARTED && fate.from().isPresent()) {
                 actions.add(stop(primitive, fate, course));
             }
-            actions.add(new RecoveryAction(Deed.START, primitive, fate, Awaits.FENCING, OperationTimes.of(facts, primitive, "start"),
+            actions.add(new RecoveryAction(Deed.START, primitive, fate, startAwaits(fate, course), OperationTimes.of(facts, primitive, "start"),
                     limit(primitive, "start")));
             if (subject(primitive) == Subject.GUESTS) {
                 actions.add(new RecoveryAction(Deed.BOOT, primitive, fate, Awaits.NOTHING, OperationTimes.BOOT, primitive.meta("remote-connect-timeout").flatMap(Durations::millis).orElse(60 * SECOND)));
             }
         }
         if (fate.isPromotedAnew()) {
-            actions.add(new RecoveryAction(Deed.PROMOTE, primitive, fate, Awaits.FENCING, OperationTimes.of(facts, primitive, "promote"), limit(primitive, "promote")));
+            actions.add(new RecoveryAction(Deed.PROMOTE, primitive, fate, awaits(fate, course), OperationTimes.of(facts, primitive, "promote"), limit(primitive, "promote")));
         }
         return actions.stream();
+    }
+
+    private static Awaits awaits(Fate fate, Course course) {
+        return course.decision().problem().requiresFencing(fate.instance()) ? Awaits.FENCING : Awaits.PLAN;
+    }
+
+    private static Awaits startAwaits(Fate fate, Course course) {
+        SchedulingProblem problem = course.decision().problem();
+        if (!problem.startAwaitsFencing(fate.instance(), node -> !course.isAlive(node))) {
+            return course.decision().startsLater(fate.resource(), fate.to()) ? Awaits.FENCING : Awaits.PLAN;
+        }
+        return problem.isConnection(fate.instance()) && !problem.requiresFencing(fate.instance()) ? Awaits.REMOTE_FENCING : Awaits.FENCING;
+    }
+
+    /// Resources in a lost guest node count as stopped only after fencing, whatever they require.
+    private static Awaits impliedAwaits(Fate fate, Course course) {
+        SchedulingProblem problem = course.decision().problem();
+        boolean isInGuest = fate.from().flatMap(problem::container).isPresent() && problem.replicaOf(fate.instance()).isEmpty();
+        return isInGuest ? Awaits.FENCING : awaits(fate, course);
     }
 
     /// the same that happens to several at the same time
@@ -158,7 +181,7 @@ final class RecoverySteps {
         boolean runs = !(machine && isFailed(fate.instance(), course)) && course.isAlive(fate.from().orElseThrow());
         return runs ? new RecoveryAction(Deed.STOP, primitive, fate, Awaits.PLAN,
                 OperationTimes.of(facts, primitive, "stop"), limit(primitive, "stop"))
-                : new RecoveryAction(Deed.STOP, primitive, fate, Awaits.FENCING, 0, 0);
+                : new RecoveryAction(Deed.STOP, primitive, fate, impliedAwaits(fate, course), 0, 0);
     }
 
     /// As the operation or the operation defaults say; Pacemaker's own 20 s where that hangs on a date.

@@ -10,6 +10,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.model.ElementId;
 import org.quorate.model.Resource;
+import org.quorate.simulate.schedule.Action;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.EventWords;
@@ -39,7 +40,8 @@ public final class Timeline {
     /// @param steps     in the order of the typical times
     /// @param downtimes by instance
     /// @param postponed see [Transitions.Result#postponed()]
-    public record Result(List<TimelineStep> steps, Map<String, Downtime> downtimes, boolean isPartial, Set<String> postponed) {
+    public record Result(List<TimelineStep> steps, Map<String, Downtime> downtimes, boolean isPartial, Set<String> postponed,
+                         Map<Action, Action.Wait> actions) {
     }
 
     public static Result of(Facts facts, FencingOrder order, EventWords words, Course course, boolean isUnchanged, boolean isStorageUnknown) {
@@ -55,7 +57,7 @@ public final class Timeline {
                 isUnchanged, isStorageUnknown);
         return new Result(Stream.concat(Stream.of(new Timeline(facts, words).event(course.events(), end)), following.stream()).toList(),
                 Downtimes.of(actions.actions(), actions, course), actions.actions().stream().anyMatch(actions::awaitsUnmeasuredDatabase),
-                transitions.postponed());
+                transitions.postponed(), PredictedActions.of(course, actions, transitions.fencingWaits()));
     }
 
     private static String end(Course course, boolean isAll, boolean isUnchanged, boolean isStorageUnknown) {

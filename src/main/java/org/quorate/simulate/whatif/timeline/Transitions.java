@@ -2,6 +2,7 @@ package org.quorate.simulate.whatif.timeline;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import org.quorate.simulate.whatif.fencing.FencingPlan.Duty;
 import org.quorate.simulate.whatif.placement.Course;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.timeline.LateRemotes.Late;
+import org.quorate.simulate.whatif.timeline.RecoveryAction.Awaits;
 import org.quorate.simulate.whatif.timeline.RecoveryAction.Deed;
 import org.quorate.text.Names;
 
@@ -34,6 +36,7 @@ public final class Transitions {
     private final List<RecoveryAction> pending;
     private final List<TimelineStep> steps = new ArrayList<>();
     private final Set<String> postponed = new HashSet<>();
+    private final Set<Awaits> fencingWaits = EnumSet.noneOf(Awaits.class);
     private LateRemotes unnoticed;
     private FailingStarts devices;
 
@@ -46,7 +49,8 @@ public final class Transitions {
 
     /// @param steps     the steps other than those of the recovery actions
     /// @param postponed the instances that are stopped when a transition is aborted, and start in a later one
-    record Result(List<TimelineStep> steps, Set<String> postponed) {
+    /// @param fencingWaits the kinds of wait that end with a fencing
+    record Result(List<TimelineStep> steps, Set<String> postponed, Set<Awaits> fencingWaits) {
     }
 
     Transitions(Facts facts, Course course, FencingSteps fencing, RecoveryOrder order, LateRemotes late) {
@@ -65,7 +69,7 @@ public final class Transitions {
         for (Optional<Abort> abort = abort(current); abort.isPresent(); abort = abort(current)) {
             current = next(current, abort.get());
         }
-        return new Result(steps, postponed);
+        return new Result(steps, postponed, fencingWaits);
     }
 
     /// The predicates select the duties and fates that are new in this transition.
@@ -76,6 +80,9 @@ public final class Transitions {
         steps.addAll(new LossSteps(facts).at(planned, course, fates).steps());
         steps.addAll(fenced.steps());
         Transition transition = new Transition(planned, delaysConnections(duties) ? fenced.end() : planned, fenced.end());
+        if (!duties.isEmpty()) {
+            fencingWaits.addAll(delaysConnections(duties) ? Set.of(Awaits.FENCING, Awaits.REMOTE_FENCING) : Set.of(Awaits.FENCING));
+        }
         order.schedule(pending, action -> unnoticed.isAbout(action.fate()) ? UNSCHEDULED : switch (action.awaits()) {
             case NOTHING -> When.EVENTS;
             case PLAN -> transition.planned();
@@ -156,7 +163,7 @@ public final class Transitions {
 
     /// Adds a step for an abort that delays an action.
     private void noteWait(Abort abort, When finished) {
-        List<String> delayed = pending.stream().filter(action -> !action.isImplied() && action.awaits() != RecoveryAction.Awaits.NOTHING
+        List<String> delayed = pending.stream().filter(action -> !action.isImplied() && action.awaits() != Awaits.NOTHING
                 && order.begin(action).typical() < finished.typical()).map(action -> action.fate().instance()).distinct().toList();
         if (!delayed.isEmpty()) {
             String text = "The transition was aborted because %s. After the running actions, the DC schedules %s again."

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.RealTool;
@@ -16,6 +16,7 @@ import org.quorate.app.document.DesignSession;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.model.Components;
+import org.quorate.simulate.schedule.Action;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
@@ -32,27 +33,28 @@ class SecondOpinionTest {
         List<List<Event>> instants = List.of(List.of(whatIf.words().event("fail:host:node3")));
         List<Outcome> ours = whatIf.play(instants);
 
-        Row.Verdict same = SecondOpinion.of(engine -> WhatIf.of(facts, engine), instants, ours);
+        Row.Verdict same = SecondOpinion.of(engine -> WhatIf.of(facts, engine), ours);
         assertThat(same.sign()).isEqualTo(Row.Sign.OK);
         assertThat(same.text()).matches("crm_simulate [0-9.]+ agrees with Quorate");
-        assertThat(same.lines()).containsExactly("All %d resource instances have the same placement.".formatted(ours.getLast().fates().size()));
+        assertThat(same.lines()).last().asString().contains("quorum and fencing results");
 
-        Outcome wrong = Components.with(ours.getLast(), "fates", ours.getLast().fates().stream()
-                .map(fate -> fate.instance().equals("vm-guest1") ? Components.with(fate, "to", Optional.of("nodeX")) : fate).toList());
-        Row.Verdict other = SecondOpinion.of(engine -> WhatIf.of(facts, engine), instants, List.of(wrong));
+        Map<Action, Action.Wait> actions = new HashMap<>(ours.getLast().actions());
+        actions.put(new Action(Action.Task.STOP, "vm-guest1", "nodeX"), Action.Wait.UNSPECIFIED);
+        Outcome wrong = Components.with(ours.getLast(), "actions", actions);
+        Row.Verdict other = SecondOpinion.of(engine -> WhatIf.of(facts, engine), List.of(wrong));
         assertThat(other.sign()).isEqualTo(Row.Sign.WARNING);
-        assertThat(other.lines()).singleElement().asString().startsWith("vm-guest1: nodeX (Quorate), node");
+        assertThat(other.lines()).first().isEqualTo("stop vm-guest1 on nodeX: only in Quorate");
     }
 
     @Test
-    void theToolIsNotSaidToAgreeOnWhatItWasTold() throws Exception {
+    void theGraphConfirmsThatAnOrderingLoopDoesNotStart() throws Exception {
         RealTool.require("crm_simulate");
         Facts looped = Designs.cluster().nodes(3).fenceEach().resource("a").resource("b").order("a", "b").order("b", "a").facts();
         WhatIf own = WhatIf.of(looped);
         List<List<Event>> instants = List.of(List.of(own.words().event("standby:node3")));
 
-        assertThat(SecondOpinion.of(engine -> WhatIf.of(looped, engine), instants, own.play(instants)).text())
-                .endsWith("(ordering loops estimated by Quorate) agrees with Quorate");
+        assertThat(SecondOpinion.of(engine -> WhatIf.of(looped, engine), own.play(instants)).text())
+                .endsWith("agrees with Quorate");
     }
 
     @Test
