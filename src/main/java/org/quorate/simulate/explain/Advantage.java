@@ -27,8 +27,8 @@ final class Advantage {
     Advantage(NodeScore chosen, NodeScore rival) {
         this.chosen = chosen;
         Map<Factor, Long> differences = new LinkedHashMap<>();
-        chosen.terms().forEach(term -> differences.merge(factor(term), (long) term.score(), Long::sum));
-        rival.terms().forEach(term -> differences.merge(factor(term), (long) -term.score(), Long::sum));
+        chosen.parts().forEach(term -> differences.merge(factor(term), (long) term.score(), Long::sum));
+        rival.parts().forEach(term -> differences.merge(factor(term), (long) -term.score(), Long::sum));
         Map<ScoreOrigin, Long> balance = differences.entrySet().stream()
                 .collect(Collectors.groupingBy(each -> each.getKey().origin(), Collectors.summingLong(Map.Entry::getValue)));
         factors = differences.entrySet().stream().filter(each -> each.getValue() > 0).map(Map.Entry::getKey)
@@ -36,15 +36,8 @@ final class Advantage {
     }
 
     private Factor factor(ScoreTerm term) {
-        return isStickiness(term) ? new Factor(ScoreOrigin.STICKINESS, Optional.empty(), Optional.empty())
+        return term.origin() == ScoreOrigin.STICKINESS ? new Factor(ScoreOrigin.STICKINESS, Optional.empty(), Optional.empty())
                 : new Factor(term.origin(), term.constraint(), term.resource());
-    }
-
-    /// The later members of a group and the connection of a guest node pass on their stickiness.
-    private boolean isStickiness(ScoreTerm term) {
-        return term.origin() == ScoreOrigin.STICKINESS || term.origin() == ScoreOrigin.DEPENDENT && term.constraint().isEmpty()
-                && chosen.terms().stream().anyMatch(own -> own.origin() == ScoreOrigin.STICKINESS && own.score() == term.score())
-                && chosen.terms().contains(term);
     }
 
     Ground ground() {
@@ -56,7 +49,7 @@ final class Advantage {
 
     /// Returns the score that the chosen node would have without stickiness.
     int withoutStickiness() {
-        return chosen.terms().stream().filter(term -> !isStickiness(term)).mapToInt(ScoreTerm::score).reduce(0, Score::add);
+        return chosen.parts().filter(term -> term.origin() != ScoreOrigin.STICKINESS).mapToInt(ScoreTerm::score).reduce(0, Score::add);
     }
 
     /// Returns ` because of location constraint a and stickiness`, or nothing.

@@ -58,7 +58,7 @@ final class Exclusions {
                 .anyMatch(term -> term.origin() == ScoreOrigin.DEPENDENT && term.score() < 0 && term.constraint().isPresent());
         return node.terms().stream()
                 .filter(term -> !hasConstraint || term.origin() != ScoreOrigin.DEPENDENT || term.constraint().isPresent())
-                .min(Comparator.comparingInt(ScoreTerm::score));
+                .flatMap(ScoreTerm::parts).min(Comparator.comparingInt(ScoreTerm::score));
     }
 
     private static String clause(Cause cause, List<NodeScore> nodes) {

@@ -87,16 +87,15 @@ public final class Explainer {
 
     /// @return empty: the name is not one of [#names()]
     public Optional<Explanation> explain(String name) {
-        return Optional.ofNullable(names().get(name)).map(subject -> explain(subject, this::groundOf));
+        return Optional.ofNullable(names().get(name)).map(subject -> explain(subject, this::answerOf));
     }
 
-    private Optional<Ground> groundOf(ScoreTerm colocation) {
+    private Optional<Answer> answerOf(ScoreTerm colocation) {
         return colocation.resource().map(primary -> explain(primary, _ -> Optional.empty()))
-                .flatMap(primary -> colocation.role() == Role.PROMOTED ? primary.promotion() : Optional.of(primary.placement()))
-                .map(Answer::ground);
+                .flatMap(primary -> colocation.role() == Role.PROMOTED ? primary.promotion() : Optional.of(primary.placement()));
     }
 
-    private Explanation explain(String subject, Function<ScoreTerm, Optional<Ground>> primaryGround) {
+    private Explanation explain(String subject, Function<ScoreTerm, Optional<Answer>> primaryAnswer) {
         RecordedRun run = RecordedRun.of(placedIn, subject);
         String resource = facts.resources().exists(subject) ? subject : placedIn.problem().configured(subject);
         Optional<RootCause> cause = causes.behind(resource);
@@ -110,11 +109,11 @@ public final class Explainer {
         Optional<Resource> outermost = facts.resources().find(resource).map(facts.resources()::outermost);
         boolean isMany = subject.equals(resource) && outermost.filter(each -> each instanceof Clone || each instanceof Bundle).isPresent();
         Answer answer = isMany ? several(run, subject, leaders, table, outermost.filter(Bundle.class::isInstance).isPresent())
-                : new PlacementAnswers(subject, table, isFresh).single(run.scores(leaders).getFirst().tieBreak(), primaryGround);
+                : new PlacementAnswers(subject, table, isFresh).single(run.scores(leaders).getFirst().tieBreak(), primaryAnswer);
         Optional<Group> group = facts.resources().groupOf(subject).filter(_ -> !isMany && answer.ground() == Ground.COLOCATION)
                 .filter(each -> !each.members().getFirst().equals(subject));
         String text = group.map(each -> "%s runs on %s with its group. %s".formatted(subject, answer.nodes().getFirst(),
-                explain(each.name(), primaryGround).placement().text())).orElseGet(() -> answer.text() + stoppedMember(subject));
+                explain(each.name(), primaryAnswer).placement().text())).orElseGet(() -> answer.text() + stoppedMember(subject));
         return new Explanation(subject, new Answer(answer.nodes(), answer.ground(), text, table),
                 promotion(promotedIn == placedIn ? run : RecordedRun.of(promotedIn, subject), resource), Optional.empty());
     }

@@ -33,8 +33,8 @@ final class PlacementAnswers {
 
     /// Explains the node of a primitive, group or instance.
     ///
-    /// @param primaryGround finds out why the primary of a colocation is on its node
-    Answer single(Optional<TieBreak> tieBreak, Function<ScoreTerm, Optional<Ground>> primaryGround) {
+    /// @param primaryAnswer finds out why the primary of a colocation is on its node
+    Answer single(Optional<TieBreak> tieBreak, Function<ScoreTerm, Optional<Answer>> primaryAnswer) {
         NodeScore chosen = table.chosen().getFirst();
         String node = chosen.node();
         if (chosen.terms().stream().anyMatch(term -> term.origin() == ScoreOrigin.UNMANAGED)) {
@@ -42,7 +42,7 @@ final class PlacementAnswers {
         }
         Optional<ScoreTerm> binding = chosen.terms().stream().filter(this::bindsToOneNode).findFirst();
         if (binding.isPresent()) {
-            return colocated(binding.get(), node, primaryGround.apply(binding.get()));
+            return colocated(binding.get(), node, primaryAnswer.apply(binding.get()));
         }
         if (rivals.isEmpty()) {
             return answer(Ground.ONLY_NODE, "%s runs on %s, its only eligible node%s.".formatted(subject, node, exclusions(others)));
@@ -62,11 +62,12 @@ final class PlacementAnswers {
                                 && each.resource().equals(term.resource()) && each.score() <= -Score.LIMIT));
     }
 
-    private Answer colocated(ScoreTerm binding, String node, Optional<Ground> ground) {
+    private Answer colocated(ScoreTerm binding, String node, Optional<Answer> why) {
         String primary = binding.resource().orElseThrow();
         String state = binding.role() == Role.PROMOTED ? "is promoted" : binding.role() == Role.UNPROMOTED ? "is unpromoted" : "runs";
-        String clause = ground.map(each -> switch (each) {
-            case LOCATION -> ", which has the higher location score";
+        String clause = why.map(each -> switch (each.ground()) {
+            case LOCATION -> new Advantage(each.table().chosen().getLast(),
+                    each.table().others().stream().filter(NodeScore::isEligible).findFirst().orElseThrow()).because();
             case ONLY_NODE -> ", the only eligible node for " + primary;
             case STICKINESS -> isFresh ? "" : ", where stickiness keeps " + primary;
             default -> "";

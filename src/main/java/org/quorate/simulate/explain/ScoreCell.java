@@ -27,8 +27,11 @@ public record ScoreCell(int score, List<ScoreTerm> terms) {
     public static String describe(ScoreTerm term) {
         String constraint = term.constraint().map(" (%s)"::formatted).orElse("");
         String noun = term.origin().noun();
-        String origin = term.resource().map(other -> (term.origin() == ScoreOrigin.DEPENDENT ? "Dependent " : "Colocation with ") + other)
-                .orElseGet(() -> term.origin() == ScoreOrigin.LOCATION ? "Location constraint" : "From " + noun);
+        String origin = term.resource().map(other -> switch (term.origin()) {
+            case DEPENDENT -> "Dependent " + other;
+            case COLOCATION -> "Colocation with " + other;
+            default -> "From %s of %s".formatted(noun, other);
+        }).orElseGet(() -> term.origin() == ScoreOrigin.LOCATION ? "Location constraint" : "From " + noun);
         return "%s%s: %s".formatted(origin, constraint, Score.of(term.score()).text());
     }
 }

@@ -2,6 +2,7 @@ package org.quorate.simulate.schedule;
 
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import org.quorate.analysis.Node;
 
 /// The score of an instance on a node, as `crm_simulate --show-scores` prints it, and the terms that it consists of.
@@ -26,5 +27,10 @@ public record NodeScore(String instance, String node, Node.Kind kind, Availabili
 
     NodeScore withoutCapacity() {
         return new NodeScore(instance, node, kind, availability, total, terms, false);
+    }
+
+    /// Returns the terms, with those of dependents split into their causes.
+    public Stream<ScoreTerm> parts() {
+        return terms.stream().flatMap(ScoreTerm::parts);
     }
 }

@@ -84,7 +84,7 @@ final class Promotion {
             following.follow(instance, work.rsc(colocation.primary()), colocation);
             if (instance.table.isRecording() && instance.priority != before) {
                 int score = Math.abs(instance.priority) >= Scores.INFINITY ? instance.priority : instance.priority - before;
-                work.recorder.priority(instance, ScoreTerm.of(ScoreOrigin.COLOCATION, score, colocation));
+                work.recorder.priority(instance, ScoreTerm.of(ScoreOrigin.COLOCATION, score, colocation, List.of()));
             }
         }
         instance.sortIndex = next == Role.PROMOTED ? Scores.INFINITY : instance.priority;

@@ -10,23 +10,33 @@ import java.util.stream.Stream;
 /// A run of the scheduler that records the scores of some resources.
 public final class RecordedRun {
 
+    private final Predicate<Item> isSubject;
     private final Work work;
     private final Assignment assignment;
 
-    private RecordedRun(ClusterState state, Predicate<Item> outermost) {
+    private RecordedRun(ClusterState state, Predicate<Item> outermost, Set<String> dependents) {
+        isSubject = item -> outermost.test(outermost(item));
         SchedulingProblem problem = state.hasRun() ? state.problem().in(state) : state.problem();
-        work = new Work(problem, state, problem.recording(state, item -> outermost.test(outermost(item))), problem.rules);
+        work = new Work(problem, state, problem.recording(state, isSubject.or(item -> dependents.contains(outermost(item).id))), problem.rules);
         assignment = Scheduler.run(work);
     }
 
-    /// Records a resource or instance, together with everything in the same group, clone or bundle.
+    /// Records a resource or instance, everything in the same group, clone or bundle, and the dependents that add to their scores.
     public static RecordedRun of(ClusterState state, String resource) {
-        Set<String> wanted = named(state.problem(), resource).map(item -> outermost(item).id).collect(Collectors.toSet());
-        return new RecordedRun(state, item -> wanted.contains(item.id));
+        Set<String> own = outermost(state, Stream.of(resource));
+        RecordedRun run = new RecordedRun(state, item -> own.contains(item.id), Set.of());
+        Stream<NodeScore> scores = run.work.recorder.placement().values().stream().flatMap(each -> each.nodes().stream());
+        Set<String> dependents = outermost(state, Stream.concat(scores, run.promotion().stream()).flatMap(score -> score.terms().stream())
+                .filter(term -> term.origin() == ScoreOrigin.DEPENDENT).flatMap(term -> term.resource().stream()));
+        return own.containsAll(dependents) ? run : new RecordedRun(state, item -> own.contains(item.id), dependents);
+    }
+
+    private static Set<String> outermost(ClusterState state, Stream<String> names) {
+        return names.distinct().flatMap(name -> named(state.problem(), name)).map(item -> outermost(item).id).collect(Collectors.toSet());
     }
 
     static RecordedRun ofAll(ClusterState state) {
-        return new RecordedRun(state, _ -> true);
+        return new RecordedRun(state, _ -> true, Set.of());
     }
 
     private static Item outermost(Item item) {
@@ -65,9 +75,10 @@ public final class RecordedRun {
         return work.recorder.placement().values().stream().filter(each -> wanted.contains(each.instance())).toList();
     }
 
-    /// Returns the promotion score of each recorded instance that has a node. An instance of a cloned group is named after the group.
+    /// Returns the promotion score of each instance of the resource that has a node. An instance of a cloned group is named after the group.
     public List<NodeScore> promotion() {
-        return List.copyOf(work.recorder.promotion().values());
+        return work.recorder.promotion().values().stream().filter(each -> work.problem.item(each.instance()).filter(isSubject).isPresent())
+                .toList();
     }
 
     /// Whether an instance from [#promotion()] is promoted.

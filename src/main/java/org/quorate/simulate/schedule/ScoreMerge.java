@@ -97,7 +97,9 @@ abstract class ScoreMerge {
 
     private void addMatching(Table table, Rsc rsc, @Nullable Colocation via, float factor, boolean onlyPositive) {
         int[] keys = work.standing.keys(via == null ? null : via.attribute());
-        raise(scores(rsc, via), keys);
+        Table source = scores(rsc, via);
+        raise(source, keys);
+        List<List<ScoreTerm>> own = table.isRecording() && factor > 0 ? source.terms(work.nodes) : List.of();
         for (int node : table.open()) {
             int score = best[keys[node] + 1];
             int before = table.at(node);
@@ -108,10 +110,10 @@ abstract class ScoreMerge {
             int sum = Scores.add(passedOn, before);
             if (onlyPositive && sum < 0 && before > 0) {
                 table.set(node, Scores.UNUSABLE);
-                record(table, node, 1 - before, rsc, via);
+                record(table, node, 1 - before, rsc, via, own, factor);
             } else if (!onlyPositive || sum >= 0 || before != 0) {
                 table.set(node, sum);
-                record(table, node, passedOn, rsc, via);
+                record(table, node, passedOn, rsc, via, own, factor);
             }
         }
         for (int node : rsc.table.open()) {
@@ -119,10 +121,18 @@ abstract class ScoreMerge {
         }
     }
 
-    private static void record(Table table, int node, int score, Rsc merged, @Nullable Colocation via) {
-        if (table.isRecording() && via != null && score != 0) {
-            table.record(node, score, merged.item.isWithin(via.dependent().base) ? ScoreOrigin.DEPENDENT : ScoreOrigin.COLOCATION, via);
+    /// @param own the terms of the merged resource, by node
+    private static void record(Table table, int node, int score, Rsc merged, @Nullable Colocation via, List<List<ScoreTerm>> own,
+            float factor) {
+        if (!table.isRecording() || via == null || score == 0) {
+            return;
         }
+        boolean isDependent = merged.item.isWithin(via.dependent().base);
+        List<ScoreTerm> causes = !isDependent || own.isEmpty() ? List.of()
+                : own.get(node).stream().flatMap(ScoreTerm::parts).map(term -> term.scaled(factor)).toList();
+        // The score can also be capped, or come from another node with the same attribute value.
+        boolean addsUp = causes.stream().mapToInt(ScoreTerm::score).reduce(0, Scores::add) == score;
+        table.record(node, score, isDependent ? ScoreOrigin.DEPENDENT : ScoreOrigin.COLOCATION, via, addsUp ? causes : List.of());
     }
 
     /// finds the best score by value of the attribute

@@ -36,11 +36,19 @@ final class ScoreRecorder {
         for (SchedulerNode node : work.problem.nodes) {
             int total = rsc.table.at(node.index());
             if (!node.ofBundle() || total > -Scores.INFINITY) {
-                scores.add(score(rsc, node.index(), total, terms.get(node.index())));
+                scores.add(score(rsc, node.index(), total,
+                        terms.get(node.index()).stream().flatMap(term -> withinGroup(rsc.item, term)).toList()));
             }
         }
         placement.remove(rsc.item.id);
         placement.put(rsc.item.id, new InstanceScores(rsc.item.id, scores, Optional.empty()));
+    }
+
+    /// Counts the stickiness and location scores of a group's other members as such, although the scheduler passes them on by colocation.
+    private static Stream<ScoreTerm> withinGroup(Item member, ScoreTerm term) {
+        boolean isOfSibling = term.constraint().isEmpty() && member.parent != null
+                && member.parent.children.stream().anyMatch(other -> term.resource().equals(Optional.of(other.base)));
+        return isOfSibling ? term.parts() : Stream.of(term);
     }
 
     /// Adds the nodes that utilization has excluded since [#scored].

@@ -86,7 +86,7 @@ final class Table {
     /// The same for a colocation of which the table's resource is the dependent.
     void add(int node, int score, Colocation via) {
         set(node, Scores.add(at(node), score));
-        record(node, score, ScoreOrigin.COLOCATION, via);
+        record(node, score, ScoreOrigin.COLOCATION, via, List.of());
     }
 
     /// Records a term without changing the score.
@@ -96,9 +96,9 @@ final class Table {
         }
     }
 
-    void record(int node, int score, ScoreOrigin origin, Colocation via) {
+    void record(int node, int score, ScoreOrigin origin, Colocation via, List<ScoreTerm> causes) {
         if (ledger != null) {
-            ledger = ledger.with(node, ScoreTerm.of(origin, score, via));
+            ledger = ledger.with(node, ScoreTerm.of(origin, score, via, causes));
         }
     }
 

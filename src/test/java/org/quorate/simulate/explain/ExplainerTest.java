@@ -2,6 +2,8 @@ package org.quorate.simulate.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -9,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
 import org.quorate.cib.XmlText;
+import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
@@ -142,7 +145,7 @@ class ExplainerTest {
         Designs design = cluster().location("db", "node1", "200").location("db", "node3", "100").colocation("web", "db", "INFINITY");
 
         assertThat(why(design, "web").placement().text())
-                .isEqualTo("web must run where db runs. That is node1, which has the higher location score.");
+                .isEqualTo("web must run where db runs. That is node1 because of location constraint loc-db-node1.");
         assertThat(why(design, "db", "fail:node1").placement().text()).isEqualTo(
                 "db runs on node3 because of location constraint loc-db-node3. The score is 100 there and 0 on node2. node1 is offline.");
     }
@@ -178,5 +181,34 @@ class ExplainerTest {
     void aFirstStartIsNotExplainedByAnEarlierRun() {
         assertThat(why(cluster().meta("db", "resource-stickiness", "100"), "db").placement().text()).startsWith("db starts on");
         assertThat(why(cluster(), "db").placement().text()).doesNotContain("already");
+    }
+
+    @Test
+    void aDependentsLocationConstraintIsTheCauseForBothResources() throws Exception {
+        Facts facts = Facts.of(DesignText.parse("ping", Files.readString(Path.of("src/test/resources/simulate/ping.yaml"))).design().topology());
+        Explainer explainer = Explainer.of(facts);
+        Answer mail = explainer.explain("mail").orElseThrow().placement();
+        Answer drbd = explainer.explain("drbd1-clone").orElseThrow().promotion().orElseThrow();
+
+        assertThat(List.of(mail.text(), drbd.text())).allMatch(text -> text.contains("location-mail-node2"));
+        assertThat(drbd.ground()).isEqualTo(Ground.LOCATION);
+        assertThat(rows(mail)).startsWith("node2* 100 10100 300 = 10500");
+    }
+
+    @Test
+    void aGroupHasTheStickinessOfAllMembers() {
+        Answer both = why(cluster().group("both", "db", "web").meta("db", "resource-stickiness", "100")
+                .meta("web", "resource-stickiness", "30"), "both").placement();
+
+        assertThat(both.ground()).isEqualTo(Ground.STICKINESS);
+        assertThat(rows(both).getFirst()).endsWith("* 0 0 130 = 130");
+    }
+
+    @Test
+    void aDependentsBanIsNamed() {
+        Designs design = cluster().location("web", "node1", "-INFINITY").location("web", "node2", "-INFINITY")
+                .colocation("web", "db", "INFINITY");
+
+        assertThat(why(design, "db").placement().text()).contains("loc-web-node1", "loc-web-node2");
     }
 }
