@@ -167,7 +167,8 @@ public final class Comparison {
 
     /// Every single failure, tried on both.
     public List<Survival> survival() {
-        return judged.map(both -> Survival.of(Outcomes.of(both.old().failures(), both.now().failures()))).orElse(List.of());
+        return judged.map(both -> Survival.of(Outcomes.of(both.old().failures(), both.now().failures()), both.consequences()))
+                .orElse(List.of());
     }
 
     /// Steps on the way that no script takes unasked.

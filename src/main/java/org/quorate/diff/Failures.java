@@ -91,8 +91,12 @@ final class Failures {
         return names;
     }
 
+    boolean has(String name) {
+        return parts.containsKey(name);
+    }
+
     boolean has(Pair pair) {
-        return parts.containsKey(pair.one()) && parts.containsKey(pair.other());
+        return has(pair.one()) && has(pair.other());
     }
 
     ElementId element(String name) {

@@ -16,6 +16,8 @@ import org.quorate.text.Names;
 /// @param lost       services that no longer run
 record Harm(boolean quorumLost, Set<String> unfenced, Set<String> lost) {
 
+    static final Harm NONE = new Harm(false, Set.of(), Set.of());
+
     private static final int NAMED = 4;
 
     static Harm of(SweepResult.Failure failure) {

@@ -17,7 +17,7 @@ import org.quorate.finding.Severity;
 import org.quorate.model.ElementId;
 import org.quorate.text.Names;
 
-/// The same failures, tried on two designs. Only what both designs have is compared: that a new service can fail is no loss.
+/// The same failures, tried on two designs. Only services of both designs are compared: that a new service can fail is no loss.
 ///
 /// @param services that run in both
 /// @param renamed  new names of nodes, by their old ones
@@ -56,16 +56,29 @@ record Outcomes(Failures before, Failures after, Set<String> services, Map<Strin
     /// The single failures that do something else now.
     List<Consequence> singles(Predicate<String> wanted) {
         List<Consequence> found = new ArrayList<>();
-        Map<String, Harm> earlierHarms = before.singles(wanted);
-        after.singles(wanted).forEach((name, harm) -> Optional.ofNullable(earlierHarms.get(name)).ifPresent(earlier -> {
-            Harm old = earlier.among(services).renamed(renamed);
-            Harm now = harm.among(services);
-            Outcome outcome = new Outcome(earlier.renamed(renamed), harm, now, !now.without(old).isNone() && now.weight() >= old.weight());
-            if (!old.equals(now) && outcome.counts()) {
-                found.add(outcome.consequence(Consequence.OF_SINGLE + name, "If " + name + " fails", List.of(after.element(name))));
+        Map<String, Harm> earlierHarms = before.singles(wanted.or(name -> !after.has(name)));
+        after.singles(wanted).forEach((name, harm) -> {
+            Optional<Harm> earlier = Optional.ofNullable(earlierHarms.get(name)).map(each -> each.renamed(renamed));
+            if (earlier.isEmpty() && replacesPart(harm, earlierHarms)) {
+                return;
             }
-        }));
+            Harm old = earlier.orElse(Harm.NONE).among(services);
+            Harm now = harm.among(services);
+            Harm added = now.without(old);
+            boolean isWorse = !added.lost().isEmpty() || !added.isNone() && now.weight() >= old.weight();
+            Outcome outcome = new Outcome(earlier.orElse(Harm.NONE), harm, now, isWorse);
+            if (!old.equals(now) && outcome.counts()) {
+                found.add(outcome.consequence(Consequence.OF_SINGLE + name, "If %s%s fails".formatted(name, earlier.isEmpty() ? " (new)" : ""),
+                        List.of(after.element(name))));
+            }
+        });
         return found;
+    }
+
+    /// Whether a new part does no more harm than a removed one did, as after a rename.
+    private boolean replacesPart(Harm now, Map<String, Harm> earlier) {
+        return earlier.entrySet().stream()
+                .anyMatch(old -> !after.has(old.getKey()) && now.among(services).without(old.getValue().renamed(renamed)).isNone());
     }
 
     /// The pairs that do something together in one of the designs which they do not do in the other.

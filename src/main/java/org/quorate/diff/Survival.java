@@ -5,7 +5,9 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.quorate.text.Names;
 
 /// Which single failures do one kind of harm, in each of two designs.
@@ -34,11 +36,15 @@ public record Survival(String what, String before, String now, int trend) {
             return before.isEmpty() && now.isEmpty();
         }
 
+        /// A row is worse only if the comparison lists one of its new failures as a regression.
+        int trend(Set<String> regressions) {
+            boolean isWorse = now.stream().anyMatch(name -> !before.contains(name) && regressions.contains(Consequence.OF_SINGLE + name));
+            return isWorse ? 1 : Math.min(0, Integer.compare(now.size(), before.size()));
+        }
+
         /// @param subjects how many things are harmed, each by as many failures
-        Survival survival(String what, int subjects) {
-            int more = Integer.compare(now.size(), before.size());
-            int trend = more != 0 ? more : before.containsAll(now) ? 0 : 1;
-            return new Survival(what, said(before, subjects), said(now, subjects), trend);
+        Survival survival(String what, int subjects, Set<String> regressions) {
+            return new Survival(what, said(before, subjects), said(now, subjects), trend(regressions));
         }
 
         private static String said(List<String> names, int subjects) {
@@ -48,26 +54,27 @@ public record Survival(String what, String before, String now, int trend) {
     }
 
     /// What became worse comes first. Services that the same number of failures stops stand together.
-    static List<Survival> of(Outcomes outcomes) {
+    static List<Survival> of(Outcomes outcomes, List<Consequence> consequences) {
+        Set<String> regressions = consequences.stream().filter(each -> !each.isGain()).map(Consequence::key).collect(Collectors.toSet());
         List<Survival> rows = new ArrayList<>();
         Map<String, Harm> before = outcomes.before().singles(_ -> true);
         Map<String, Harm> now = outcomes.after().singles(_ -> true);
         Both quorum = Both.of(before, now, Harm::quorumLost);
-        rows.add(quorum.survival("causes loss of quorum", 1));
+        rows.add(quorum.survival("causes loss of quorum", 1, regressions));
         Both fencing = Both.of(before, now, harm -> !harm.unfenced().isEmpty());
         if (!fencing.isNone()) {
-            rows.add(fencing.survival("leaves a node that cannot be fenced", 1));
+            rows.add(fencing.survival("leaves a node that cannot be fenced", 1, regressions));
         }
         Map<List<Integer>, Map<String, Both>> alike = new LinkedHashMap<>();
         for (String service : outcomes.services()) {
             Both stopped = Both.of(before, now, harm -> harm.lost().contains(service));
             if (!stopped.isNone()) {
-                alike.computeIfAbsent(List.of(stopped.before().size(), stopped.now().size()), _ -> new LinkedHashMap<>()).put(service,
+                alike.computeIfAbsent(List.of(stopped.before().size(), stopped.now().size(), stopped.trend(regressions)), _ -> new LinkedHashMap<>()).put(service,
                         stopped);
             }
         }
         alike.values().forEach(group -> rows.add(group.values().iterator().next()
-                .survival("stops " + Names.listed(List.copyOf(group.keySet()), SERVICES), group.size())));
+                .survival("stops " + Names.listed(List.copyOf(group.keySet()), SERVICES), group.size(), regressions)));
         rows.sort(Comparator.comparingInt((Survival row) -> -row.trend()));
         return List.copyOf(rows);
     }

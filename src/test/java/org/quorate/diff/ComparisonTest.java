@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.RandomShop;
+import org.quorate.designfile.DesignText;
 import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.finding.Severity;
@@ -320,5 +323,28 @@ class ComparisonTest {
             }
             assertThat(Differences.between(before, design)).as("seed " + seed).isEmpty();
         }
+    }
+
+    @Test
+    void aNewSinglePointOfFailureIsARegressionButARenamedOneIsNot() throws Exception {
+        Comparison merged = compared(inRacks("a", "b", "c"), inRacks("d", "d", "c"));
+        Comparison renamed = compared(inRacks("e", "e", "c"), inRacks("d", "d", "c"));
+
+        assertThat(merged.survival()).contains(new Survival("causes loss of quorum", "none", "d", 1));
+        assertThat(merged.consequences()).anyMatch(each -> each.key().equals(Consequence.OF_SINGLE + "d") && !each.isGain());
+        assertThat(renamed.survival()).contains(new Survival("causes loss of quorum", "e", "d", 0)).noneMatch(row -> row.trend() > 0);
+        assertThat(renamed.consequences()).noneMatch(each -> each.key().startsWith(Consequence.OF_SINGLE));
+    }
+
+    private static Design inRacks(String first, String second, String third) throws Exception {
+        String racks = Stream.of(first, second, third).distinct().map("{name: %s}"::formatted).collect(Collectors.joining(", "));
+        return DesignText.parse("design", """
+                quorate: 3
+                topology:
+                  racks: [%s]
+                  hosts: [{name: h1, place: %s}, {name: h2, place: %s}, {name: h3, place: %s}]
+                cluster:
+                  nodes: [{node: n1, machine: h1}, {node: n2, machine: h2}, {node: n3, machine: h3}]
+                """.formatted(racks, first, second, third)).design();
     }
 }
