@@ -18,12 +18,13 @@ import org.quorate.app.canvas.gesture.Gesture;
 import org.quorate.app.canvas.gesture.LinkGesture;
 import org.quorate.app.canvas.gesture.PanGesture;
 import org.quorate.app.canvas.gesture.Pointer;
-import org.quorate.app.canvas.gesture.ProbeGesture;
 import org.quorate.app.canvas.gesture.Press;
+import org.quorate.app.canvas.gesture.ProbeGesture;
 import org.quorate.app.canvas.gesture.ResizeGesture;
 import org.quorate.app.canvas.state.CanvasModel;
 import org.quorate.app.canvas.state.Handles;
 import org.quorate.drawing.Link;
+import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
 import org.quorate.model.ElementId;
 
@@ -89,7 +90,7 @@ final class PointerInput {
                 .map(bounds -> new Point2D(Math.clamp(bounds.getMinX() + BESIDE, 0, view.getWidth()), Math.clamp(bounds.getMinY() + BESIDE, 0, view.getHeight())))
                 .orElseGet(() -> new Point2D(view.getWidth() / 2, view.getHeight() / 2)));
         if (model.probe().isPresent()) {
-            model.selection().primary().ifPresent(element -> model.probe().get().menu(element, at.getX(), at.getY()));
+            model.selection().primary().map(BoxId::of).ifPresent(box -> model.probe().get().menu(box, at.getX(), at.getY()));
         } else {
             shown.show(at.getX(), at.getY());
         }
@@ -141,7 +142,7 @@ final class PointerInput {
     private Gesture primary(Pointer start) {
         Optional<ElementId> under = under(start.x(), start.y());
         if (model.probe().isPresent()) {
-            return new ProbeGesture(model, model.probe().get(), under, start);
+            return new ProbeGesture(model, model.probe().get(), boxUnder(start.x(), start.y()), start);
         }
         if (model.isConnecting() && under.isPresent()) {
             return new ConnectGesture(model, chooser, under.get(), start);
@@ -161,7 +162,11 @@ final class PointerInput {
     }
 
     private Optional<ElementId> under(double x, double y) {
-        return model.hit(x, y).stream().findFirst().map(Placed::id).flatMap(id -> id.element());
+        return boxUnder(x, y).flatMap(BoxId::element);
+    }
+
+    private Optional<BoxId> boxUnder(double x, double y) {
+        return model.hit(x, y).stream().findFirst().map(Placed::id).filter(id -> id.element().isPresent());
     }
 
     void dragTo(Gesture under, Pointer pointer) {
@@ -212,7 +217,7 @@ final class PointerInput {
         view.requestLayout();
         if (model.probe().isPresent()) {
             model.hover(under(x, y));
-            model.probe().get().hover(under(x, y), model.viewport().worldX(x), model.viewport().worldY(y));
+            model.probe().get().hover(boxUnder(x, y), model.viewport().worldX(x), model.viewport().worldY(y));
             view.setCursor(panning ? Cursor.OPEN_HAND : Cursor.CROSSHAIR);
             return;
         }
@@ -254,7 +259,7 @@ final class PointerInput {
             return;
         }
         if (model.probe().isPresent()) {
-            under(event.getX(), event.getY()).ifPresent(element -> model.probe().get().menu(element, event.getScreenX(), event.getScreenY()));
+            boxUnder(event.getX(), event.getY()).ifPresent(box -> model.probe().get().menu(box, event.getScreenX(), event.getScreenY()));
             event.consume();
             return;
         }

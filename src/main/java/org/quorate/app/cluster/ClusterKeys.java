@@ -10,6 +10,7 @@ import javafx.scene.input.KeyEvent;
 import org.quorate.analysis.Node;
 import org.quorate.app.view.DiagramKeys;
 import org.quorate.drawing.cluster.ClusterDiagram;
+import org.quorate.layout.BoxId;
 import org.quorate.layout.Rect;
 import org.quorate.layout.cluster.ClusterLayout;
 import org.quorate.model.ElementId;
@@ -87,7 +88,7 @@ final class ClusterKeys extends DiagramKeys<ClusterDiagram> {
             if (box.isFold()) {
                 view.toggle(box);
             } else {
-                model.probe().ifPresentOrElse(probe -> probe.click(box.first().machine(), false),
+                model.probe().ifPresentOrElse(probe -> probe.click(BoxId.of(box.first().machine()), false),
                         () -> model.selection().set(box.elements()));
             }
         });

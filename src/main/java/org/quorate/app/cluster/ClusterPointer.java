@@ -14,6 +14,7 @@ import org.quorate.app.view.DiagramPointer;
 import org.quorate.drawing.Shape;
 import org.quorate.drawing.Token;
 import org.quorate.drawing.cluster.ClusterTarget;
+import org.quorate.layout.BoxId;
 import org.quorate.layout.Rect;
 import org.quorate.layout.cluster.ClusterLayout.Spot;
 import org.quorate.layout.cluster.NodeBox;
@@ -106,7 +107,7 @@ final class ClusterPointer extends DiagramPointer<Spot> {
             // The second click of a double-click would collapse the fold again.
             fold.filter(_ -> event.getClickCount() != 2).ifPresent(view::toggle);
         } else if (model.probe().isPresent()) {
-            target.failing().ifPresent(id -> model.probe().orElseThrow().click(id, event.isShiftDown()));
+            target.failing().ifPresent(id -> model.probe().orElseThrow().click(BoxId.of(id), event.isShiftDown()));
         } else if (target.shield() && event.getClickCount() == 2 && !adding && model.selection().ids().containsAll(target.ids())) {
             actions.run(Command.FENCE_ALL);
         } else {

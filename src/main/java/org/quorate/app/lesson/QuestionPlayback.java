@@ -140,10 +140,11 @@ final class QuestionPlayback implements Probe {
     }
 
     @Override
-    public void click(ElementId element, boolean together) {
+    public void click(BoxId box, boolean together) {
         Arrangement arrangement = canvas.model().picture().arrangement();
         List<String> names = new ArrayList<>();
-        Optional<Placed> at = arrangement.show(element);
+        ElementId element = box.element().orElseThrow();
+        Optional<Placed> at = arrangement.visible(box).or(() -> arrangement.show(element));
         while (at.isPresent()) {
             at.get().id().element().ifPresent(id -> {
                 session.facts().nodes().on(id).map(Node::name).ifPresent(names::add);
@@ -156,12 +157,12 @@ final class QuestionPlayback implements Probe {
     }
 
     @Override
-    public void hover(Optional<ElementId> element, double x, double y) {
+    public void hover(Optional<BoxId> box, double x, double y) {
         // what a click would do is said by the question
     }
 
     @Override
-    public void menu(ElementId element, double screenX, double screenY) {
+    public void menu(BoxId box, double screenX, double screenY) {
         // there is nothing to do but answer
     }
 }

@@ -10,6 +10,7 @@ import org.quorate.app.view.DiagramPointer;
 import org.quorate.drawing.Shape;
 import org.quorate.drawing.Token;
 import org.quorate.drawing.services.Target;
+import org.quorate.layout.BoxId;
 import org.quorate.layout.Rect;
 import org.quorate.layout.services.Edge;
 import org.quorate.layout.services.Fold;
@@ -116,7 +117,7 @@ final class ServicesPointer extends DiagramPointer<Vertex> {
             case Target.Box box when box.vertex().isFold() && (event.getClickCount() == 2 || model.probe().isPresent()) ->
                     model.diagram().flatMap(diagram -> diagram.outline().foldOf(box.vertex())).ifPresent(this::expand);
             case Target.Box box when model.probe().isPresent() ->
-                    failing(box).ifPresent(id -> model.probe().orElseThrow().click(id, event.isShiftDown()));
+                    failing(box).ifPresent(id -> model.probe().orElseThrow().click(BoxId.of(id), event.isShiftDown()));
             case Target.Box box -> model.select(ids(box), adding);
         }
     }

@@ -38,6 +38,7 @@ import org.quorate.compose.table.Table;
 import org.quorate.compose.table.TableOptions;
 import org.quorate.compose.table.VisibleTable;
 import org.quorate.finding.Finding;
+import org.quorate.layout.BoxId;
 import org.quorate.model.ElementId;
 import org.quorate.spreadsheet.CsvText;
 
@@ -314,7 +315,7 @@ public final class GridTab implements TableTab {
     private void openMenu(ContextMenuEvent event) {
         event.consume();
         if (probe.isPresent()) {
-            context.selection().primary().ifPresent(object -> probe.orElseThrow().menu(object, event.getScreenX(), event.getScreenY()));
+            context.selection().primary().ifPresent(object -> probe.orElseThrow().menu(BoxId.of(object), event.getScreenX(), event.getScreenY()));
             return;
         }
         if (menu == null) {

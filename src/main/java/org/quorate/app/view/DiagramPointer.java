@@ -10,6 +10,7 @@ import javafx.scene.input.ScrollEvent;
 import org.jspecify.annotations.Nullable;
 import org.quorate.app.canvas.state.Viewport;
 import org.quorate.drawing.Shape;
+import org.quorate.layout.BoxId;
 import org.quorate.model.Diagram.Point;
 import org.quorate.model.ElementId;
 
@@ -151,7 +152,7 @@ public abstract class DiagramPointer<S> {
         DiagramModel<?> model = view.model();
         if (model.probe().isPresent()) {
             failingAt(event.getX(), event.getY()).filter(_ -> !event.isKeyboardTrigger())
-                    .ifPresent(id -> model.probe().orElseThrow().menu(id, event.getScreenX(), event.getScreenY()));
+                    .ifPresent(id -> model.probe().orElseThrow().menu(BoxId.of(id), event.getScreenX(), event.getScreenY()));
         } else if (menu != null && source.isEmpty()) {
             List<ElementId> ids = event.isKeyboardTrigger() ? List.of() : objectsAt(event.getX(), event.getY());
             if (!model.selection().ids().containsAll(ids)) {

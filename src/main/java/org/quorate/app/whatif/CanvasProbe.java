@@ -2,7 +2,6 @@ package org.quorate.app.whatif;
 
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.quorate.analysis.Part;
 import org.quorate.app.canvas.CanvasView;
 import org.quorate.app.canvas.state.Picture;
 import org.quorate.app.canvas.state.Probe;
@@ -15,8 +14,7 @@ import org.quorate.drawing.Prospect;
 import org.quorate.drawing.Standings;
 import org.quorate.drawing.StandingsReading;
 import org.quorate.layout.Arrangement;
-import org.quorate.model.ElementId;
-import org.quorate.simulate.whatif.event.Event;
+import org.quorate.layout.BoxId;
 import org.quorate.simulate.whatif.playback.Snapshot;
 
 /// Takes the pointer on the canvas in what-if, and says how everything stands at the moment that is looked at.
@@ -75,24 +73,17 @@ final class CanvasProbe implements Probe {
     }
 
     @Override
-    public void click(ElementId element, boolean together) {
-        event(element).ifPresent(event -> playthrough.add(event, together));
-    }
-
-    /// fails what works, brings back what has failed
-    private Optional<Event> event(ElementId element) {
-        Part part = Part.of(element);
-        boolean failed = playthrough.condition().filter(now -> now.failed().contains(part)).isPresent();
-        return session.facts().faultTree().number(part).isEmpty() ? Optional.empty() : Optional.of(failed ? new Event.Return(part) : new Event.Fail(part));
+    public void click(BoxId box, boolean together) {
+        menu.clicked(box).ifPresent(event -> playthrough.add(event, together));
     }
 
     @Override
-    public void hover(Optional<ElementId> element, double x, double y) {
-        preview.show(element, element.flatMap(this::event), x, y);
+    public void hover(Optional<BoxId> box, double x, double y) {
+        preview.show(box, box.flatMap(menu::clicked), x, y);
     }
 
     @Override
-    public void menu(ElementId element, double screenX, double screenY) {
-        menu.show(element, views, screenX, screenY);
+    public void menu(BoxId box, double screenX, double screenY) {
+        menu.show(box, views, screenX, screenY);
     }
 }

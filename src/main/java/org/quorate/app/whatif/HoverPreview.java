@@ -11,7 +11,7 @@ import org.quorate.app.whatif.play.DesignEngine;
 import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.drawing.Standings;
 import org.quorate.layout.Arrangement;
-import org.quorate.model.ElementId;
+import org.quorate.layout.BoxId;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
@@ -23,7 +23,7 @@ final class HoverPreview {
     private final Playthrough playthrough;
     private final CanvasView canvas;
     private final Newest newest;
-    private Optional<ElementId> over = Optional.empty();
+    private Optional<BoxId> over = Optional.empty();
     private Optional<Preview> shown = Optional.empty();
 
     HoverPreview(Playthrough playthrough, CanvasView canvas, Tasks tasks) {
@@ -45,7 +45,7 @@ final class HoverPreview {
     /// there: between neighbours, which have much in common, nothing flickers.
     ///
     /// @param event what a click does; empty: nothing
-    void show(Optional<ElementId> element, Optional<Event> event, double x, double y) {
+    void show(Optional<BoxId> element, Optional<Event> event, double x, double y) {
         if (element.equals(over)) {
             return;
         }

@@ -50,6 +50,7 @@ import org.quorate.app.whatif.weakpoints.WeakPointsPanel;
 import org.quorate.drawing.StandingsReading;
 import org.quorate.finding.Finding;
 import org.quorate.lab.LabPlan;
+import org.quorate.layout.BoxId;
 import org.quorate.layout.Rect;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
@@ -142,7 +143,7 @@ public final class WhatIfMode implements Mode {
                 () -> session.status().isPresent(), Optional::empty, Optional.of(playthrough::isFromNow)));
         actions.bind(Command.FAIL_SELECTION, Handler.when(() -> !selection.isEmpty(), () -> {
             set(true);
-            selection.primary().ifPresent(id -> lab.map(Probe.class::cast).orElse(probe).click(id, false));
+            selection.primary().ifPresent(id -> lab.map(Probe.class::cast).orElse(probe).click(BoxId.of(id), false));
             selection.clear();
         }));
         actions.bind(Command.WHAT_IF_PLAY, Handler.when(() -> on, timeline::playOrPause));

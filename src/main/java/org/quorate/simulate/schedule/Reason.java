@@ -19,7 +19,7 @@ public enum Reason {
     GROUP("another member of the group is stopped"),
     BANNED("location constraints allow no node"),
     /// too often, by `migration-threshold` and `start-failure-is-fatal`
-    FAILED("the resource has failed on all eligible nodes and needs a cleanup"),
+    FAILED("the resource has failed on the remaining eligible nodes and needs a cleanup"),
     NO_NODE("no eligible node is online"),
     QUORUM("the cluster has no quorum"),
     ORDER("a resource that must start first is stopped"),

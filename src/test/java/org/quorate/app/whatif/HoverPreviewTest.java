@@ -31,6 +31,7 @@ import org.quorate.app.theme.Themes;
 import org.quorate.app.view.Views;
 import org.quorate.app.whatif.events.EventMenu;
 import org.quorate.app.whatif.play.Playthrough;
+import org.quorate.layout.BoxId;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Rack;
@@ -148,12 +149,12 @@ class HoverPreviewTest {
     void whatHasFailedIsNoLongerOutlinedAndItsReturnIsToldInWordsOnly(FxRobot robot) {
         hover(robot, rack);
         answer();
-        Frames.after(() -> probe.click(rack, false));
+        Frames.after(() -> probe.click(BoxId.of(rack), false));
         answer();
         assertThat(drawn(robot)).isEqualTo("cluster node node2, down with rack-b");
         Frames.after(() -> playthrough.look(playthrough.moments().size() - 1));
         assertThat(drawn(robot)).startsWith("cluster node node2, fenced by watchdog at ");
-        Frames.after(() -> probe.hover(Optional.of(rack), 0, 0));
+        Frames.after(() -> probe.hover(Optional.of(BoxId.of(rack)), 0, 0));
         answer();
         assertThat(sentence(robot)).isEqualTo("rack-b returns: quorum kept, no resource stays stopped");
         assertThat(drawn(robot)).startsWith("cluster node node2, fenced by watchdog at ").doesNotContain("would be");
@@ -163,7 +164,7 @@ class HoverPreviewTest {
     void aQuestionBeforeTheEngineIsThereWaitsForIt(FxRobot robot) {
         Frames.after(playthrough::forget);
         Frames.after(() -> playthrough.play(List.of()));
-        assertThat(menu.of(rack)).singleElement().satisfies(item -> {
+        assertThat(menu.of(BoxId.of(rack))).singleElement().satisfies(item -> {
             assertThat(item.getText()).isEqualTo("Computing…");
             assertThat(item.isDisable()).isTrue();
         });
@@ -173,6 +174,6 @@ class HoverPreviewTest {
         hover(robot, rack);
         answer();
         assertThat(sentence(robot)).startsWith("rack-b fails: quorum kept");
-        assertThat(menu.of(rack)).extracting(MenuItem::getText).contains("Fail");
+        assertThat(menu.of(BoxId.of(rack))).extracting(MenuItem::getText).contains("Fail");
     }
 }

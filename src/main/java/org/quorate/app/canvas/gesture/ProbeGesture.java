@@ -3,7 +3,7 @@ package org.quorate.app.canvas.gesture;
 import java.util.Optional;
 import org.quorate.app.canvas.state.CanvasModel;
 import org.quorate.app.canvas.state.Probe;
-import org.quorate.model.ElementId;
+import org.quorate.layout.BoxId;
 
 /// A click in a what-if, which fails something; a drag moves the view.
 public final class ProbeGesture implements Gesture {
@@ -11,12 +11,12 @@ public final class ProbeGesture implements Gesture {
     private static final double DRAG_PX = 4;
 
     private final Probe probe;
-    private final Optional<ElementId> under;
+    private final Optional<BoxId> under;
     private final Pointer start;
     private final PanGesture pan;
     private boolean dragged;
 
-    public ProbeGesture(CanvasModel model, Probe probe, Optional<ElementId> under, Pointer start) {
+    public ProbeGesture(CanvasModel model, Probe probe, Optional<BoxId> under, Pointer start) {
         this.probe = probe;
         this.under = under;
         this.start = start;

@@ -2,6 +2,7 @@ package org.quorate.app.canvas.state;
 
 import java.util.Optional;
 import org.quorate.drawing.Prospect;
+import org.quorate.layout.BoxId;
 import org.quorate.model.ElementId;
 import org.quorate.simulate.whatif.playback.Snapshot;
 
@@ -9,13 +10,13 @@ import org.quorate.simulate.whatif.playback.Snapshot;
 public interface Probe {
 
     /// @param together whether it belongs to what was clicked before it
-    void click(ElementId element, boolean together);
+    void click(BoxId box, boolean together);
 
     /// The pointer is over something else; x and y are in world units.
-    void hover(Optional<ElementId> element, double x, double y);
+    void hover(Optional<BoxId> box, double x, double y);
 
     /// A menu for an element is wanted at a point of the screen.
-    void menu(ElementId element, double screenX, double screenY);
+    void menu(BoxId box, double screenX, double screenY);
 
     /// Whether the links of a selected element are drawn, with the signs that say whether it can be fenced.
     default boolean showsLinks(ElementId element) {

@@ -10,11 +10,12 @@ import javafx.scene.control.Menu;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.layout.Region;
+import org.quorate.analysis.Part;
 import org.quorate.app.control.Popups;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.whatif.play.Playthrough;
-import org.quorate.model.ElementId;
+import org.quorate.layout.BoxId;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 
@@ -46,9 +47,9 @@ public final class EventMenu {
     }
 
     /// Shows the context menu of an object.
-    public void show(ElementId element, Region owner, double screenX, double screenY) {
+    public void show(BoxId box, Region owner, double screenX, double screenY) {
         ContextMenu shown = new ContextMenu();
-        shown.getItems().addAll(of(element));
+        shown.getItems().addAll(of(box));
         Popups.closeAtClickOn(owner, shown);
         shown.show(owner, screenX, screenY);
     }
@@ -61,9 +62,19 @@ public final class EventMenu {
         return button;
     }
 
-    /// What can happen to an element.
-    public List<MenuItem> of(ElementId element) {
-        return items(choices(events -> events.of(element)));
+    /// What can happen to an element or clone instance.
+    public List<MenuItem> of(BoxId box) {
+        return items(choices(events -> events.of(box)));
+    }
+
+    /// Returns the event for a click: it fails a working object or clone instance, and restores a failed one.
+    public Optional<Event> clicked(BoxId box) {
+        Optional<ClusterCondition> now = condition.get();
+        Optional<Part> part = box.element().map(Part::of).filter(each -> session.facts().faultTree().number(each).isPresent());
+        if (PlannedEvents.isInstance(box)) {
+            return now.flatMap(state -> new PlannedEvents(session.facts(), playthrough.engine().words(), state).toggleInstance(box));
+        }
+        return part.map(each -> now.filter(state -> state.failed().contains(each)).isPresent() ? new Event.Return(each) : new Event.Fail(each));
     }
 
     private List<EventChoice> choices(Function<PlannedEvents, List<EventChoice>> of) {

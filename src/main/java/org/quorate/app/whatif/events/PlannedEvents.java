@@ -3,6 +3,7 @@ package org.quorate.app.whatif.events;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -12,11 +13,13 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.app.whatif.events.EventChoice.Play;
 import org.quorate.app.whatif.events.EventChoice.Several;
+import org.quorate.layout.BoxId;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Resource;
 import org.quorate.model.TicketConstraint;
 import org.quorate.model.VirtualMachine;
+import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.EventWords;
 import org.quorate.simulate.whatif.state.ClusterCondition;
@@ -97,6 +100,37 @@ final class PlannedEvents {
         if (!condition.split().isEmpty()) {
             all.add(new Play("End the network split", new Event.Join()));
         }
+    }
+
+    /// Whether a box shows one instance of a cloned primitive or group.
+    static boolean isInstance(BoxId box) {
+        return !Assignment.resource(box.part()).equals(box.part());
+    }
+
+    /// Fails a running instance on its node only. For a stopped one, it clears the failures of the resource.
+    Optional<Event> toggleInstance(BoxId box) {
+        return facts.topology().find(box.element(), Resource.class).map(resource -> {
+            String number = box.part().substring(resource.name().length());
+            return facts.resources().primitives(resource).findFirst().map(first -> condition.placement().get(first.name() + number))
+                    .<Event>map(node -> new Event.StartFails(resource.name(), node)).orElse(new Event.Return(Part.of(resource.id())));
+        });
+    }
+
+    /// To the clone instance or element in a box.
+    List<EventChoice> of(BoxId box) {
+        ElementId element = box.element().orElseThrow();
+        if (!isInstance(box)) {
+            return of(element);
+        }
+        List<EventChoice> all = new ArrayList<>();
+        if (toggleInstance(box).orElse(null) instanceof Event.StartFails failure) {
+            all.add(new Play("Fail on " + failure.node(), failure));
+            all.add(new Play("Crash on " + failure.node(), new Event.Crash(Part.of(element), Optional.of(failure.node()))));
+        } else {
+            all.add(new Play("Restore", new Event.Return(Part.of(element))));
+        }
+        several(all, "All instances", of(element));
+        return all;
     }
 
     /// To one element, and to the node on it.

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import javafx.util.Subscription;
 import org.jspecify.annotations.Nullable;
-import org.quorate.analysis.Part;
 import org.quorate.app.canvas.state.Picture;
 import org.quorate.app.canvas.state.Probe;
 import org.quorate.app.dialog.Dialogs;
@@ -16,7 +15,7 @@ import org.quorate.drawing.Standings;
 import org.quorate.drawing.StandingsReading;
 import org.quorate.lab.LabPlan;
 import org.quorate.layout.Arrangement;
-import org.quorate.model.ElementId;
+import org.quorate.layout.BoxId;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.EventWords;
 import org.quorate.simulate.whatif.playback.Snapshot;
@@ -122,21 +121,19 @@ public final class Rehearsal implements Probe, LabRun.Listener {
     }
 
     @Override
-    public void click(ElementId element, boolean together) {
-        Part part = Part.of(element);
-        condition().filter(_ -> plan.facts().faultTree().number(part).isPresent())
-                .ifPresent(now -> add(now.failed().contains(part) ? new Event.Return(part) : new Event.Fail(part)));
+    public void click(BoxId box, boolean together) {
+        condition().flatMap(_ -> menu.clicked(box)).ifPresent(this::add);
     }
 
     @Override
-    public void hover(Optional<ElementId> element, double x, double y) {
+    public void hover(Optional<BoxId> box, double x, double y) {
         // A preview would mix a prediction into the observed state.
     }
 
     @Override
-    public void menu(ElementId element, double screenX, double screenY) {
+    public void menu(BoxId box, double screenX, double screenY) {
         if (condition().isPresent()) {
-            menu.show(element, host.frame(), screenX, screenY);
+            menu.show(box, host.frame(), screenX, screenY);
         }
     }
 }

@@ -82,10 +82,11 @@ final class Happenings {
                                 .map(Node::element).map(Part::of).forEach(failed::remove);
                     }
                     facts.topology().find(part.element(), Resource.class).ifPresent(resource -> {
-                        operations.cleanUp(resource.name());
+                        facts.resources().primitives(resource).map(Resource::name).forEach(name -> {
+                            operations.cleanUp(name);
+                            former.removeIf(each -> each.resource().equals(name));
+                        });
                         owed.values().removeIf(resource.name()::equals);
-                        facts.resources().primitives(resource).map(Resource::name)
-                                .filter(name -> former.removeIf(each -> each.resource().equals(name))).forEach(operations::cleanUp);
                     });
                     silent.removeIf(instance -> facts.resources().find(Assignment.resource(instance)).filter(each -> each.id().equals(part.element())).isPresent());
                     Predicate<String> isBack = name -> facts.nodes().find(name).filter(node -> node.element().equals(part.element())

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.quorate.Designs;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
+import org.quorate.layout.BoxId;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -112,5 +115,21 @@ class PlannedEventsTest {
         Facts azure = Facts.of(Workloads.load("hana-scale-up").topology());
         WhatIf engine = WhatIf.of(azure);
         assertThat(texts(new PlannedEvents(azure, engine.words(), engine.running()).all())).contains("Fail cloud API > azure-api");
+    }
+
+    @Test
+    void aCloneInstanceFailsOnlyOnItsNodeAndIsRestored() {
+        Facts cloned = Designs.cluster().nodes(2).fenceEach().resource("a").resource("b").group("g", "a", "b").clone("c", "g").facts();
+        WhatIf engine = WhatIf.of(cloned);
+        for (String name : List.of("a", "g")) {
+            BoxId box = BoxId.of(cloned.resources().find(name).orElseThrow().id(), name + ":1");
+            UnaryOperator<ClusterCondition> click =
+                    now -> engine.next(now, new PlannedEvents(cloned, engine.words(), now).toggleInstance(box).stream().toList()).after();
+            ClusterCondition failed = click.apply(engine.running());
+
+            assertThat(failed.placement()).containsKeys("a:0", "b:0").doesNotContainKeys("a:1", "b:1");
+            assertThat(click.apply(failed).placement()).containsKeys("a:0", "b:0", "a:1", "b:1");
+            assertThat(texts(new PlannedEvents(cloned, engine.words(), engine.running()).of(box))).contains("Fail on node2", "Crash on node2");
+        }
     }
 }
