@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Verb;
@@ -12,14 +13,16 @@ import org.quorate.analysis.Gap;
 import org.quorate.analysis.ReplicaSet;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.ClusterState;
+import org.quorate.simulate.schedule.NodeScore;
+import org.quorate.simulate.schedule.RecordedRun;
 import org.quorate.simulate.whatif.event.Prose;
+import org.quorate.simulate.whatif.placement.Course;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.simulate.whatif.state.ReplicaRisk;
 import org.quorate.simulate.whatif.state.ReplicaScores;
 import org.quorate.simulate.whatif.state.ReplicaState;
 import org.quorate.simulate.whatif.state.Replication;
-import org.quorate.simulate.whatif.state.Situation;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.text.Names;
 
@@ -30,9 +33,10 @@ public final class ReplicaCaveats {
     }
 
     /// @param start the cluster before any event
-    static List<Warning> warnings(ClusterCondition start, ClusterCondition before, Situation situation, ClusterCondition after) {
+    static List<Warning> warnings(ClusterCondition start, Course course, ClusterCondition after) {
         return Stream.concat(
-                before.replication().takeovers(before, situation, after.replication()).flatMap(each -> dataLoss(each).stream()),
+                course.before().replication().takeovers(course.before(), course.plan().situation(), after.replication())
+                        .flatMap(each -> dataLoss(each, course.decision().promotedIn()).stream()),
                 after.replication().known().flatMap(each -> endState(start, each, after.running()).stream())).toList();
     }
 
@@ -42,15 +46,31 @@ public final class ReplicaCaveats {
                 .filter(each -> each.risk() == ReplicaRisk.COMMITS_WAIT).map(Warning.Replicas::resource);
     }
 
-    private static Optional<Warning> dataLoss(Replication.Takeover takeover) {
+    private static Optional<Warning> dataLoss(Replication.Takeover takeover, ClusterState promotedIn) {
         ReplicaState before = takeover.before();
         String to = takeover.to();
-        boolean hasCaughtUp = takeover.isClean() && takeover.wasServing() && before.areLinked(takeover.from(), to);
-        if (!before.current().contains(to) && !hasCaughtUp) {
+        if (isStale(takeover, to)) {
             return warning(ReplicaRisk.STALE_REPLICA_PROMOTED, before, List.of(to));
         }
-        return warning(ReplicaRisk.COMMITS_MAY_BE_LOST, before, List.of(to))
-                .filter(_ -> !takeover.isClean() && before.set().mayLag(takeover.from(), to));
+        return warning(ReplicaRisk.STALE_REPLICA_TIED, before, tiedStaleNodes(takeover, promotedIn))
+                .or(() -> warning(ReplicaRisk.COMMITS_MAY_BE_LOST, before, List.of(to))
+                        .filter(_ -> !takeover.isClean() && before.set().mayLag(takeover.from(), to)));
+    }
+
+    private static boolean isStale(Replication.Takeover takeover, String node) {
+        boolean hasCaughtUp = takeover.isClean() && takeover.wasServing() && takeover.before().areLinked(takeover.from(), node);
+        return !takeover.before().current().contains(node) && !hasCaughtUp;
+    }
+
+    /// Between equal scores the instance numbers decide, and these depend on the cluster's history.
+    private static List<String> tiedStaleNodes(Replication.Takeover takeover, ClusterState promotedIn) {
+        if (takeover.before().members().stream().noneMatch(node -> isStale(takeover, node))) {
+            return List.of();
+        }
+        List<NodeScore> scores = RecordedRun.of(promotedIn, takeover.before().resource()).promotion();
+        List<OptionalInt> winning = scores.stream().filter(each -> each.node().equals(takeover.to())).map(NodeScore::total).toList();
+        return scores.stream().filter(each -> winning.contains(each.total())).map(NodeScore::node).filter(node -> isStale(takeover, node))
+                .toList();
     }
 
     private static Optional<Warning> endState(ClusterCondition start, ReplicaState replicas, ClusterState state) {

@@ -288,7 +288,7 @@ public final class WhatIf {
             warnings.add(new Warning.StopBlocked(blocked, facts.fencing().isEnabled()));
         }
         ClusterCondition after = StableCondition.after(facts, course);
-        warnings.addAll(ReplicaCaveats.warnings(running, course.before(), plan.situation(), after));
+        warnings.addAll(ReplicaCaveats.warnings(running, course, after));
         Assignment assignment = course.decision().assignment();
         return new Outcome(course.events(), Death.in(plan.failures().outage()), plan.partitions(), course.fenced(), course.allFates(), warnings, timeline.steps(),
                 timeline.downtimes(), timeline.isPartial(), assignment.engine(), assignment.loopsEstimated(), after, course.decision(),

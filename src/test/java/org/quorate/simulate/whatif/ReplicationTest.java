@@ -6,6 +6,8 @@ import static org.quorate.simulate.whatif.WorkloadFailuresTest.expect;
 import static org.quorate.simulate.whatif.WorkloadFailuresTest.play;
 import static org.quorate.simulate.whatif.WorkloadFailuresTest.sqlServer;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +21,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Gap;
 import org.quorate.cli.CheckAnswer;
 import org.quorate.cli.SimulateAnswer;
+import org.quorate.designfile.DesignText;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.change.Differences;
 import org.quorate.export.cib.CibExporter;
@@ -202,5 +205,16 @@ class ReplicationTest {
 
     private static Stream<String> nodes(Design design) {
         return design.topology().all(Clone.class).flatMap(clone -> clone.replicas().stream()).map(Replica::node);
+    }
+
+    @Test
+    void mysqlDoesNotPreferACurrentReplica() throws Exception {
+        Design design = DesignText.parse("design", Files.readString(Path.of("src/test/resources/simulate/mysql-stale.yaml"))).design();
+
+        assertThat(play(design, "cut:db@node2 node1").warnings())
+                .contains(new Warning.Replicas(ReplicaRisk.STALE_REPLICA_PROMOTED, "db", List.of("node2")));
+        assertThat(play(design, "cut:db@node3 node1").warnings())
+                .contains(new Warning.Replicas(ReplicaRisk.STALE_REPLICA_TIED, "db", List.of("node3")));
+        assertThat(play(design, "node1").warnings()).map(Warning::word).containsExactly("commits-may-be-lost");
     }
 }

@@ -9,11 +9,11 @@ import org.quorate.text.Names;
 public enum ReplicaRisk {
 
     COMMITS_MAY_BE_LOST, STALE_REPLICA_PROMOTED, REPLICA_STALE, NO_FAILOVER, NO_CURRENT_REPLICA, NO_REPLICA_MAJORITY, NO_COMPLETE_SITE,
-    COMMITS_WAIT;
+    COMMITS_WAIT, STALE_REPLICA_TIED;
 
     Warning.Danger danger() {
         return switch (this) {
-            case COMMITS_MAY_BE_LOST, STALE_REPLICA_PROMOTED -> Warning.Danger.DATA_LOSS;
+            case COMMITS_MAY_BE_LOST, STALE_REPLICA_PROMOTED, STALE_REPLICA_TIED -> Warning.Danger.DATA_LOSS;
             case REPLICA_STALE, NO_FAILOVER, COMMITS_WAIT -> Warning.Danger.UNPROTECTED;
             case NO_CURRENT_REPLICA, NO_REPLICA_MAJORITY, NO_COMPLETE_SITE -> Warning.Danger.NO_PRIMARY;
         };
@@ -27,6 +27,7 @@ public enum ReplicaRisk {
         return (switch (this) {
             case COMMITS_MAY_BE_LOST -> "%s may lose its last commits: the failed primary did not have to wait for the replica on %s.";
             case STALE_REPLICA_PROMOTED -> "%s loses data: the stale replica on %s is promoted without the commits that it has missed.";
+            case STALE_REPLICA_TIED -> "%s may lose data: the stale replica on %s has an equal score and can be promoted instead.";
             case COMMITS_WAIT -> "%s confirms no commits on %s until a synchronous replica returns or replication is made asynchronous.";
             case REPLICA_STALE -> "%s is out of sync on %s.";
             case NO_FAILOVER -> "%s is unprotected: if %s fails, no replica with current data can be promoted.";
