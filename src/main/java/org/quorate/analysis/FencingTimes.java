@@ -39,6 +39,27 @@ public final class FencingTimes {
         }).orElseGet(() -> isWatchdog(device) ? watchdog() : 5 * SECOND);
     }
 
+    /// Returns the further wait if the target is a running cluster node. Corosync delivers no result until it has formed a membership
+    /// without that node. With SBD, that time overlaps the device's own wait.
+    public long membershipWait(List<String> devices) {
+        long detection = facts.totem().detection();
+        return devices.stream().mapToLong(device -> switch (agent(device)) {
+            case CONTROLLER, CHASSIS, OUTLET, HYPERVISOR, SOFTWARE, OTHER -> detection;
+            case SBD, WATCHDOG -> Math.max(0, detection - typically(device));
+            case FABRIC, KDUMP, PRETENCE -> 0;
+        }).max().orElse(0);
+    }
+
+    /// Whether the fencing of a running cluster node times out during the [#membershipWait], so that Pacemaker repeats it.
+    public boolean timesOutBeforeMembership(List<String> devices) {
+        long left = devices.stream().mapToLong(device -> limit(device) - typically(device)).sum();
+        return left > 0 && membershipWait(devices) > left;
+    }
+
+    private FenceAgent agent(String device) {
+        return isWatchdog(device) ? FenceAgent.WATCHDOG : facts.fencing().device(device).map(FenceDevice::agent).orElse(FenceAgent.OTHER);
+    }
+
     private static boolean isCloud(FenceDevice device) {
         return Platform.of(device.behaviour()).isPresent();
     }

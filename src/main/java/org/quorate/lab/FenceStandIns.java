@@ -26,6 +26,8 @@ import org.quorate.model.Numbers;
 /// Answers the calls of fence agents. A device powers off what it is wired to, which need not be its target.
 record FenceStandIns(Facts facts, Hardware hardware, Journal journal) {
 
+    private static final long POLL_LAG = 5_000;
+
     Reply answer(String caller, Request.Call call) {
         return facts.fencing().device(call.instance())
                 .flatMap(device -> facts.nodes().find(caller).map(node -> answer(device, node, call))).orElse(Reply.ERROR);
@@ -127,9 +129,10 @@ record FenceStandIns(Facts facts, Hardware hardware, Journal journal) {
                 .filter(each -> each.devices().stream().allMatch(name -> succeeded.contains(name) || name.equals(Fencing.WATCHDOG)))
                 .findFirst();
         List<String> devices = level.map(FencingLevel::devices).orElse(succeeded.isEmpty() ? List.of(Fencing.WATCHDOG) : succeeded);
-        // The history is polled, so the time of the last device is more exact.
+        // The history is polled, so the time of the last device is more exact, unless the result has waited for a new membership.
         long millis = journal.observations().stream().filter(each -> each.kind() == Observation.Kind.DEVICE_SUCCEEDED
-                && each.node().equals(node) && each.subject().equals(devices.getLast())).findFirst().orElse(end).millis();
+                && each.node().equals(node) && each.subject().equals(devices.getLast()) && end.millis() - each.millis() < POLL_LAG)
+                .findFirst().orElse(end).millis();
         return new LabState.Fenced(node, true, level.map(FencingLevel::index).flatMap(Numbers::integer), devices, millis);
     }
 

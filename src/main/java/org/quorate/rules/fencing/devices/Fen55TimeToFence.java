@@ -1,16 +1,23 @@
 package org.quorate.rules.fencing.devices;
 
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FenceTimeouts;
+import org.quorate.analysis.FencingTimes;
 import org.quorate.analysis.Platform;
 import org.quorate.analysis.WatchdogWait;
 import org.quorate.model.ClusterPart;
+import org.quorate.model.Primitive;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
@@ -36,20 +43,44 @@ final class Fen55TimeToFence implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         WatchdogWait wait = new WatchdogWait(facts);
-        return Stream.concat(facts.fencing().devices().stream().filter(FenceDevice::enabled)
-                .flatMap(device -> problem(facts, device).or(() -> hurried(facts, device)).stream()),
+        Stream<Problem> ofDevices = Stream.concat(facts.fencing().devices().stream().filter(FenceDevice::enabled)
+                .flatMap(device -> problem(facts, device).or(() -> hurried(facts, device)).stream()), beforeMembership(facts));
+        return Stream.concat(ofDevices,
                 wait.isAffected() ? wait.shortTimeouts().stream().map(timeout -> watchdog(facts, timeout)) : Stream.empty());
     }
 
+    /// Reports the cluster's timeout once, with the value that its slowest device needs.
+    private static Stream<Problem> beforeMembership(Facts facts) {
+        FencingTimes times = new FencingTimes(facts);
+        Map<Optional<Primitive>, WatchdogWait.ShortTimeout> timeouts = new LinkedHashMap<>();
+        for (FenceDevice device : facts.fencing().devices()) {
+            List<String> alone = List.of(device.name());
+            if (device.enabled() && times.timesOutBeforeMembership(alone) && problem(facts, device).or(() -> hurried(facts, device)).isEmpty()
+                    && facts.nodes().clusterNodes().stream().anyMatch(node -> device.reach(node.name()) != FenceDevice.Reach.NO)) {
+                FenceTimeouts.Limit limit = facts.fenceTimeouts().ofPacemaker(device);
+                Optional<Primitive> owner = Optional.of(device.primitive()).filter(_ -> !limit.equals(facts.fenceTimeouts().ofAll()));
+                long needed = Math.ceilDiv(times.typically(device.name()) + times.membershipWait(alone), 1000) * 1000;
+                timeouts.merge(owner, new WatchdogWait.ShortTimeout(owner, limit, needed),
+                        BinaryOperator.maxBy(Comparator.comparingLong(WatchdogWait.ShortTimeout::needed)));
+            }
+        }
+        String wait = "fencing and the %s of token + consensus".formatted(Durations.seconds(facts.totem().detection()));
+        return timeouts.values().stream().map(timeout -> tooShort(timeout, wait).withCase("membership")
+                .because("Fencing of a running node times out before Corosync can deliver the result, so the node is fenced twice."));
+    }
+
     private static Problem watchdog(Facts facts, WatchdogWait.ShortTimeout timeout) {
-        String message = "%s%s is %s; expected %s to cover a failed fencing level and the %s watchdog wait.".formatted(
+        return tooShort(timeout, "a failed fencing level and the %s watchdog wait".formatted(Durations.seconds(facts.sbd().waitMillis())))
+                .withCase("watchdog")
+                .because("In Pacemaker 2.1.5 and earlier, the watchdog level times out and the resources of the node are not recovered.");
+    }
+
+    private static Problem tooShort(WatchdogWait.ShortTimeout timeout, String wait) {
+        String message = "%s%s is %s; expected %s to cover %s.".formatted(
                 timeout.limit().option(), timeout.device().map(device -> " of " + device.name()).orElse(""),
-                Durations.seconds(timeout.limit().millis()), Durations.seconds(timeout.needed()),
-                Durations.seconds(facts.sbd().waitMillis()));
+                Durations.seconds(timeout.limit().millis()), Durations.seconds(timeout.needed()), wait);
         return timeout.device().map(device -> Problem.of(message, device.id())).orElseGet(() -> Problem.of(message))
-                .withCase("watchdog").at(timeout.limit().option())
-                .because("In Pacemaker 2.1.5 and earlier, the watchdog level times out and the resources of the node are not recovered.")
-                .fix(timeout.raising());
+                .at(timeout.limit().option()).fix(timeout.raising());
     }
 
     private static Optional<Problem> problem(Facts facts, FenceDevice device) {

@@ -51,6 +51,11 @@ public record FencingPlan(Failures failures, Membership membership, List<Integer
             return outlook.possible() && behind.isEmpty();
         }
 
+        /// Whether the target is still in the Corosync membership of the nodes that fence it.
+        public boolean isMember() {
+            return target.isClusterNode() && (cause == Cause.OPERATION || cause == Cause.TICKET);
+        }
+
         public boolean isLost() {
             return cause == Cause.GONE || cause == Cause.UNSEEN || cause == Cause.APART;
         }

@@ -118,9 +118,16 @@ public final class FencingSteps {
         }
         if (outlook.possible()) {
             List<String> devices = devices(outlook);
-            When end = delay.after(begin).plus(devices.stream().mapToLong(times::typically).sum(), devices.stream().mapToLong(times::limit).sum());
+            long membership = duty.isMember() ? times.membershipWait(devices) : 0;
+            String wait = membership > 0 ? "; %s for the new membership (token + consensus)".formatted(Durations.seconds(membership)) : "";
+            When end = attempt(devices, delay.after(begin)).plus(membership, membership);
+            if (duty.isMember() && times.timesOutBeforeMembership(devices)) {
+                end = attempt(devices, delay.after(end));
+                wait += "; fencing times out during that wait and is repeated";
+            }
             steps.add(step(duty, Ending.DONE, begin, end, number(outlook.level()) + (isByWatchdog(outlook) ? "watchdog" : String.join(" + ", devices)), fenced(duty),
-                    devices.stream().map(times::origin).distinct().collect(Collectors.joining("; ")) + delay.origin() + openOrder(node) + queue)
+                    devices.stream().map(times::origin).distinct().collect(Collectors.joining("; ")) + delay.origin()
+                            + wait + openOrder(node) + queue)
                     .asMilestone(node + (isByWatchdog(outlook) ? " is assumed fenced" : " is fenced")));
         } else {
             steps.add(step(duty, Ending.OPEN, begin, begin, "blocked: needs manual confirmation", "%s cannot be fenced: %s. Recovery is blocked until an administrator confirms that the node is down."
@@ -128,6 +135,10 @@ public final class FencingSteps {
                     .asMilestone("Fencing of " + node + " fails"));
         }
         return steps;
+    }
+
+    private When attempt(List<String> devices, When start) {
+        return start.plus(devices.stream().mapToLong(times::typically).sum(), devices.stream().mapToLong(times::limit).sum());
     }
 
     private String openOrder(String node) {

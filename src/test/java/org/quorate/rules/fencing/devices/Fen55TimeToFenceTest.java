@@ -1,10 +1,17 @@
 package org.quorate.rules.fencing.devices;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.rules.ExpectedProblem.on;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.ScenarioRun;
+import org.quorate.simulate.whatif.WhatIf;
 
 class Fen55TimeToFenceTest {
 
@@ -36,5 +43,20 @@ class Fen55TimeToFenceTest {
     void aFewSecondsAreTooFewForAnyMachine() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).fence("f", "fence_ipmilan", "node1").property("stonith-timeout", "5s"))
                 .finds(on("f").ofCase("power-cycle").at("stonith-timeout").stating("5s", "20s")).everyFixRemoves();
+    }
+
+    /// The downtimes were measured in the lab.
+    @ParameterizedTest
+    @CsvSource({"3000, 60s, 24, false", "40000, 60s, 118, true", "40000, 120s, 106, false"})
+    void fencingOfARunningNodeWaitsForTheNewMembership(String token, String timeout, long measured, boolean isRepeated) throws Exception {
+        Designs design = Designs.cluster().nodes(3).fenceEach().resource("web").totem("token", token).property("stonith-timeout", timeout);
+        Outcome outcome = ScenarioRun.play(WhatIf.of(design.facts()), List.of(List.of("stop-fails:web"))).getLast();
+
+        assertThat(outcome.downtimes().get("web").typical() / 1000).isBetween(measured - 3, measured + 3);
+        if (isRepeated) {
+            RuleVerdict.of(rule, design).finds(on().ofCase("membership").at("stonith-timeout").stating("60s", "102s")).everyFixRemoves();
+        } else {
+            RuleVerdict.of(rule, design).findsNothing();
+        }
     }
 }
