@@ -21,6 +21,10 @@ import org.quorate.export.corosync.CorosyncExporter;
 import org.quorate.finding.LeftOut;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.AgentName;
+import org.quorate.model.Cluster;
+import org.quorate.model.ClusterNode;
+import org.quorate.model.Design;
+import org.quorate.model.Topology;
 
 /// The exported CIB and corosync.conf, without the settings that name programs, files or devices.
 ///
@@ -51,7 +55,7 @@ record LabConfiguration(XmlElement cib, String corosync, Map<AgentName, AgentNam
             Map<AgentName, AgentName> agents = new HashMap<>();
             XmlElement cib = adapt(XmlText.parseWithStatus("cib.xml", exported.text()), plan.facts(), agents);
             CorosyncConf conf =
-                    CorosyncConfReader.read("corosync.conf", new CorosyncExporter().export(plan.design(), ExportOptions.DEFAULT).text());
+                    CorosyncConfReader.read("corosync.conf", new CorosyncExporter().export(withAddresses(plan), ExportOptions.DEFAULT).text());
             List<CorosyncConf.Item> sections = Stream.of("totem", "nodelist", "quorum").flatMap(name -> conf.sections(name).stream())
                     .flatMap(LabConfiguration::adapt).toList();
             List<LeftOut> always = new CibExporter().export(plan.design(), ExportOptions.DEFAULT).leftOut();
@@ -60,6 +64,17 @@ record LabConfiguration(XmlElement cib, String corosync, Map<AgentName, AgentNam
         } catch (UnusableFileException | IllegalArgumentException failure) {
             throw new IOException("The design cannot be exported for Pacemaker %s: %s".formatted(pacemaker, failure.getMessage()), failure);
         }
+    }
+
+    /// Adds the lab's addresses to the nodes that have none, and a name to a cluster without one. Corosync needs both.
+    private static Design withAddresses(LabPlan plan) {
+        Topology topology = plan.design().topology();
+        List<ClusterNode> nodes = LabMachine.of(plan.facts()).stream()
+                .flatMap(machine -> topology.find(machine.element(), ClusterNode.class).stream()
+                        .filter(node -> node.addresses().stream().allMatch(String::isBlank))
+                        .map(node -> node.withAddresses(machine.addresses().stream().map(LabMachine.Address::ip).toList()))).toList();
+        Cluster named = topology.cluster().name().isBlank() ? topology.cluster().withName("lab") : topology.cluster();
+        return plan.design().withTopology(topology.withElements(topology.elements().with(nodes)).withCluster(named));
     }
 
     private static Stream<CorosyncConf.Item> adapt(CorosyncConf.Item item) {

@@ -1,6 +1,7 @@
 package org.quorate.lab;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -62,13 +63,25 @@ record LabMachine(int number, String name, Role role, ElementId element, Optiona
                     Numbers.integer(remote.port()).orElseGet(() -> Integer.valueOf(Remote.DEFAULT_PORT))));
         }
         for (Node node : facts.nodes().clusterNodes()) {
-            List<String> written = facts.topology().find(node.element(), ClusterNode.class).map(ClusterNode::addresses)
-                    .filter(addresses -> !addresses.stream().allMatch(String::isEmpty)).orElse(List.of(node.name()));
+            List<String> written = addresses(facts, node, all.size());
             all.add(new LabMachine(all.size(), node.name(), Role.CLUSTER, node.element(), node.machine(),
                     IntStream.range(0, written.size()).filter(link -> !written.get(link).isEmpty())
                             .mapToObj(link -> Address.of(all.size(), link, written.get(link))).toList(), Optional.empty(), 0));
         }
         return List.copyOf(all);
+    }
+
+    /// Returns a cluster node's address on each link. A node without any gets test addresses, in the IP version of the other nodes.
+    private static List<String> addresses(Facts facts, Node node, int number) {
+        List<String> own = facts.topology().find(node.element(), ClusterNode.class).map(ClusterNode::addresses).orElse(List.of());
+        if (!own.stream().allMatch(String::isBlank)) {
+            return own;
+        }
+        List<String> model = facts.topology().all(ClusterNode.class).map(ClusterNode::addresses)
+                .max(Comparator.comparingInt(List::size)).orElse(List.of());
+        int links = Math.max(1, model.isEmpty() ? facts.topology().cluster().corosync().links().size() : model.size());
+        return IntStream.range(0, links).mapToObj(link -> link < model.size() && model.get(link).contains(":")
+                ? "2001:2:0:%x::%x".formatted(link, number + 1) : Address.of(number, link, "").ip()).toList();
     }
 
     static Optional<String> vmResource(Facts facts, Node node) {

@@ -11,6 +11,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.cib.XmlElement;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
@@ -89,5 +91,14 @@ class LabPlanTest {
     private Unavailable without(String... programs) {
         return new Computer("Linux", false, name -> !List.of(programs).contains(name), Optional::empty).unavailable(pair.facts())
                 .orElseThrow();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"[] | ring0_addr: 198.18.0.2", "[192.0.2.1, '2001:db8::1'] | ring1_addr: 2001:2:0:1::2"})
+    void theLabSuppliesMissingAddresses(String ofFirstNode, String expected) throws Exception {
+        String design = "quorate: 3\ncluster: {nodes: [{node: a, addresses: %s}, {node: b}]}".formatted(ofFirstNode);
+
+        assertThat(LabConfiguration.of(LabPlan.of(DesignText.parse("design", design).design()), "2.1.5").corosync())
+                .contains(expected, "cluster_name: lab");
     }
 }
