@@ -225,7 +225,7 @@ record Changes(Comparison comparison, Reasons reasons, AsFound found, Optional<S
     List<Html> applying(Rules rules) {
         return !arePending() ? List.of()
                 : new Applying(comparison, found.sources(), found.refuted())
-                        .section(Wording.doubted(found.all(), rules));
+                        .section(Wording.doubted(found.all(), rules, Facts.of(comparison.before().topology())));
     }
 
     /// The differences, where a renamed resource is one of them and not two.

@@ -215,7 +215,7 @@ public record Review(
     /// A sentence on the findings, accepted ones too, whose harm the predictions do not show.
     Optional<String> doubts() {
         return Wording.doubted(Stream.concat(result.findings().stream(), result.muted().stream().map(CheckResult.Muted::finding)).toList(),
-                rules).map("The predictions may be wrong: they may not include the impact of %s."::formatted);
+                rules, facts).map("The predictions may be wrong: they may not include the impact of %s."::formatted);
     }
 
     /// The nodes that have no way to be fenced although nothing has failed.

@@ -2,6 +2,7 @@ package org.quorate.report;
 
 import java.util.List;
 import java.util.Optional;
+import org.quorate.analysis.Facts;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
 import org.quorate.rules.Doubts;
@@ -33,8 +34,8 @@ final class Wording {
     }
 
     /// The rules of those findings that predictions do not follow, as a list in words.
-    static Optional<String> doubted(List<Finding> findings, Rules rules) {
-        return Optional.of(Doubts.among(findings, rules).stream().map(Finding::rule).distinct().toList()).filter(ids -> !ids.isEmpty())
+    static Optional<String> doubted(List<Finding> findings, Rules rules, Facts facts) {
+        return Optional.of(Doubts.among(findings, rules, facts).stream().map(Finding::rule).distinct().toList()).filter(ids -> !ids.isEmpty())
                 .map(Names::listed);
     }
 

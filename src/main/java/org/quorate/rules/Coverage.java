@@ -6,7 +6,8 @@ import org.quorate.finding.Severity;
 public enum Coverage {
     /// Errors and warnings are doubts.
     NONE,
-    /// Errors are doubts. Predictions show the impact of warnings, or the warnings affect no failure.
+    /// Errors are doubts. Predictions show the impact of warnings, or the warnings affect no failure. Showing a resource as
+    /// running on a node where it may not work does not show the impact.
     WARNINGS,
     /// Predictions show that a node cannot be fenced.
     FENCING,
@@ -17,7 +18,9 @@ public enum Coverage {
     /// Predictions show that a resource does not run.
     PLACEMENT,
     /// The finding is that a prediction misses a goal of the design, or that there is nothing to predict.
-    NOT_NEEDED;
+    NOT_NEEDED,
+    /// Findings of every severity are doubts.
+    NOT_EVEN_INFO;
 
     /// Returns the default for a rule. Predictions count votes, capacity and failure domains, so they cover warnings about these.
     static Coverage ofConcern(String concern) {
@@ -29,6 +32,7 @@ public enum Coverage {
 
     boolean isDoubt(Severity severity) {
         return switch (this) {
+            case NOT_EVEN_INFO -> true;
             case NONE -> severity != Severity.INFO;
             case WARNINGS -> severity == Severity.ERROR;
             case FENCING, QUORUM, DANGER, PLACEMENT, NOT_NEEDED -> false;

@@ -25,14 +25,14 @@ public final class Doubts {
         Set<String> rules = standard.checks().stream().filter(rule -> rule.coverage(facts).isDoubt(Severity.ERROR)).map(Rule::id)
                 .collect(Collectors.toSet());
         Design whole = AssumeNothingElse.none(design);
-        return among(checker.findings(whole, whole == design ? facts : Facts.of(whole.topology()), rules), standard).stream()
+        return among(checker.findings(whole, whole == design ? facts : Facts.of(whole.topology()), rules), standard, facts).stream()
                 .sorted(checker.worstFirst()).toList();
     }
 
     /// Those among findings. A team's own rules say what the team wants, and not what a cluster does.
-    public static List<Finding> among(List<Finding> findings, Rules standard) {
+    public static List<Finding> among(List<Finding> findings, Rules standard, Facts facts) {
         return findings.stream()
-                .filter(finding -> standard.check(finding.rule()).filter(rule -> rule.coverage().isDoubt(finding.severity())).isPresent()
+                .filter(finding -> standard.check(finding.rule()).filter(rule -> rule.coverage(facts).isDoubt(finding.severity())).isPresent()
                         && standard.page(finding.rule()).filter(page -> page.kind() == RulePage.Kind.CHECK).isPresent()).toList();
     }
 

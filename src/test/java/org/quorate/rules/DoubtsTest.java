@@ -10,6 +10,7 @@ import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Stated;
@@ -107,5 +108,24 @@ class DoubtsTest {
         assertThat(CheckAnswer.to(design).rules()).contains("QUO-20");
         assertThat(answer.partitions()).containsExactly("[node2] 1/2");
         assertThat(answer.doubts()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            REM-22 | resource create vm-mail ocf:heartbeat:VirtualDomain config=/etc/mail.xml
+            REM-22 | resource create web ocf:heartbeat:nginx; constraint location web prefers n1=50
+            REM-21 | resource create web ocf:heartbeat:nginx; constraint location web prefers app=50
+            REM-23 | resource create web ocf:heartbeat:nginx clone
+            RES-55 | resource create web ocf:heartbeat:nginx; resource create vip ocf:heartbeat:IPaddr2 ip=192.0.2.8; \
+                     constraint order vip then web
+            CAP-02 | resource utilization vm-app cpu=8; node utilization n1 cpu=4
+            CAP-06 | property set placement-strategy=utilization
+            """)
+    void aResourceThatIsPlacedWhereItMayNotWorkIsADoubt(String rule, String commands) {
+        assertThat(SimulateAnswer.typing("""
+                pcs cluster setup shop n1 n2 n3
+                pcs resource create vm-app ocf:heartbeat:VirtualDomain config=/etc/app.xml meta remote-node=app
+                pcs %s
+                """.formatted(commands.replace(";", "\npcs"))).doubts()).contains(rule);
     }
 }

@@ -27,7 +27,7 @@ final class PredictionLaw {
 
     static void hold(Design design, List<Finding> findings) {
         for (Finding error : findings.stream().filter(finding -> finding.severity() == Severity.ERROR).toList()) {
-            boolean isNamed = !Doubts.among(List.of(error), RULES).isEmpty();
+            boolean isNamed = !Doubts.among(List.of(error), RULES, Facts.of(design.topology())).isEmpty();
             assertThat(isNamed || isShown(Facts.of(design.topology()), error))
                     .as("predictions name or show %s %s", error.rule(), error.message()).isTrue();
         }

@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Element;
 import org.quorate.model.Primitive;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.Rule;
@@ -16,6 +17,11 @@ final class Cap02UtilizationNeedsStrategy implements Rule {
     @Override
     public String id() {
         return "CAP-02";
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.NONE;
     }
 
     @Override

@@ -12,6 +12,7 @@ import org.quorate.model.CibBoolean;
 import org.quorate.model.Element;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
@@ -24,6 +25,11 @@ final class Cap06VirtualDomainUtilization implements Rule {
     @Override
     public String id() {
         return "CAP-06";
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.NONE;
     }
 
     @Override

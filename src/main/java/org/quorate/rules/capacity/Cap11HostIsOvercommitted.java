@@ -16,6 +16,7 @@ import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.VirtualMachine;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
@@ -29,6 +30,11 @@ final class Cap11HostIsOvercommitted implements Rule {
     @Override
     public String id() {
         return "CAP-11";
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.NONE;
     }
 
     @Override

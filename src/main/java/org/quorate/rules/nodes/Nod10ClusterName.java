@@ -24,8 +24,8 @@ final class Nod10ClusterName implements Rule {
     }
 
     @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
+    public Coverage coverage(Facts facts) {
+        return facts.resources().clusterStorage().findAny().isPresent() ? Coverage.NONE : Coverage.WARNINGS;
     }
 
     @Override

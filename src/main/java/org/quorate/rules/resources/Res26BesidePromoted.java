@@ -11,7 +11,6 @@ import org.quorate.model.ColocationConstraint;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
-import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 
@@ -20,11 +19,6 @@ final class Res26BesidePromoted implements Rule {
     @Override
     public String id() {
         return "RES-26";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
     }
 
     @Override

@@ -21,7 +21,6 @@ import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Group;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
-import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 
@@ -31,11 +30,6 @@ final class Res55ServedTogether implements Rule {
     @Override
     public String id() {
         return "RES-55";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
     }
 
     @Override

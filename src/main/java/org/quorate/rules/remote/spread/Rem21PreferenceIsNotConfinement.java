@@ -11,7 +11,6 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Preferences;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Resource;
-import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
@@ -22,11 +21,6 @@ final class Rem21PreferenceIsNotConfinement implements Rule {
     @Override
     public String id() {
         return "REM-21";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
     }
 
     @Override

@@ -26,7 +26,7 @@ final class Rem22ResourcesSpread implements Rule {
 
     @Override
     public Coverage coverage() {
-        return Coverage.WARNINGS;
+        return Coverage.NOT_EVEN_INFO;
     }
 
     @Override

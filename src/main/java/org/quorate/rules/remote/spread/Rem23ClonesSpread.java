@@ -4,7 +4,6 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Preferences;
 import org.quorate.model.Clone;
-import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 
@@ -13,11 +12,6 @@ final class Rem23ClonesSpread implements Rule {
     @Override
     public String id() {
         return "REM-23";
-    }
-
-    @Override
-    public Coverage coverage() {
-        return Coverage.WARNINGS;
     }
 
     @Override
