@@ -44,7 +44,7 @@ final class PredictionLaw {
                             !whatIf.next(whatIf.running(), List.of(new Event.Fail(Part.of(node.element())))).warnings().isEmpty());
                     case PLACEMENT -> !Placement.estimate(facts).idle().isEmpty();
                     case NOT_NEEDED -> true;
-                    case NONE, WARNINGS -> false;
+                    case NONE, NOT_EVEN_INFO, WARNINGS -> false;
                 };
     }
 
