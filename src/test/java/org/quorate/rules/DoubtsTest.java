@@ -116,8 +116,7 @@ class DoubtsTest {
             REM-22 | resource create web ocf:heartbeat:nginx; constraint location web prefers n1=50
             REM-21 | resource create web ocf:heartbeat:nginx; constraint location web prefers app=50
             REM-23 | resource create web ocf:heartbeat:nginx clone
-            RES-55 | resource create web ocf:heartbeat:nginx; resource create vip ocf:heartbeat:IPaddr2 ip=192.0.2.8; \
-                     constraint order vip then web
+            RES-55 | resource create web ocf:heartbeat:nginx; resource create vip ocf:heartbeat:IPaddr2 ip=192.0.2.8
             CAP-02 | resource utilization vm-app cpu=8; node utilization n1 cpu=4
             CAP-06 | property set placement-strategy=utilization
             """)
