@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 
 /// `quorate lab test`
 @Command(name = "test", description = "Run each scenario of a design in a new lab, and print predicted beside observed. "
-        + "Exit with 1 if quorum, fencing or placement differ.", mixinStandardHelpOptions = true)
+        + "Exit with 1 if quorum, fencing, placement or interruptions differ.", mixinStandardHelpOptions = true)
 final class LabTestCommand implements Callable<Integer> {
 
     private final Streams streams;

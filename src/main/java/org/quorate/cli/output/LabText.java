@@ -50,6 +50,8 @@ public record LabText(TextOutput out) {
                 each.observed().map(LabText::fencing).orElse("not fenced"), each.agreement()));
         step.resources().stream().sorted(Comparator.comparing(each -> each.observed().downtime().orElse(Long.MAX_VALUE)))
                 .forEach(each -> row(table, each.resource(), place(each.predicted()), place(each.observed()), each.agreement()));
+        step.interruptions().forEach(each -> row(table, "Interruption of " + each.service(), listed(each.predicted(), "none"),
+                listed(each.observed(), "none"), each.agreement()));
         table.print(out);
         out.paragraph();
         if (out.isVerbose() && !step.predicted().events().isEmpty()) {

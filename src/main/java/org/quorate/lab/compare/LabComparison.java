@@ -19,6 +19,7 @@ import org.quorate.simulate.schedule.LiveClusterState;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.placement.Engine;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
@@ -43,6 +44,8 @@ public final class LabComparison {
         whatIf = cib.filter(_ -> start.resources().stream().anyMatch(row -> row.agreement() != Agreement.SAME))
                 .map(live -> WhatIf.now(facts, Engine.BUILT_IN, LiveClusterState.of(facts, live))).orElse(fresh);
         condition = whatIf.running();
+        earlier = start.resources().stream()
+                .map(row -> new StepComparison.ResourceRow(row.resource(), row.observed(), row.observed(), Agreement.SAME)).toList();
     }
 
     /// Begins with a lab that has just started, and predicts for the Pacemaker release that it runs.
@@ -80,7 +83,8 @@ public final class LabComparison {
         List<StepComparison.ResourceRow> rows = facts.topology().all(Primitive.class)
                 .filter(each -> !each.isFenceDevice() && !(facts.resources().outermost(each) instanceof Bundle))
                 .map(each -> row(each.name(), outcome, observed)).toList();
-        return new StepComparison(outcome, observed, fencing, new Ties(facts, outcome, earlier).mark(rows));
+        return new StepComparison(outcome, observed, fencing, new Ties(facts, outcome, earlier).mark(rows),
+                new Interruptions(outcome, observed, earlier).rows(Services.of(facts)));
     }
 
     /// With `reconnect_interval`, Pacemaker keeps fencing a remote node that was lost in an earlier step.

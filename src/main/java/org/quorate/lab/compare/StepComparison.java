@@ -1,13 +1,14 @@
 package org.quorate.lab.compare;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.quorate.lab.LabState;
 import org.quorate.simulate.whatif.Outcome;
 
 /// The predicted and observed results of one step. Times are in ms, and never count as a difference.
-public record StepComparison(Outcome predicted, LabState observed, List<FencingRow> fencing, List<ResourceRow> resources) {
+public record StepComparison(Outcome predicted, LabState observed, List<FencingRow> fencing, List<ResourceRow> resources,
+        List<InterruptionRow> interruptions) {
 
     public record FencingRow(String node, Optional<LabState.Fenced> predicted, Optional<LabState.Fenced> observed) {
 
@@ -30,6 +31,9 @@ public record StepComparison(Outcome predicted, LabState observed, List<FencingR
 
     public record ResourceRow(String resource, Place predicted, Place observed, Agreement agreement) {}
 
+    /// The nodes on which a service fails, is stopped or is demoted.
+    public record InterruptionRow(String service, List<String> predicted, List<String> observed, Agreement agreement) {}
+
     /// Returns the nodes that have quorum at the end.
     public List<String> predictedQuorum() {
         return predicted.partitions().stream().filter(each -> each.quorate() && each.acts()).flatMap(each -> each.nodes().stream())
@@ -46,8 +50,17 @@ public record StepComparison(Outcome predicted, LabState observed, List<FencingR
         return Agreement.of(predictedQuorum().equals(observedQuorum()));
     }
 
+    /// Names the results that differ, such as `fencing of node1`.
+    public List<String> differences() {
+        List<String> all = new ArrayList<>(quorum() == Agreement.DIFFERENT ? List.of("quorum") : List.of());
+        fencing.stream().filter(row -> row.agreement() == Agreement.DIFFERENT).forEach(row -> all.add("fencing of " + row.node()));
+        resources.stream().filter(row -> row.agreement() == Agreement.DIFFERENT).forEach(row -> all.add("placement of " + row.resource()));
+        interruptions.stream().filter(row -> row.agreement() == Agreement.DIFFERENT)
+                .forEach(row -> all.add("interruption of " + row.service()));
+        return all;
+    }
+
     public boolean agrees() {
-        return quorum() == Agreement.SAME && Stream.concat(fencing.stream().map(FencingRow::agreement),
-                resources.stream().map(ResourceRow::agreement)).noneMatch(Agreement.DIFFERENT::equals);
+        return differences().isEmpty();
     }
 }

@@ -67,6 +67,21 @@ class LabComparisonTest {
         assertThat(step.resources()).extracting(StepComparison.ResourceRow::agreement).containsOnly(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"join, STOPPING, a, false", "join, CRASHED, a, false", "join, STOPPING, b, true", "crash:second, CRASHED, a, true",
+            "crash:second, OPERATION_FAILED, a, false"})
+    void interruptionsCountAlthoughThePlacementIsTheSame(String event, Observation.Kind kind, String node, boolean agrees) throws Exception {
+        String monitored = DESIGN.replace("second, agent", "second, operations: [{name: monitor, interval: 10s}], agent");
+        Facts facts = Facts.of(DesignText.parse("design", monitored).design().topology());
+        LabState start = state(facts, List.of("a", "b", "c", "d"), true, 0, "a", "a");
+        LabState after = new LabState(0, true, start.outage(), start.partitions(), start.nodes(), start.instances(), List.of(),
+                List.of(new Observation(0, kind, node, "second")), List.of());
+
+        StepComparison step = new LabComparison(facts, start, Optional.empty()).next(List.of(WhatIf.of(facts).words().event(event)), after);
+
+        assertThat(step.differences()).isEqualTo(agrees ? List.of() : List.of("interruption of both"));
+    }
+
     @Test
     void aStopWithoutQuorumCountsFromTheSplit() {
         LabState state = new LabState(0, true, Facts.of(Designs.cluster().design().topology()).faultTree().outage(List.of()), List.of(),
@@ -82,7 +97,8 @@ class LabComparisonTest {
                 List.of(new LabState.Partition(members, members.size(), 3, quorate)),
                 List.of(), Stream.concat(Stream.ofNullable(first).map(node -> new LabState.Instance("first", node, false)),
                         Stream.ofNullable(second).map(node -> new LabState.Instance("second", node, false))).toList(),
-                level == 0 ? List.of() : List.of(new LabState.Fenced("a", true, Optional.of(level), List.of("fence"), 999_000)), List.of(),
+                level == 0 ? List.of() : List.of(new LabState.Fenced("a", true, Optional.of(level), List.of("fence"), 999_000)),
+                members.contains("a") ? List.of() : List.of(new Observation(0, Observation.Kind.CRASHED, "a", "first")),
                 List.of());
     }
 }

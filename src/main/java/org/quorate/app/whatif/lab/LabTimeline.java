@@ -1,6 +1,5 @@
 package org.quorate.app.whatif.lab;
 
-import java.util.ArrayList;
 import java.util.List;
 import javafx.geometry.Insets;
 import javafx.geometry.Pos;
@@ -94,15 +93,11 @@ final class LabTimeline extends VBox {
     }
 
     private static String verdict(StepComparison step) {
-        List<String> differences = new ArrayList<>(step.quorum() == Agreement.DIFFERENT ? List.of("quorum") : List.of());
-        step.fencing().stream().filter(row -> row.agreement() == Agreement.DIFFERENT)
-                .forEach(row -> differences.add("fencing of " + row.node()));
-        step.resources().stream().filter(row -> row.agreement() == Agreement.DIFFERENT)
-                .forEach(row -> differences.add("placement of " + row.resource()));
+        List<String> differences = step.differences();
         if (!differences.isEmpty()) {
             return "The cluster is stable, and differs from the prediction: %s.".formatted(Names.listed(differences, 4));
         }
-        return "The cluster is stable. Quorum, fencing and placement are as predicted"
+        return "The cluster is stable. Quorum, fencing, placement and interruptions are as predicted"
                 + (step.resources().stream().anyMatch(row -> row.agreement() == Agreement.TIE) ? ", except between nodes of equal score."
                         : ".");
     }
