@@ -68,7 +68,8 @@ record Outcomes(Failures before, Failures after, Set<String> services, Map<Strin
             boolean isWorse = !added.lost().isEmpty() || !added.isNone() && now.weight() >= old.weight();
             Outcome outcome = new Outcome(earlier.orElse(Harm.NONE), harm, now, isWorse);
             if (!old.equals(now) && outcome.counts()) {
-                found.add(outcome.consequence(Consequence.OF_SINGLE + name, "If %s%s fails".formatted(name, earlier.isEmpty() ? " (new)" : ""),
+                found.add(outcome.consequence(Consequence.OF_SINGLE + name,
+                        "If %s%s fails".formatted(name, earlier.isEmpty() ? " (new)" : ""),
                         List.of(after.element(name))));
             }
         });

@@ -69,8 +69,9 @@ public record Survival(String what, String before, String now, int trend) {
         for (String service : outcomes.services()) {
             Both stopped = Both.of(before, now, harm -> harm.lost().contains(service));
             if (!stopped.isNone()) {
-                alike.computeIfAbsent(List.of(stopped.before().size(), stopped.now().size(), stopped.trend(regressions)), _ -> new LinkedHashMap<>()).put(service,
-                        stopped);
+                alike.computeIfAbsent(List.of(stopped.before().size(), stopped.now().size(), stopped.trend(regressions)),
+                        _ -> new LinkedHashMap<>()).put(service,
+                                stopped);
             }
         }
         alike.values().forEach(group -> rows.add(group.values().iterator().next()

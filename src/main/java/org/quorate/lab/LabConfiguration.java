@@ -55,7 +55,8 @@ record LabConfiguration(XmlElement cib, String corosync, Map<AgentName, AgentNam
             Map<AgentName, AgentName> agents = new HashMap<>();
             XmlElement cib = adapt(XmlText.parseWithStatus("cib.xml", exported.text()), plan.facts(), agents);
             CorosyncConf conf =
-                    CorosyncConfReader.read("corosync.conf", new CorosyncExporter().export(withAddresses(plan), ExportOptions.DEFAULT).text());
+                    CorosyncConfReader.read("corosync.conf",
+                            new CorosyncExporter().export(withAddresses(plan), ExportOptions.DEFAULT).text());
             List<CorosyncConf.Item> sections = Stream.of("totem", "nodelist", "quorum").flatMap(name -> conf.sections(name).stream())
                     .flatMap(LabConfiguration::adapt).toList();
             List<LeftOut> always = new CibExporter().export(plan.design(), ExportOptions.DEFAULT).leftOut();

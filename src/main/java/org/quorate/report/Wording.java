@@ -35,7 +35,8 @@ final class Wording {
 
     /// The rules of those findings that predictions do not follow, as a list in words.
     static Optional<String> doubted(List<Finding> findings, Rules rules, Facts facts) {
-        return Optional.of(Doubts.among(findings, rules, facts).stream().map(Finding::rule).distinct().toList()).filter(ids -> !ids.isEmpty())
+        return Optional.of(Doubts.among(findings, rules, facts).stream().map(Finding::rule).distinct().toList())
+                .filter(ids -> !ids.isEmpty())
                 .map(Names::listed);
     }
 

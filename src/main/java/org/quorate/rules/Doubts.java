@@ -32,7 +32,8 @@ public final class Doubts {
     /// Those among findings. A team's own rules say what the team wants, and not what a cluster does.
     public static List<Finding> among(List<Finding> findings, Rules standard, Facts facts) {
         return findings.stream()
-                .filter(finding -> standard.check(finding.rule()).filter(rule -> rule.coverage(facts).isDoubt(finding.severity())).isPresent()
+                .filter(finding -> standard.check(finding.rule()).filter(rule -> rule.coverage(facts).isDoubt(finding.severity()))
+                        .isPresent()
                         && standard.page(finding.rule()).filter(page -> page.kind() == RulePage.Kind.CHECK).isPresent()).toList();
     }
 

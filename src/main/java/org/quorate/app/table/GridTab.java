@@ -315,7 +315,8 @@ public final class GridTab implements TableTab {
     private void openMenu(ContextMenuEvent event) {
         event.consume();
         if (probe.isPresent()) {
-            context.selection().primary().ifPresent(object -> probe.orElseThrow().menu(BoxId.of(object), event.getScreenX(), event.getScreenY()));
+            context.selection().primary()
+                    .ifPresent(object -> probe.orElseThrow().menu(BoxId.of(object), event.getScreenX(), event.getScreenY()));
             return;
         }
         if (menu == null) {

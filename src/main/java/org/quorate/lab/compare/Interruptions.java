@@ -49,7 +49,8 @@ record Interruptions(Outcome predicted, LabState observed, List<StepComparison.R
     private Stream<String> observedNodes(StepComparison.ResourceRow member) {
         Set<String> running = new HashSet<>(member.observed().nodes());
         nodes(member, Set.of(Observation.Kind.MIGRATED)).forEach(running::add);
-        return nodes(member, Set.of(Observation.Kind.CRASHED, Observation.Kind.STOPPING, Observation.Kind.DEMOTED)).filter(running::contains);
+        return nodes(member, Set.of(Observation.Kind.CRASHED, Observation.Kind.STOPPING, Observation.Kind.DEMOTED))
+                .filter(running::contains);
     }
 
     private Stream<String> nodes(StepComparison.ResourceRow member, Set<Observation.Kind> kinds) {

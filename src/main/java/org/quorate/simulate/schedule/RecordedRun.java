@@ -17,7 +17,8 @@ public final class RecordedRun {
     private RecordedRun(ClusterState state, Predicate<Item> outermost, Set<String> dependents) {
         isSubject = item -> outermost.test(outermost(item));
         SchedulingProblem problem = state.hasRun() ? state.problem().in(state) : state.problem();
-        work = new Work(problem, state, problem.recording(state, isSubject.or(item -> dependents.contains(outermost(item).id))), problem.rules);
+        work = new Work(problem, state, problem.recording(state, isSubject.or(item -> dependents.contains(outermost(item).id))),
+                problem.rules);
         assignment = Scheduler.run(work);
     }
 

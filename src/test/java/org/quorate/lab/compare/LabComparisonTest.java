@@ -70,7 +70,8 @@ class LabComparisonTest {
     @ParameterizedTest
     @CsvSource({"join, STOPPING, a, false", "join, CRASHED, a, false", "join, STOPPING, b, true", "crash:second, CRASHED, a, true",
             "crash:second, OPERATION_FAILED, a, false"})
-    void interruptionsCountAlthoughThePlacementIsTheSame(String event, Observation.Kind kind, String node, boolean agrees) throws Exception {
+    void interruptionsCountAlthoughThePlacementIsTheSame(String event, Observation.Kind kind, String node, boolean agrees)
+            throws Exception {
         String monitored = DESIGN.replace("second, agent", "second, operations: [{name: monitor, interval: 10s}], agent");
         Facts facts = Facts.of(DesignText.parse("design", monitored).design().topology());
         LabState start = state(facts, List.of("a", "b", "c", "d"), true, 0, "a", "a");

@@ -185,7 +185,8 @@ class ExplainerTest {
 
     @Test
     void aDependentsLocationConstraintIsTheCauseForBothResources() throws Exception {
-        Facts facts = Facts.of(DesignText.parse("ping", Files.readString(Path.of("src/test/resources/simulate/ping.yaml"))).design().topology());
+        Facts facts =
+                Facts.of(DesignText.parse("ping", Files.readString(Path.of("src/test/resources/simulate/ping.yaml"))).design().topology());
         Explainer explainer = Explainer.of(facts);
         Answer mail = explainer.explain("mail").orElseThrow().placement();
         Answer drbd = explainer.explain("drbd1-clone").orElseThrow().promotion().orElseThrow();

@@ -153,7 +153,8 @@ class ReplicationTest {
     @Test
     void aRunningAddressDoesNotHideAMissingPrimary() {
         Design design = Workloads.load("hana-scale-up");
-        assertThat(ServiceImpact.of(Play.engine(design), play(design, "standby:hana2 hana1 unstandby:hana2")).services(ServiceResult.State.UNPROMOTED)).flatExtracting(ServiceResult::down)
+        assertThat(ServiceImpact.of(Play.engine(design), play(design, "standby:hana2 hana1 unstandby:hana2"))
+                .services(ServiceResult.State.UNPROMOTED)).flatExtracting(ServiceResult::down)
                 .containsExactly("hana");
     }
 
