@@ -54,14 +54,14 @@ final class ResourceMoves {
 
     List<ResourceMove> all() {
         Optional<Startup> reported = reported();
-        Startup started = reported.orElseGet(() -> FreshStart.of(before).startup());
+        Startup started = reported.orElseGet(() -> FreshStart.unblocked(before).startup());
         Map<String, Places> from = places(started.state());
         Optional<Startup> cleared = ChangeScript.beforeThePush(before.topology(), after.topology())
                 .map(topology -> SchedulingProblem.of(Facts.of(topology)))
                 .map(problem -> reported.isPresent() ? Startup.asReported(started.given(problem)) : started.changedTo(problem));
         Map<String, Places> meanwhile = cleared.map(rest -> places(rest.state())).orElse(from);
         Set<String> changed = changed();
-        ClusterState pushed = cleared.orElse(started).given(FreshStart.of(after).problem()).restarting(changed);
+        ClusterState pushed = cleared.orElse(started).given(FreshStart.unblocked(after).problem()).restarting(changed);
         Assignment first = Scheduler.assign(pushed.problem(), pushed);
         Map<String, Places> to = places(reported.isPresent() ? Startup.asReported(pushed).state() : pushed.settled());
         Map<String, String> restarts = restarts(pushed.problem(), first, changed);
@@ -79,7 +79,7 @@ final class ResourceMoves {
             return Optional.of(LiveClusterState.asReported(before, cib).start());
         }
         return permanentScores(after).containsAll(permanentScores(before)) ? Optional.empty()
-                : Optional.of(Startup.asReported(ClusterState.fresh(FreshStart.of(before).problem())));
+                : Optional.of(Startup.asReported(ClusterState.fresh(FreshStart.unblocked(before).problem())));
     }
 
     private static Set<List<Object>> permanentScores(Facts facts) {

@@ -53,10 +53,11 @@ public final class StartState {
     }
 
     Placement placement() {
-        return imported().map(StartState::placement).orElseGet(() -> {
-            FreshStart fresh = FreshStart.of(facts);
-            return Placement.of(fresh.problem(), fresh.startup().assignment());
-        });
+        return imported().map(StartState::placement).orElseGet(() -> placement(FreshStart.of(facts)));
+    }
+
+    private static Placement placement(FreshStart fresh) {
+        return Placement.of(fresh.problem(), fresh.startup().assignment());
     }
 
     private static Placement placement(LiveClusterState live) {
@@ -87,7 +88,7 @@ public final class StartState {
 
     private boolean isHealthy(Status known) {
         return facts.keep(Health.class, () -> new Health(!hasTrouble(known.cib()) && live(known).off().isEmpty()
-                && running(placement(live(known))).equals(running(Placement.estimate(facts.withoutStatus()))))).isGood();
+                && running(placement(live(known))).equals(running(placement(FreshStart.unblocked(facts)))))).isGood();
     }
 
     private static Set<String> running(Placement placement) {

@@ -19,7 +19,8 @@ import org.quorate.simulate.schedule.SchedulingProblem;
 final class StopChains {
 
     /// Reasons that affect many resources at once. The scheduler then names no prerequisite, even if one is stopped.
-    private static final Set<Reason> SHARED = Set.of(Reason.NO_FENCING_DEVICE, Reason.STOP_ALL, Reason.NO_NODE, Reason.QUORUM,
+    private static final Set<Reason> SHARED = Set.of(Reason.STARTUP_FENCING, Reason.UNFENCING,
+            Reason.NO_FENCING_DEVICE, Reason.STOP_ALL, Reason.NO_NODE, Reason.QUORUM,
             Reason.FENCING, Reason.UNFENCED, Reason.HELD, Reason.PENDING);
 
     private final SchedulingProblem problem;

@@ -140,6 +140,9 @@ public final class OutcomeText {
     }
 
     private static String partition(PartitionOutcome partition, String verb) {
+        if (partition.quorate() && !partition.acts()) {
+            return "LOST when SBD resets %s (until then: %s)".formatted(Names.listed(partition.nodes(), NAMED), partition.reason().text());
+        }
         return "%s%s (%s)%s".formatted(partition.quorate() ? verb : "LOST on ", Names.listed(partition.nodes(), NAMED),
                 partition.reason().text(),
                 partition.acts() && !partition.quorate() ? ", but resources continue (no-quorum-policy=ignore)" : "");

@@ -10,6 +10,7 @@ import org.quorate.model.ClusterNode;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.Rule;
+import org.quorate.simulate.schedule.StartupFencing;
 import org.quorate.text.Names;
 
 final class Nod14BothFilesAgree implements Rule {
@@ -34,10 +35,15 @@ final class Nod14BothFilesAgree implements Rule {
     }
 
     private static Problem problem(Facts facts, ClusterNode node) {
-        Problem problem = Problem.of("Node %s is in the CIB but not in corosync.conf.".formatted(node.name()), node.id())
+        boolean blocksStart = StartupFencing.failsFor(facts, node);
+        String impact = blocksStart ? " At a cold start, Pacemaker must fence the node. No device can, so services do not start." : "";
+        Problem problem = Problem.of("Node %s is in the CIB but not in corosync.conf.%s".formatted(node.name(), impact), node.id())
                 .withCase("only-in-cib")
                 .because("The node cannot join. If it has left the cluster, run crm_node --remove %s.".formatted(node.name()))
                 .because("If the node was renamed, update the CIB. If it is new, add its addresses.");
+        if (blocksStart) {
+            return problem.as(Severity.ERROR);
+        }
         Optional<FenceDevice> device = facts.fencing().devices().stream()
                 .filter(each -> each.enabled() && each.reach(node.name()) == FenceDevice.Reach.YES).findFirst();
         List<String> open = facts.nodes().clusterNodes().stream().filter(member -> !facts.fencing().isCovered(member))

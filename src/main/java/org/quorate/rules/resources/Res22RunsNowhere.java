@@ -40,8 +40,7 @@ final class Res22RunsNowhere implements Rule {
     /// what other rules speak of, or an operator does at run time
     private static final Set<Reason> ELSEWHERE =
             Set.of(Reason.UNNOTIFIED, Reason.UNNAMED, Reason.MISCONFIGURED, Reason.NO_FENCING_DEVICE, Reason.UNMANAGED, Reason.STOP_ALL,
-                    Reason.TICKET,
-                    Reason.LOCKED,
+                    Reason.TICKET, Reason.LOCKED, Reason.STARTUP_FENCING, Reason.UNFENCING,
                     Reason.INSTANCES, Reason.CIRCLE, Reason.DEADLOCK, Reason.QUORUM, Reason.FENCING, Reason.UNFENCED, Reason.HELD,
                     Reason.PENDING);
 

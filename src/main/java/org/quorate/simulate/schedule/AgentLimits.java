@@ -2,6 +2,7 @@ package org.quorate.simulate.schedule;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import org.quorate.analysis.AgentNeeds;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.ReplicaSet;
 import org.quorate.model.Clone;
+import org.quorate.model.ElementId;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
@@ -24,13 +26,19 @@ final class AgentLimits {
     private AgentLimits() {
     }
 
-    static Topology in(Facts facts) {
+    /// @param blocked further resources that cannot start, by name
+    static Topology in(Facts facts, Map<String, Reason> blocked) {
         Topology topology = withReplicas(facts);
-        List<Resource> limited = topology.all(Primitive.class).flatMap(primitive -> refusal(facts, primitive)
-                .map(reason -> withMeta(withMeta(primitive, "target-role", "Stopped"), ResourceReading.REFUSAL, reason.name()))
-                .or(() -> fewerPromoted(facts, primitive))
-                .stream()).toList();
-        return limited.isEmpty() ? topology : topology.withElements(topology.elements().with(limited));
+        Map<ElementId, Resource> limited = new LinkedHashMap<>();
+        topology.all(Primitive.class).flatMap(primitive -> refusal(facts, primitive).map(reason -> stopped(primitive, reason))
+                .or(() -> fewerPromoted(facts, primitive)).stream()).forEach(each -> limited.put(each.id(), each));
+        blocked.forEach((name, reason) -> topology.named(Resource.class, name)
+                .ifPresent(each -> limited.putIfAbsent(each.id(), stopped(each, reason))));
+        return limited.isEmpty() ? topology : topology.withElements(topology.elements().with(List.copyOf(limited.values())));
+    }
+
+    private static Resource stopped(Resource resource, Reason reason) {
+        return withMeta(withMeta(resource, "target-role", "Stopped"), ResourceReading.REFUSAL, reason.name());
     }
 
     private static Topology withReplicas(Facts facts) {

@@ -1,6 +1,7 @@
 package org.quorate.simulate.schedule;
 
 import java.lang.ref.SoftReference;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.Facts;
 
@@ -8,6 +9,16 @@ import org.quorate.analysis.Facts;
 public record FreshStart(SchedulingProblem problem, Startup startup) {
 
     public static FreshStart of(Facts facts) {
+        FreshStart planned = unblocked(facts);
+        Map<String, Reason> blocked = StartupFencing.blocked(facts, planned.problem());
+        return blocked.isEmpty() ? planned : facts.keep(FreshStart.class, () -> {
+            SchedulingProblem problem = ProblemReading.fresh(SchedulingProblem.cib(facts, blocked), facts.agents());
+            return new FreshStart(problem, Startup.of(problem));
+        });
+    }
+
+    /// The same for a cluster that is already past its [StartupFencing].
+    public static FreshStart unblocked(Facts facts) {
         return facts.keep(Cache.class, Cache::new).get(facts);
     }
 

@@ -104,7 +104,11 @@ public final class SchedulingProblem {
 
     /// The CIB of a design as a running cluster has it, without a status.
     static XmlElement cib(Facts facts) {
-        XmlElement configuration = CibOutline.of(withVersion(running(facts, AgentLimits.in(facts)), facts.version()), NodeIds.of(facts.topology())).configuration();
+        return cib(facts, Map.of());
+    }
+
+    static XmlElement cib(Facts facts, Map<String, Reason> blocked) {
+        XmlElement configuration = CibOutline.of(withVersion(running(facts, AgentLimits.in(facts, blocked)), facts.version()), NodeIds.of(facts.topology())).configuration();
         Map<String, String> attributes = new HashMap<>();
         facts.topology().cluster().validateWith().ifPresent(name -> attributes.put("validate-with", name));
         attributes.put("crm_feature_set", facts.version().isAtLeast("3") ? "3.20.0" : "3.16.0");

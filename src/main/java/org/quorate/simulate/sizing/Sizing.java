@@ -44,7 +44,7 @@ public record Sizing(int members, int memberLimit, Optional<Votes> votes, Option
     }
 
     private static Startup start(Facts facts) {
-        return FreshStart.of(Placement.startable(facts.withoutStatus())).startup();
+        return FreshStart.unblocked(Placement.startable(facts.withoutStatus())).startup();
     }
 
     /// Returns the same figures with another placement.

@@ -50,6 +50,7 @@ final class Effects {
     private final List<Services.Unit> units;
     private final ActiveMembers expected;
     private final boolean needsOutcome;
+    private final boolean isLoose;
     private final SpareCapacity capacity;
     /// fence devices of which no constraint speaks together with something else: whether they run changes nothing for services
     private final Set<String> devices;
@@ -75,6 +76,7 @@ final class Effects {
         units = Services.of(facts).units().stream().filter(unit -> unit.members().stream().anyMatch(expected::runs)).toList();
         services = units.stream().map(Services.Unit::name).toList();
         capacity = new SpareCapacity(facts, units.stream().map(Services.Unit::resource).toList());
+        isLoose = LoneNodes.isLoose(facts);
         lone = new LoneNodes(facts, services, this::planned);
     }
 
@@ -145,7 +147,8 @@ final class Effects {
     }
 
     private BitSet lost(Situation situation) {
-        Situation asked = situation.without(devices);
+        // a stopped device changes the balance of the nodes, which matters where a move can block or displace a service
+        Situation asked = isLoose && (situation.stuck().isEmpty() || !situation.quorum()) ? situation.without(devices) : situation;
         return lone.lost(asked).orElseGet(() -> planned(asked));
     }
 

@@ -113,7 +113,7 @@ final class LoneNodes {
     }
 
     /// Whether no resource depends on the space that another one leaves.
-    private static boolean isLoose(Facts facts) {
+    static boolean isLoose(Facts facts) {
         return facts.topology().cluster().property("placement-strategy").filter(strategy -> !strategy.equals("default")).isEmpty()
                 && facts.colocations().all().stream().noneMatch(each -> each.weight() < 0)
                 && facts.resources().all().noneMatch(each -> each instanceof Bundle || NvSet.names(each.metaAttributes(), "container"));

@@ -32,7 +32,7 @@ final class SchedulerWords {
             case CIRCLE -> "circle";
             case DEADLOCK -> "deadlock";
             case GUEST -> "machine-down";
-            case FENCING -> "starts-wait";
+            case FENCING, STARTUP_FENCING, UNFENCING -> "starts-wait";
             case UNFENCED -> "may-still-run";
             case HELD -> "held";
             case PENDING -> "node-joining";

@@ -1,0 +1,170 @@
+package org.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.Designs;
+import org.quorate.analysis.Part;
+import org.quorate.app.whatif.play.ImpactSummary;
+import org.quorate.designfile.DesignText;
+import org.quorate.designfile.yaml.Comments;
+import org.quorate.model.Design;
+import org.quorate.model.Settings;
+import org.quorate.rules.Rules;
+import org.quorate.simulate.sweep.FailureTrials;
+import org.quorate.simulate.sweep.SingleFailure;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.Play;
+import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.Workloads;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.impact.ImpactStage;
+import org.quorate.simulate.whatif.impact.ServiceResult;
+
+/// For the same start state and failure, a figure has one value in every output.
+class OneFigureLawTest {
+
+    private static final int SEEDS = Integer.getInteger("quorate.seeds", 40);
+
+    static IntStream seeds() {
+        return IntStream.range(0, SEEDS);
+    }
+
+    static IntStream fewSeeds() {
+        return IntStream.range(0, SEEDS / 8);
+    }
+
+    /// The shortcuts of a sweep also serve `diff`, the report and the weak points.
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aSweepLosesTheServicesThatAPredictionLoses(int seed) {
+        assertSameLosses(random(seed), new Random(seed));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ensa2", "gfs2-kvm-guests", "hana-scale-out", "hana-scale-up", "lustre-remotes", "nfs-drbd", "openstack-compute", "postgresql-paf", "sqlserver-ag"})
+    void thatAlsoHoldsForReplicasAndClusterStorage(String workload) {
+        assertSameLosses(Workloads.load(workload), new Random(1));
+    }
+
+    private static void assertSameLosses(Design design, Random random) {
+        WhatIf whatIf = Play.engine(design);
+        FailureTrials trials = new FailureTrials(whatIf.facts(), whatIf);
+        List<Part> parts = trials.candidates();
+        for (Part part : parts) {
+            for (List<Part> failed : List.of(List.of(part), List.of(part, parts.get(random.nextInt(parts.size()))))) {
+                Outcome outcome = whatIf.next(whatIf.running(), failed.stream().<Event>map(Event.Fail::new).toList());
+                assertThat(trials.failure(failed).lost()).as("%s", failed)
+                        .isEqualTo(ImpactStage.after(whatIf, outcome).stream().filter(ServiceResult::isDown).map(ServiceResult::name).toList());
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("fewSeeds")
+    void commandsPrintTheSameFigures(int seed, @TempDir Path folder) throws IOException {
+        Design design = withoutErrors(random(seed));
+        String file = Files.writeString(folder.resolve("design.yaml"), DesignText.print(design, Comments.NONE)).toString();
+        WhatIf whatIf = Play.engine(design);
+        int slowest = 0;
+        for (Part part : new FailureTrials(whatIf.facts(), whatIf).candidates()) {
+            String verdict = ImpactSummary.of(whatIf, List.of(), SingleFailure.of(whatIf, part).outcome()).verdict();
+            int seconds = figure(verdict, "down for about (?:\\d+ to )?(\\d+)");
+            if (seconds > slowest) {
+                slowest = seconds;
+                assertThat(Answer.to("simulate", file, "--fail", whatIf.words().of(part)).out()).contains(verdict);
+            }
+        }
+        assertSummaries(file, slowest);
+    }
+
+    @Test
+    void aFailureThatStopsOneServiceCanBeTheSlowestFailoverOfAnother() {
+        assertSummaries("samples/three-node-remotes-guests.yaml", 171);
+    }
+
+    @Test
+    @Tag("wording")
+    void aNodeThatSbdResetsDoesNotKeepQuorum() {
+        Design design = Designs.cluster().hosts(2).quorum("two_node", "1").sbd().property("stonith-watchdog-timeout", "10").design();
+        assertThat(Answer.typing(DesignText.print(design, Comments.NONE), "simulate", "-", "--fail", "host1").out())
+                .contains("has no quorum", "Quorum: LOST");
+    }
+
+    private static void assertSummaries(String file, int slowest) {
+        String sweep = Answer.to("sweep", file).out();
+        String report = Answer.to("export", file, "--format", "report").out().replaceAll("<[^>]*>", "");
+        assertThat(figure(sweep, "for up to about (\\d+)")).isEqualTo(slowest);
+        assertThat(figure(report, "Slowest automatic failover: .*?down for about (?:\\d+ to )?(\\d+)")).isEqualTo(slowest);
+        String outages = "(\\d+) of \\d+ single failures leaves? services";
+        assertThat(figure(report, outages)).isEqualTo(figure(sweep, outages));
+    }
+
+    /// A report on a design with errors has no summary of failovers.
+    private static Design withoutErrors(Design design) {
+        Map<String, String> severities = new HashMap<>();
+        Rules.standard().checks().forEach(rule -> severities.put(rule.id(), "off"));
+        return design.withSettings(new Settings(List.of(), severities));
+    }
+
+    /// Returns 0 if the text has no such figure.
+    private static int figure(String text, String pattern) {
+        return Pattern.compile(pattern).matcher(text).results().mapToInt(each -> Integer.parseInt(each.group(1))).findFirst().orElse(0);
+    }
+
+    private static Design random(int seed) {
+        Random random = new Random(seed * 7919L);
+        int hosts = 3 + random.nextInt(3);
+        Designs designs = Designs.cluster().hosts(hosts).fenceEach().rack("rack0").rack("rack1").rack("rack2")
+                .property("no-quorum-policy", List.of("stop", "freeze", "demote").get(random.nextInt(3)))
+                .resourceDefault("resource-stickiness", random.nextBoolean() ? "0" : "100");
+        List<String> nodes = new ArrayList<>();
+        for (int i = 1; i <= hosts; i++) {
+            designs = designs.place("host" + i, "rack" + random.nextInt(3));
+            nodes.add("node" + i);
+        }
+        for (int i = random.nextInt(4); i > 0; i--) {
+            String node = "extra" + i;
+            designs = random.nextBoolean() ? designs.guest("vm" + i, node) : designs.remote(node).fenceAt("fence-" + node, "fence_ipmilan", node);
+            nodes.add(node);
+        }
+        for (int i = 0; i < 5; i++) {
+            String name = "service" + i;
+            designs = withService(designs, name, random);
+            designs = switch (random.nextInt(i == 0 ? 2 : 5)) {
+                case 0 -> designs.confine(name, nodes.get(random.nextInt(nodes.size())));
+                case 2 -> designs.order("service" + random.nextInt(i), name);
+                case 3 -> designs.colocation(name, "service" + random.nextInt(i), random.nextBoolean() ? "INFINITY" : "-INFINITY");
+                default -> designs;
+            };
+        }
+        return designs.design();
+    }
+
+    private static Designs withService(Designs designs, String name, Random random) {
+        String first = name + "a";
+        String second = name + "b";
+        return switch (random.nextInt(6)) {
+            case 0 -> designs.resource(first).resource(second).group(name, first, second);
+            case 1 -> designs.resource(first).clone(name, first).meta(name, "clone-max", "" + (1 + random.nextInt(3)));
+            case 2 -> designs.resource(first, "ocf:pacemaker:Stateful").clone(name, first).meta(name, "promotable", "true");
+            case 3 -> designs.resource(first, "ocf:pacemaker:controld").clone(name, first);
+            default -> designs.resource(name);
+        };
+    }
+}
