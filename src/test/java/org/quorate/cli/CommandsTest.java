@@ -157,7 +157,7 @@ class CommandsTest {
         String old = "src/test/resources/cases/dropped-by-pacemaker3.yaml";
         assertThat(run("check", old).out()).doesNotContain("pacemaker-3.0");
         assertThat(run("check", old, "--target", "pacemaker-3.0").out()).containsPattern("warning pacemaker-3.0: .*Pacemaker 3.0");
-        assertThat(run("check", old, "--target", "pacemaker-9").err()).contains("Use pacemaker-2.0, pacemaker-2.1, pacemaker-3.0");
+        assertThat(run("check", old, "--target", "pacemaker-9").err()).contains("pacemaker-2.0, pacemaker-2.1, pacemaker-3.0");
         assertThat(run("export", old, "--format", "cib", "--target", "pacemaker-3.0").err()).contains("not exported: ", "converted: ");
     }
 

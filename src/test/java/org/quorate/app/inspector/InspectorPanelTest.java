@@ -2,11 +2,13 @@ package org.quorate.app.inspector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TextField;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.Designs;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
@@ -38,6 +40,16 @@ class InspectorPanelTest {
         window.run(Command.UNDO);
         assertThat(host(window, host.id())).isEqualTo(host);
         assertThat(memory.getText()).isEqualTo("64 GiB");
+    }
+
+    @Test
+    void theInspectorAndTheStatusBarNameTheSameVersions(TestWindow window) throws Exception {
+        for (List<String> versions : List.of(List.of("2.0.5", "0.10"), List.of("3.0.1", "0.12"))) {
+            window.open(Designs.cluster().nodes(3).property("dc-version", versions.getFirst()).design());
+            assertThat(window.lookup("#field-pacemaker .text-field").queryAs(TextField.class).getPromptText()).contains(versions.getFirst());
+            assertThat(window.lookup("#field-pcs .text-field").queryAs(TextField.class).getPromptText()).contains(versions.getLast());
+            assertThat(window.labels(".label")).contains("Pacemaker %s · pcs %s".formatted(versions.toArray()));
+        }
     }
 
     @Test

@@ -154,6 +154,6 @@ class CibExporterTest {
         assertThat(older.text()).startsWith("<cib validate-with=\"pacemaker-3.7\"").doesNotContain("crm_feature_set");
         assertThat(older.leftOut()).hasSize(2);
         assertThatThrownBy(() -> export(imported, ExportOptions.DEFAULT.withTarget("pcs-0.9"))).isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("pcs-0.9 is not a valid target for the cib format. Use pacemaker-2.0, pacemaker-2.1, pacemaker-3.0");
+                .hasMessageStartingWith("pcs-0.9 is not a valid target.");
     }
 }

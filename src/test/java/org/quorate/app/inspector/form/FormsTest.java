@@ -23,6 +23,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Elements;
 import org.quorate.model.Foreign;
 import org.quorate.model.Score;
+import org.quorate.model.TargetVersions;
 import org.quorate.model.Topology;
 import org.quorate.model.Value;
 
@@ -31,10 +32,10 @@ class FormsTest {
 
     /// Records that one field shows as a whole.
     private static final Set<Class<?>> WHOLE = Set.of(ElementId.class, Foreign.class, Foreign.Fragment.class, AgentName.class, Score.class,
-            Value.Absent.class);
-    /// Edited elsewhere: elements by their own forms, the picture on the canvas, own agents in the profile.
+            Value.Absent.class, TargetVersions.class);
+    /// Edited elsewhere: elements by their own forms, the picture on the canvas, own agents in the profile, the target in Info.
     private static final Map<Class<?>, Set<String>> ELSEWHERE =
-            Map.of(Topology.class, Set.of("elements", "ownAgents"), Design.class, Set.of("diagram"));
+            Map.of(Topology.class, Set.of("elements", "ownAgents", "target"), Design.class, Set.of("diagram"));
 
     private final Set<Class<?>> records = new LinkedHashSet<>();
     private final List<Form<?>> forms = new Forms().all();
