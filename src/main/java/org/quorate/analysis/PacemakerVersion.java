@@ -1,7 +1,9 @@
 package org.quorate.analysis;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -16,6 +18,8 @@ public record PacemakerVersion(List<Integer> numbers) implements OptionHistory.V
 
     public static final PacemakerVersion UNKNOWN = new PacemakerVersion(List.of());
     public static final String FENCE_REMOTE = "fence-remote-without-quorum";
+    /// Predictions compare with the same few releases many times.
+    private static final Map<String, PacemakerVersion> RELEASES = new ConcurrentHashMap<>();
     private static final Pattern NUMBERS = Pattern.compile("(?i)(?:^|pacemaker[ -]?)([1-9](?:\\.\\d{1,4}){0,2})\\b");
 
     public PacemakerVersion {
@@ -49,13 +53,13 @@ public record PacemakerVersion(List<Integer> numbers) implements OptionHistory.V
 
     /// Whether this is the given release, or is too inexact to rule it out.
     public boolean mayBe(String release) {
-        return includes(parse(release));
+        return includes(RELEASES.computeIfAbsent(release, PacemakerVersion::parse));
     }
 
     /// Whether this is known to be the given release or a later one.
     @Override
     public boolean isAtLeast(String release) {
-        return compare(parse(release)) >= 0;
+        return compare(RELEASES.computeIfAbsent(release, PacemakerVersion::parse)) >= 0;
     }
 
     /// Whether this is known to be older than the given release.
