@@ -24,9 +24,10 @@ final class Misspelt {
     static UnusableFileException with(UnusableFileException wrong, NamedText text) {
         Draft draft = DesignText.draft(text.text());
         List<FileProblem> words =
-                draft.rest().stream().flatMap(rest -> ProfileOption.usable(rest.design(), text.name()).check(rest.design()).findings().stream()
-                        .filter(finding -> finding.has(Trait.MISSPELLING) && !speaksOf(draft.lost(), finding))
-                        .map(finding -> problem(finding, rest.places().of(finding)))).toList();
+                draft.rest().stream()
+                        .flatMap(rest -> ProfileOption.usable(rest.design(), text.name()).check(rest.design()).findings().stream()
+                                .filter(finding -> finding.has(Trait.MISSPELLING) && !speaksOf(draft.lost(), finding))
+                                .map(finding -> problem(finding, rest.places().of(finding)))).toList();
         return new UnusableFileException(wrong.file(), Stream.concat(wrong.problems().stream(), words.stream())
                 .sorted(Comparator.comparingInt(FileProblem::line).thenComparingInt(FileProblem::column)).toList());
     }

@@ -132,7 +132,8 @@ enum Subjects {
             return Stream.of(new Subject("The cluster", List.of(), key -> {
                 String name = key.substring(key.indexOf('.') + 1);
                 return switch (key.substring(0, key.length() - name.length())) {
-                    case "properties." -> facts.origins().cib() ? Subject.known(cluster.properties(), cluster.spelling(name)) : Known.unknown();
+                    case "properties." ->
+                            facts.origins().cib() ? Subject.known(cluster.properties(), cluster.spelling(name)) : Known.unknown();
                     case "totem." -> corosync(facts, cluster.corosync().totem(), name);
                     case "quorum." -> corosync(facts, cluster.corosync().quorum(), name);
                     default -> Subject.known(Optional.of(cluster.name()).filter(text -> !text.isEmpty()));

@@ -44,7 +44,8 @@ class StatusStartTest {
     @Test
     void troubleOfTheMomentIsNoBeginning() throws IOException, UnusableFileException {
         String up = "uname=\"n1\" in_ccm=\"true\" crmd=\"online\" join=\"member\" expected=\"member\"";
-        assertThat(StartState.of(seen(cib -> cib.replace(up, "uname='n1' in_ccm='false' crmd='offline' join='down' expected='down'"))).imported()).isEmpty();
+        assertThat(StartState.of(seen(cib -> cib.replace(up, "uname='n1' in_ccm='false' crmd='offline' join='down' expected='down'")))
+                .imported()).isEmpty();
         assertThat(StartState.of(seen(cib -> cib.replace("<lrm id=\"3\">", """
                 <transient_attributes id="3"><instance_attributes id="s3">
                 <nvpair id="f" name="fail-count-web#monitor_10000" value="1"/></instance_attributes></transient_attributes><lrm id="3">

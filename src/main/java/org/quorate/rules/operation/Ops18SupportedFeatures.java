@@ -62,7 +62,8 @@ final class Ops18SupportedFeatures implements Rule {
             case Primitive primitive -> Stream.concat(Stream.of(new Setting(Kind.RESOURCE, "class", primitive.agent().standard())),
                     primitive.operations().stream().flatMap(Ops18SupportedFeatures::settings));
             case Bundle bundle -> Stream.of(new Setting(Kind.RESOURCE, "container", bundle.container().engine()));
-            case ColocationConstraint colocation -> colocation.influence().stream().map(on -> new Setting(Kind.COLOCATION, "influence", on));
+            case ColocationConstraint colocation ->
+                    colocation.influence().stream().map(on -> new Setting(Kind.COLOCATION, "influence", on));
             default -> Stream.empty();
         };
         return element instanceof Resource resource ? Stream.concat(own, settings(Kind.META, resource.metaAttributes())) : own;

@@ -138,7 +138,8 @@ final class Res22RunsNowhere implements Rule {
     /// A finite negative score also prevents a start. RES-06 reports this in an opt-in cluster.
     private static Optional<Problem> avoided(Facts facts, Resource resource) {
         List<Constraint> bans =
-                facts.nodes().all().stream().<Constraint>flatMap(node -> facts.locations().bans(resource, node).stream()).distinct().toList();
+                facts.nodes().all().stream().<Constraint>flatMap(node -> facts.locations().bans(resource, node).stream()).distinct()
+                        .toList();
         boolean isCause = facts.locations().isSymmetric() && !bans.isEmpty() && facts.locations().allowed(resource).isEmpty();
         return isCause ? Optional.of(banned(facts, resource, bans)) : Optional.empty();
     }

@@ -46,7 +46,8 @@ class InspectorPanelTest {
     void theInspectorAndTheStatusBarNameTheSameVersions(TestWindow window) throws Exception {
         for (List<String> versions : List.of(List.of("2.0.5", "0.10"), List.of("3.0.1", "0.12"))) {
             window.open(Designs.cluster().nodes(3).property("dc-version", versions.getFirst()).design());
-            assertThat(window.lookup("#field-pacemaker .text-field").queryAs(TextField.class).getPromptText()).contains(versions.getFirst());
+            assertThat(window.lookup("#field-pacemaker .text-field").queryAs(TextField.class).getPromptText())
+                    .contains(versions.getFirst());
             assertThat(window.lookup("#field-pcs .text-field").queryAs(TextField.class).getPromptText()).contains(versions.getLast());
             assertThat(window.labels(".label")).contains("Pacemaker %s · pcs %s".formatted(versions.toArray()));
         }
