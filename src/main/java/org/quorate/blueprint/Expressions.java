@@ -81,8 +81,9 @@ record Expressions(Scalar source, Function<String, Node> names, SourceLines line
         }
         long rest = terms.stream().skip(1).map(this::path).mapToLong(this::number).sum();
         return Scalar.text(
-                Subnet.parseV4(text(first)).map(subnet -> subnet.host(rest).map(IpAddress::toString).orElseThrow(() -> new BlueprintException(terms.getFirst(),
-                        "The subnet %s has no host number %d. Enter a larger subnet.".formatted(text(first), rest))))
+                Subnet.parseV4(text(first))
+                        .map(subnet -> subnet.host(rest).map(IpAddress::toString).orElseThrow(() -> new BlueprintException(terms.getFirst(),
+                                "The subnet %s has no host number %d. Enter a larger subnet.".formatted(text(first), rest))))
                         .orElseGet(() -> Long.toString(number(first) + rest)));
     }
 

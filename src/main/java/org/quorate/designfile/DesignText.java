@@ -9,9 +9,9 @@ import java.util.regex.Pattern;
 import org.quorate.designfile.form.Reading;
 import org.quorate.designfile.yaml.CommentFitting;
 import org.quorate.designfile.yaml.Comments;
+import org.quorate.designfile.yaml.Node;
 import org.quorate.designfile.yaml.Node.Mapping;
 import org.quorate.designfile.yaml.Node.Scalar;
-import org.quorate.designfile.yaml.Node;
 import org.quorate.designfile.yaml.Place;
 import org.quorate.designfile.yaml.Problems;
 import org.quorate.designfile.yaml.YamlPrinter;
@@ -49,11 +49,6 @@ public final class DesignText {
             Place place = places.ofSetting("fencing", "by").orElse(Place.NONE);
             return shortForms.rule().stream().flatMap(rule -> rule.unmet(design.topology()).stream())
                     .map(message -> new FileProblem(Severity.WARNING, place.line(), place.column(), message)).toList();
-        }
-
-        /// Whether the design is written in a newer version than that of the text.
-        public boolean isMigrated() {
-            return version < FormatVersion.of(design);
         }
     }
 

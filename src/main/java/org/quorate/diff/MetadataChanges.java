@@ -43,7 +43,8 @@ public final class MetadataChanges {
         Entry none = new Entry(Optional.empty(), Map.of());
         List<ObjectChange> changes = new ArrayList<>();
         for (ObjectKey key : keys) {
-            List<ValueChange> values = ValueChange.between(ValueKey.byKey(old.getOrDefault(key, none).values()), ValueKey.byKey(now.getOrDefault(key, none).values()));
+            List<ValueChange> values = ValueChange.between(ValueKey.byKey(old.getOrDefault(key, none).values()),
+                    ValueKey.byKey(now.getOrDefault(key, none).values()));
             Kind kind = !old.containsKey(key) ? Kind.ADDED : now.containsKey(key) ? Kind.CHANGED : Kind.REMOVED;
             if (!values.isEmpty()) {
                 changes.add(new ObjectChange(ObjectChange.Part.DESIGN, kind, key, key.title(),

@@ -122,8 +122,11 @@ final class FrontPage {
     }
 
     /// @param paragraphs empty ones are left out
-    private static Html verdict(Sign sign, String headline, String... paragraphs) {
-        return Html.of("section", Html.of("h2", sign.html(), headline),
+    private Html verdict(Sign sign, String headline, String... paragraphs) {
+        StartState start = StartState.of(review.facts());
+        Optional<String> degraded = start.description().filter(_ -> start.isDegraded())
+                .map("The predictions are for a degraded cluster, with %s."::formatted);
+        return Html.of("section", Html.of("h2", sign.html(), headline), degraded.map(text -> Html.of("p", text)).stream().toList(),
                 Stream.of(paragraphs).filter(each -> !each.isEmpty()).map(each -> Html.of("p", each)).toList())
                 .styled("verdict " + sign.name().toLowerCase(java.util.Locale.ROOT));
     }

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Cluster;
 import org.quorate.model.NvSet;
@@ -89,10 +88,5 @@ public record Placement(Map<String, Optional<String>> nodes, List<Idle> idle, Se
     /// The resources that the cluster leaves alone. No configuration says whether they run.
     public List<String> unmanaged() {
         return idle.stream().filter(each -> each.root() == Reason.UNMANAGED).map(Idle::resource).toList();
-    }
-
-    /// The instances that would not run.
-    public Stream<String> unplaced() {
-        return nodes.entrySet().stream().filter(entry -> entry.getValue().isEmpty()).map(Map.Entry::getKey);
     }
 }

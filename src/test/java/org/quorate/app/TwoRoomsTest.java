@@ -247,7 +247,7 @@ class TwoRoomsTest {
         Facts facts = Facts.of(design.topology());
         Placement placement = Placement.estimate(facts);
 
-        assertThat(placement.unplaced()).isEmpty();
+        assertThat(placement.nodes()).doesNotContainValue(Optional.empty());
         assertThat(allowed(facts, "pgsql1")).containsExactly("guest1", "guest2");
         assertThat(placement.promoted()).singleElement()
                 .satisfies(primary -> assertThat(placement.node("ip1")).isEqualTo(placement.node(primary)));

@@ -17,6 +17,7 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
 import org.quorate.model.Design;
+import org.quorate.report.ReportText;
 import org.quorate.report.Review;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
@@ -56,6 +57,7 @@ class StartStateTest {
         assertThat(Placement.estimate(review.facts()).nodes()).isNotEmpty().allSatisfy(
                 (instance, node) -> assertThat(node).isEqualTo(Optional.ofNullable(review.whatIf().running().placement().get(instance))));
         assertThat(new SvgExporter().export(design, review.facts(), ExportOptions.DEFAULT).text()).contains(">down<");
+        assertThat(ReportText.bytes(review, Path.of("report.html"))).asString().contains("degraded", "n3 down");
         assertThat(review.result().findings()).extracting(Finding::id)
                 .isEqualTo(checker.check(design).findings().stream().map(Finding::id).toList());
     }

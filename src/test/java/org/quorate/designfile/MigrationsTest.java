@@ -36,7 +36,7 @@ class MigrationsTest {
     void a_design_of_version_0_is_brought_to_the_present_form_with_its_comments() throws UnusableFileException {
         DesignText.Parsed parsed = DesignText.parse("old.yaml", VERSION_0);
         assertThat(parsed.version()).isZero();
-        assertThat(parsed.isMigrated()).isTrue();
+        assertThat(isMigrated(parsed)).isTrue();
         assertThat(DesignText.print(parsed.design(), parsed.comments())).isEqualTo("""
                 # an old design
 
@@ -87,7 +87,7 @@ class MigrationsTest {
             DesignFile.write(file, parsed.design(), parsed.comments());
         }
         assertThat(directory.resolve("old.yaml.v0.bak")).hasContent(VERSION_0);
-        assertThat(DesignFile.read(file).isMigrated()).isFalse();
+        assertThat(isMigrated(DesignFile.read(file))).isFalse();
     }
 
     private static final String VERSION_1 = """
@@ -104,7 +104,7 @@ class MigrationsTest {
         DesignText.Parsed parsed = DesignFile.read(file);
         DesignFile.write(file, parsed.design(), parsed.comments());
 
-        assertThat(parsed.isMigrated()).isFalse();
+        assertThat(isMigrated(parsed)).isFalse();
         assertThat(file).hasContent(VERSION_1);
         assertThat(directory.resolve("web.yaml.v1.bak")).doesNotExist();
     }
@@ -134,5 +134,9 @@ class MigrationsTest {
         assertThat(file).content().startsWith("quorate: 2\n").contains("expect: {nobodyFenced: true, within: 60}");
         assertThat(directory.resolve("web.yaml.v1.bak")).hasContent(VERSION_1);
         assertThat(DesignFile.read(file).design().scenarios()).containsExactly(scenario);
+    }
+
+    private static boolean isMigrated(DesignText.Parsed parsed) {
+        return parsed.version() < FormatVersion.of(parsed.design());
     }
 }

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.api.Test;
 
 class PaletteTest {
 
@@ -37,7 +37,7 @@ class PaletteTest {
     @MethodSource("pairs")
     void contrastsAreAboveTheirBarInEveryTheme(Token token, Token ground, double bar) {
         assertThat(Palette.values()).allSatisfy(palette ->
-                assertThat(palette.color(token).contrast(palette.color(ground))).as(palette.name()).isGreaterThanOrEqualTo(bar));
+                assertThat(Contrast.of(palette.color(token), palette.color(ground))).as(palette.name()).isGreaterThanOrEqualTo(bar));
     }
 
     @ParameterizedTest
@@ -48,7 +48,7 @@ class PaletteTest {
 
     @Test
     void blackOnWhiteHasTheGreatestContrast() {
-        assertThat(new Rgb(0).contrast(new Rgb(0xFFFFFF))).isEqualTo(21);
+        assertThat(Contrast.of(new Rgb(0), new Rgb(0xFFFFFF))).isEqualTo(21);
         assertThat(new Rgb(0x0A4FA8).hex()).isEqualTo("#0A4FA8");
         assertThat(new Rgb(0xFF0000).over(new Rgb(0x0000FF), 0.5)).isEqualTo(new Rgb(0x800080));
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -42,7 +43,7 @@ class TemplatesTest {
     @ParameterizedTest
     @MethodSource("templates")
     void everythingWouldRun(Template template) {
-        assertThat(Placement.estimate(Facts.of(template.create(Map.of()).topology())).unplaced()).isEmpty();
+        assertThat(Placement.estimate(Facts.of(template.create(Map.of()).topology())).nodes()).doesNotContainValue(Optional.empty());
     }
 
     @Test

@@ -46,7 +46,8 @@ public final class ReportCommand {
     private final Notices notices;
 
     /// @param checkers returns the checker for a design, with the rules and severities of its profile
-    public ReportCommand(DesignSession session, DesignStore store, Function<Design, Checker> checkers, Tasks tasks, Dialogs dialogs, Notices notices) {
+    public ReportCommand(DesignSession session, DesignStore store, Function<Design, Checker> checkers, Tasks tasks, Dialogs dialogs,
+            Notices notices) {
         this.session = session;
         this.store = store;
         this.checkers = checkers;

@@ -52,7 +52,8 @@ final class Permission {
 
     private static boolean isHarmless(Command command) {
         return HARMLESS.contains(command) || command.menu() == MenuName.HELP || command == Command.COMMAND_PALETTE
-                || command.menu() == MenuName.VIEW && !command.submenu().equals(Command.PANEL_PALETTE.submenu()) && !JUDGING.contains(command);
+                || command.menu() == MenuName.VIEW && !command.submenu().equals(Command.PANEL_PALETTE.submenu())
+                        && !JUDGING.contains(command);
     }
 
     /// The panels that stay away, by their ids.

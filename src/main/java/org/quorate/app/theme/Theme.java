@@ -7,19 +7,12 @@ import org.quorate.drawing.Palette;
 /// A look of the window.
 public enum Theme {
 
-    LIGHT("Light", Palette.LIGHT), DARK("Dark", Palette.DARK), HIGH_CONTRAST("High contrast", Palette.HIGH_CONTRAST);
+    LIGHT(Palette.LIGHT), DARK(Palette.DARK), HIGH_CONTRAST(Palette.HIGH_CONTRAST);
 
-    private final String title;
     private final Palette palette;
 
-    Theme(String title, Palette palette) {
-        this.title = title;
+    Theme(Palette palette) {
         this.palette = palette;
-    }
-
-    /// As a menu says it.
-    public String title() {
-        return title;
     }
 
     /// Its colours, for the window as for the drawing.

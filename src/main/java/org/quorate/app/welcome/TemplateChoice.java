@@ -57,16 +57,6 @@ public final class TemplateChoice {
                 ? Optional.of(create(list.getSelectionModel().getSelectedItem(), counts)) : Optional.empty();
     }
 
-    /// Asks for the counts of one template.
-    public Optional<Design> ask(Template template) {
-        VBox form = new VBox(8);
-        form.setPrefWidth(420);
-        Map<String, Spinner<Integer>> counts = new LinkedHashMap<>();
-        show(template, form, counts);
-        return dialogs.confirm(Words.title(template), form, CREATE)
-                ? Optional.of(create(template, counts)) : Optional.empty();
-    }
-
     private Design create(Template template, Map<String, Spinner<Integer>> counts) {
         Map<String, Integer> values = new LinkedHashMap<>();
         counts.forEach((name, spinner) -> values.put(name, spinner.getValue()));

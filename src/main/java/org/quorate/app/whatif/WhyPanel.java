@@ -60,7 +60,8 @@ final class WhyPanel implements Panel {
             resources.setValue(chosen.orElse(null));
         }
         Optional<Snapshot> snapshot = playthrough.snapshot();
-        boolean isDecided = snapshot.filter(each -> each.isPlanned() || (each.past().isEmpty() && playthrough.startsDegraded())).isPresent();
+        boolean isDecided =
+                snapshot.filter(each -> each.isPlanned() || (each.past().isEmpty() && playthrough.startsDegraded())).isPresent();
         Optional<Outcome> outcome =
                 snapshot.flatMap(each -> isDecided ? Optional.of(each.outcome()) : each.past().reversed().stream().findFirst());
         boolean hasEvents = snapshot.filter(each -> !each.outcome().events().isEmpty()).isPresent();

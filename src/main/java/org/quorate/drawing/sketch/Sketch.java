@@ -80,10 +80,6 @@ public final class Sketch {
         return x;
     }
 
-    public List<Shape> shapes() {
-        return List.copyOf(shapes);
-    }
-
     public Group group(String id, String name, Group.Layer layer, Rect bounds) {
         return new Group(BoxId.ROOT.part(id), name, layer, bounds, shapes);
     }

@@ -81,7 +81,8 @@ public final class ConfigurationValues {
     }
 
     /// Constraints that are the same but for their ids: the key of the old one to that of the new one.
-    public static Map<ObjectKey, ObjectKey> twins(Map<ObjectKey, Map<ValueKey, String>> before, Map<ObjectKey, Map<ValueKey, String>> after) {
+    public static Map<ObjectKey, ObjectKey> twins(Map<ObjectKey, Map<ValueKey, String>> before,
+            Map<ObjectKey, Map<ValueKey, String>> after) {
         Map<ObjectKey, ObjectKey> twins = new LinkedHashMap<>();
         before.forEach((key, values) -> {
             if (key.type() == Type.CONSTRAINT && !after.containsKey(key)) {

@@ -99,7 +99,8 @@ public final class Differences {
     private static Map<ObjectKey, Thing> room(Topology topology) {
         Map<ObjectKey, Thing> things = new LinkedHashMap<>();
         topology.all(PhysicalElement.class).forEach(element -> things.put(Type.HARDWARE.key(element.id().value()),
-                new Thing(Term.of(element).one() + " " + element.name(), Optional.of(element.id()), ValueKey.byKey(ElementEntries.of(element)),
+                new Thing(Term.of(element).one() + " " + element.name(), Optional.of(element.id()),
+                        ValueKey.byKey(ElementEntries.of(element)),
                         ValueKey.byKey(ElementEntries.named(element, topology)))));
         return things;
     }

@@ -68,7 +68,8 @@ public final class HardwareLinks {
             replica.mode().ifPresent(mode -> values.put("mode of " + replica.node(), mode.name().toLowerCase(Locale.ROOT)));
             replica.site().ifPresent(site -> values.merge("site " + site, replica.node(), (first, next) -> first + " " + next));
         }
-        objects.putIfAbsent(Type.REPLICAS.key(clone.name()), new Linked(Optional.of(clone.id()), ValueKey.byKey(values), ValueKey.byKey(values)));
+        objects.putIfAbsent(Type.REPLICAS.key(clone.name()),
+                new Linked(Optional.of(clone.id()), ValueKey.byKey(values), ValueKey.byKey(values)));
     }
 
     private void addPrimitive(Primitive primitive) {

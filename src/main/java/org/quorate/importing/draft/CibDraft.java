@@ -148,11 +148,6 @@ public final class CibDraft {
         return resource;
     }
 
-    public void resource(Part parent, Part resource) {
-        parent.add(resource);
-        resource.get("id").ifPresent(id -> resources.put(id, resource));
-    }
-
     /// Moves a resource into the group, clone or bundle that names it, before what that has already.
     ///
     /// @param line that names it; 0: it is not known

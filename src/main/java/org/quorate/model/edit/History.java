@@ -79,14 +79,6 @@ public final class History {
         return true;
     }
 
-    public boolean canUndo() {
-        return !done.isEmpty();
-    }
-
-    public boolean canRedo() {
-        return !undone.isEmpty();
-    }
-
     /// @return the name of the step that is taken back next
     public Optional<String> undoLabel() {
         return Optional.ofNullable(done.peekLast()).map(Step::label);
@@ -130,11 +122,6 @@ public final class History {
         List<String> labels = new ArrayList<>();
         undone.descendingIterator().forEachRemaining(step -> labels.add(step.label()));
         return labels;
-    }
-
-    /// Remembers the present design as the one that is in the file.
-    public void markSaved() {
-        markSaved(present);
     }
 
     /// The same for any design.

@@ -48,11 +48,6 @@ public final class RootCauses {
         }
     }
 
-    /// Returns those of the normal placement.
-    public static RootCauses of(Facts facts) {
-        return of(facts, Placement.estimate(facts));
-    }
-
     public static RootCauses of(Facts facts, Placement placement) {
         return new RootCauses(facts.resources(), placement.idle(), Map.of());
     }

@@ -16,7 +16,9 @@ class ValueWordsTest {
 
     private static String words(Part part, String before, String now) {
         ValueChange value = new ValueChange(ValueKey.of("value"), Optional.of(before), Optional.of(now));
-        return ValueWords.of(new ObjectChange(part, ObjectChange.Kind.CHANGED, ObjectKey.Type.OTHER.key("it"), "it", Optional.empty(), List.of(value)), value);
+        return ValueWords.of(
+                new ObjectChange(part, ObjectChange.Kind.CHANGED, ObjectKey.Type.OTHER.key("it"), "it", Optional.empty(), List.of(value)),
+                value);
     }
 
     @Test

@@ -44,7 +44,8 @@ class ConfigurationValuesTest {
         List<Map<String, Map<String, String>>> expected = new ObjectMapper().readValue(outcome.output(), new TypeReference<>() {});
         assertThat(expected).hasSize(files.size()).hasSizeGreaterThan(10);
         for (int i = 0; i < files.size(); i++) {
-            assertThat(labelled(ConfigurationValues.of(configuration(files.get(i))))).as(files.get(i).toString()).isEqualTo(expected.get(i));
+            assertThat(labelled(ConfigurationValues.of(configuration(files.get(i))))).as(files.get(i).toString())
+                    .isEqualTo(expected.get(i));
         }
     }
 

@@ -45,12 +45,12 @@ class HistoryTest {
             history.undo();
             assertThat(history.present()).isSameAs(before);
         }
-        assertThat(history.canUndo()).isFalse();
+        assertThat(history.undoLabel()).isEmpty();
         for (Design after : designs.subList(1, designs.size())) {
             history.redo();
             assertThat(history.present()).isSameAs(after);
         }
-        assertThat(history.canRedo()).isFalse();
+        assertThat(history.redoLabel()).isEmpty();
     }
 
     @Test
@@ -68,7 +68,7 @@ class HistoryTest {
         history.undo();
         assertThat(history.redoLabel()).contains("Add a");
         history.commit(host("b"), NOON);
-        assertThat(history.canRedo()).isFalse();
+        assertThat(history.redoLabel()).isEmpty();
         assertThat(history.undoLabel()).contains("Add b");
     }
 
@@ -92,7 +92,7 @@ class HistoryTest {
     void aSavedDesignIsNotMergedAwayAndUndoLeadsBackToIt() {
         History history = new History(Design.EMPTY);
         history.commit(host("a").merging("typing"), NOON);
-        history.markSaved();
+        history.markSaved(history.present());
         assertThat(history.isUnsaved()).isFalse();
         history.commit(host("ab").merging("typing"), NOON);
         assertThat(history.isUnsaved()).isTrue();
@@ -117,7 +117,7 @@ class HistoryTest {
         for (String name : List.of("a", "b", "c")) {
             own.commit(Edit.put("Add " + name, Host.named(ElementId.of(name), name)), Instant.EPOCH);
             if (name.equals("b")) {
-                own.markSaved();
+                own.markSaved(own.present());
             }
         }
         assertThat(own.unsavedLabels()).containsExactly("Add c");
@@ -128,7 +128,7 @@ class HistoryTest {
         assertThat(own.unsavedLabels()).containsExactly("Undo Add b", "Undo Add a");
         own.commit(Edit.put("Add d", Host.named(ElementId.of("d"), "d")), Instant.EPOCH);
         assertThat(own.unsavedLabels()).as("although redo leads there no more").containsExactly("Undo Add b", "Undo Add a", "Add d");
-        own.markSaved();
+        own.markSaved(own.present());
         own.commit(Edit.put("Merge", Host.named(ElementId.of("e"), "e")), Instant.EPOCH);
         own.markSaved(Design.EMPTY.withInfo(Design.EMPTY.info()));
         assertThat(own.unsavedLabels()).as("with somebody else's design in the file").containsExactly("Merge");

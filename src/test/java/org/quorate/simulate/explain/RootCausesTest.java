@@ -8,6 +8,7 @@ import org.quorate.Designs;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
 import org.quorate.model.Resource;
+import org.quorate.simulate.Placement;
 import org.quorate.simulate.whatif.ScenarioRun;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.UnclearEventException;
@@ -20,7 +21,8 @@ class RootCausesTest {
     }
 
     private static RootCauses of(Design design) {
-        return RootCauses.of(Facts.of(design.topology()));
+        Facts facts = Facts.of(design.topology());
+        return RootCauses.of(facts, Placement.estimate(facts));
     }
 
     private static RootCauses after(Designs design, String... events) throws UnclearEventException {

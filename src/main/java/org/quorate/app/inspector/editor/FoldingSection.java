@@ -66,10 +66,6 @@ public final class FoldingSection extends VBox {
                 .forEach(section -> ((FoldingSection) section).fold(false));
     }
 
-    public String title() {
-        return heading.getText();
-    }
-
     /// Changes the title to one that may contain a long name, and is shortened if it does not fit.
     public void title(String title) {
         heading.setText(title);

@@ -78,11 +78,6 @@ public final class FormRows extends Pane {
         getChildren().addAll(label, editor.node());
     }
 
-    public void clear() {
-        rows.clear();
-        getChildren().clear();
-    }
-
     @Override
     public Orientation getContentBias() {
         return Orientation.HORIZONTAL;
