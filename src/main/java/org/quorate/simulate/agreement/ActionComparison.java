@@ -63,8 +63,7 @@ public record ActionComparison(int actions, List<Difference> differences) {
         Outcome recovery = simulator.next(before, outcomes.getLast().events());
         for (PartitionOutcome partition : recovery.partitions()) {
             if (recovery.isQuorate() && !partition.acts()) {
-                List<String> others = before.up().stream().filter(node -> !partition.nodes().contains(node)).toList();
-                engine.addStopsWithoutQuorum(before.running().losing(others).quorate(false), recovery);
+                engine.addStopsWithoutQuorum(before.withoutQuorum(partition.nodes()), recovery);
             }
         }
         // After the loss of all cluster nodes, no DC executes the transition.

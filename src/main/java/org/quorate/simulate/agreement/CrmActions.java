@@ -2,8 +2,9 @@ package org.quorate.simulate.agreement;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.HashSet;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -79,11 +80,10 @@ final class CrmActions implements Engine {
     private void add(TransitionGraph graph, SchedulingProblem problem, Situation situation) {
         boolean followsFencing = actions.keySet().stream().anyMatch(action -> action.task() == Task.FENCE);
         Set<Action> withoutFencing = Set.copyOf(graph.executed(_ -> false));
-        Set<String> migrated = new HashSet<>();
-        for (Action action : graph.executed(node -> !situation.stuck().contains(node))) {
-            if (action.task() == Task.MIGRATE) {
-                migrated.add(action.resource());
-            }
+        List<Action> executed = graph.executed(node -> !situation.stuck().contains(node)).stream().distinct()
+                .sorted(Comparator.comparing(Action::task)).toList();
+        List<String> migrated = executed.stream().filter(action -> action.task() == Task.MIGRATE).map(Action::resource).toList();
+        for (Action action : executed) {
             boolean endsMigration = action.task() == Task.STOP && migrated.contains(action.resource());
             if (!endsMigration && !undoEarlier(action)) {
                 ActionComparison.comparable(action, problem)

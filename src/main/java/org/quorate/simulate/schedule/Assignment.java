@@ -34,7 +34,7 @@ public record Assignment(String engine, Map<String, Placed> places, List<String>
     /// With the reasons of another engine for what neither of them starts: crm_simulate gives none. What cannot stop stays as that one has it, since
     /// crm_simulate plans such stops all the same.
     public Assignment explainedBy(Assignment other) {
-        boolean deadlocked = other.places.values().stream().anyMatch(placed -> placed.reason().filter(Reason.DEADLOCK::equals).isPresent());
+        boolean deadlocked = other.isDeadlocked();
         Map<String, Placed> explained = new LinkedHashMap<>(places);
         explained.replaceAll((instance, placed) -> {
             Placed known = other.places.getOrDefault(instance, placed);
@@ -44,6 +44,10 @@ public record Assignment(String engine, Map<String, Placed> places, List<String>
         });
         boolean loops = deadlocked || other.places.values().stream().anyMatch(placed -> placed.reason().equals(Optional.of(Reason.CIRCLE)));
         return new Assignment(engine, explained, fenced, loops);
+    }
+
+    public boolean isDeadlocked() {
+        return places.values().stream().anyMatch(placed -> placed.reason().equals(Optional.of(Reason.DEADLOCK)));
     }
 
     private static boolean isIdle(Placed placed) {

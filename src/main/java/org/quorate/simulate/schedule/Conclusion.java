@@ -52,7 +52,7 @@ final class Conclusion {
         boolean ends = !runs && rsc.managed;
         int unfenced = ends ? fencing.unfenced(rsc) : -1;
         boolean deadlocked = rsc.reason == Reason.DEADLOCK;
-        boolean held = unfenced < 0 && ends && (deadlocked || stops.isHeld(rsc));
+        boolean held = unfenced < 0 && ends && (deadlocked || rsc.reason == Reason.HELD || stops.isHeld(rsc));
         Optional<String> node = name(unfenced >= 0 ? unfenced : held ? work.current(rsc) : rsc.assigned);
         Role role = !runs ? Role.STOPPED : feasibility.isPromoted(rsc) || !rsc.managed && rsc.role == Role.PROMOTED ? Role.PROMOTED
                 : rsc.top().item.promotable ? Role.UNPROMOTED : Role.STARTED;

@@ -35,7 +35,6 @@ final class Feasibility {
                 }
             }
         }
-        OrderingLoops.block(work, this);
         Orders orders = new Orders(work, this);
         Stops stops = new Stops(work, this, fencing);
         do {
@@ -46,7 +45,7 @@ final class Feasibility {
             moves(stops);
         } while (changed);
         Restarts restarts = new Restarts(work, this);
-        new StartLoops(work, this, restarts).block();
+        new StalledActions(work, this, fencing, restarts).block();
         return new Conclusion(work, this, fencing, stops, restarts).assignment();
     }
 

@@ -22,6 +22,11 @@ public final class GuestFencingLoop {
         Map<String, Placed> places = new LinkedHashMap<>(plan.places());
         places.replaceAll((instance, placed) -> {
             if (placed.starts()) {
+                Optional<String> source = placed.before().stream().filter(node -> state.node(node).online()).findFirst();
+                if (source.isPresent() && !source.equals(placed.node()) && isInStartingGuest(placed, problem, plan)) {
+                    // Its stop waits for the connection to the guest.
+                    return placed.unpromotedOn(source.get());
+                }
                 boolean waits = problem.startAwaitsFencing(instance, node -> problem.replicaOf(node).isPresent() && state.node(node).reset())
                         || isInStartingGuest(placed, problem, plan) || problem.container(instance).isPresent();
                 return waits ? placed.undone() : placed;

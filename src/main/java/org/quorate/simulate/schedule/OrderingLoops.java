@@ -45,46 +45,12 @@ final class OrderingLoops {
         return item.variant == Variant.GROUP && item.ordered ? item.children : List.of(item);
     }
 
-    /// Blocks those that would all have to stop.
-    static void block(Work work, Feasibility feasibility) {
-        if (work.problem.circles.isEmpty()) {
-            return;
-        }
-        for (Set<Item> circle : among(work.problem.top, work.problem.orderings.stream().filter(each -> !isIgnored(work, each)).toList())) {
-            List<Rsc> members = circle.stream().map(work::rsc).toList();
-            if (!members.stream().flatMap(OrderingLoops::instances).allMatch(rsc -> rsc.managed)) {
-                continue;
-            }
-            if (isDeadlocked(work, feasibility, circle, members)) {
-                members.forEach(rsc -> {
-                    rsc.reason = Reason.DEADLOCK;
-                    feasibility.block(rsc, Reason.DEADLOCK, Obstacle.NONE);
-                });
-            }
-        }
-    }
-
     /// Pacemaker ignores an ordering that makes the VM of a guest node wait for a start inside that guest.
     ///
     /// Source: lib/pacemaker/pcmk_sched_ordering.c (`ordering_is_invalid`)
     static boolean isIgnored(Work work, Ordering ordering) {
-        return ordering.firsts().stream().mapToInt(first -> work.rsc(first).assigned)
+        return ordering.firsts().stream().filter(Item::isPrimitive).mapToInt(first -> work.rsc(first).assigned)
                 .anyMatch(node -> node >= 0 && work.standing.isGuest(node) && work.problem.connections[node].container == ordering.then());
-    }
-
-    /// All run, and one is to stop: the others have to before it, and it before them. Fencing stands in for the stops on a lost node.
-    private static boolean isDeadlocked(Work work, Feasibility feasibility, Set<Item> circle, List<Rsc> members) {
-        return members.stream().allMatch(rsc -> rsc.item.isPrimitive() && rsc.isActive()
-                && IntStream.of(rsc.runningOn).allMatch(node -> work.standing.online[node] && !work.standing.unclean[node]))
-                && members.stream().anyMatch(rsc -> !feasibility.runs(rsc) || isAnew(feasibility, rsc))
-                && work.problem.orderings.stream().filter(OrderingLoops::isOfStarts)
-                        .filter(ordering -> circle.contains(members(ordering.firsts().getFirst()).getLast())
-                                && circle.contains(members(ordering.then()).getFirst()))
-                        .allMatch(Ordering::symmetrical);
-    }
-
-    private static boolean isAnew(Feasibility feasibility, Rsc rsc) {
-        return rsc.stop || !feasibility.isHere(rsc) && !feasibility.migrates(rsc);
     }
 
     static Stream<Rsc> instances(Rsc rsc) {

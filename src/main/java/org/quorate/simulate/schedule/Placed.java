@@ -56,7 +56,11 @@ public record Placed(Optional<String> node, Role role, List<String> before, Opti
 
     /// The same where its start does not come about, since fencing that comes before it fails.
     public Placed undone() {
-        return new Placed(node, Role.STOPPED, before, Optional.of(Reason.FENCING), stuck, tie, uncertain);
+        return blocked(Reason.FENCING);
+    }
+
+    Placed blocked(Reason cause) {
+        return new Placed(node, Role.STOPPED, before, Optional.of(cause), stuck, tie, uncertain);
     }
 
     public boolean isUndone() {

@@ -46,7 +46,7 @@ final class Restarts {
         if (Orders.isInterleaved(first, then)) {
             parts(then).forEach(instance -> parts(first).stream().filter(each -> each.location() == instance.location()).limit(1)
                     .forEach(each -> follow(each, instance, ordering.firstAction())));
-        } else if (!OrderingLoops.isIgnored(work, ordering)) {
+        } else {
             follow(first, then, ordering.firstAction());
         }
     }
@@ -84,7 +84,7 @@ final class Restarts {
         return starts(rsc);
     }
 
-    private boolean stops(Rsc rsc) {
+    boolean stops(Rsc rsc) {
         return rsc.isActive() && rsc.managed && (starts(rsc) || !feasibility.runs(rsc));
     }
 

@@ -44,7 +44,7 @@ public final class SchedulingProblem {
     final List<Item> top;
     final NodeAttributes attributes;
     final List<Ordering> orderings;
-    final List<Set<Item>> circles;
+    final boolean canLoop;
     final List<TicketUse> tickets;
     /// the scores that each item starts with, location constraints included
     private final Table[] initial;
@@ -77,7 +77,7 @@ public final class SchedulingProblem {
         top = List.copyOf(reading.top);
         attributes = reading.attributes;
         orderings = List.copyOf(reading.orderings);
-        circles = OrderingLoops.among(top, orderings);
+        canLoop = !OrderingLoops.among(top, orderings).isEmpty() || StalledActions.canInvolveGuests(items, orderings);
         tickets = List.copyOf(reading.tickets);
         initial = reading.initial;
         toldByAgents = items.stream().flatMap(item -> item.sets.keySet().stream()).collect(Collectors.toUnmodifiableSet());

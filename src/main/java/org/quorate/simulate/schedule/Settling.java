@@ -3,9 +3,12 @@ package org.quorate.simulate.schedule;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.quorate.agents.RuntimeValue;
 import org.quorate.analysis.PromotionScores;
 
@@ -45,7 +48,17 @@ final class Settling {
                 break;
             }
         }
-        return new Startup(next(start, now, plan), new Assignment(plan.engine(), places, plan.fenced()));
+        return new Startup(next(start, now, plan), new Assignment(plan.engine(), withoutDuplicates(places), plan.fenced()));
+    }
+
+    /// The scheduler can assign two instances of an anonymous clone to one node. Only one runs there.
+    private Map<String, Placed> withoutDuplicates(Map<String, Placed> places) {
+        Set<List<String>> seen = new HashSet<>();
+        Map<String, Placed> distinct = new LinkedHashMap<>(places);
+        distinct.replaceAll((instance, placed) -> placed.runs() && problem.item(instance).filter(Item::isInAnonymousClone)
+                .filter(item -> !seen.add(List.of(item.base, placed.node().orElseThrow()))).isPresent()
+                ? new Placed(Optional.empty(), Role.STOPPED, List.of(), Optional.of(Reason.INSTANCES), false, false, false) : placed);
+        return distinct;
     }
 
     private ClusterState next(ClusterState start, ClusterState now, Assignment plan) {

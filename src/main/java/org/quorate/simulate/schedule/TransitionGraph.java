@@ -8,8 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.quorate.cib.XmlElement;
 import org.quorate.simulate.schedule.Action.Task;
 
@@ -22,7 +20,7 @@ public final class TransitionGraph {
     private final List<Synapse> synapses;
 
     /// @param action empty for pseudo-actions, monitors, notifications and unfencing
-    private record Synapse(String id, Optional<Action> action, List<String> inputs) {
+    private record Synapse(String id, boolean isFencing, Optional<Action> action, List<String> inputs) {
     }
 
     TransitionGraph(XmlElement graph) {
@@ -33,58 +31,72 @@ public final class TransitionGraph {
         XmlElement event = CibTree.children(synapse, "action_set").findFirst().orElseThrow().children().getFirst();
         List<String> inputs =
                 CibTree.children(synapse, "inputs").flatMap(XmlElement::all).flatMap(input -> input.attribute("id").stream()).toList();
-        return new Synapse(event.attribute("id").orElseThrow(), action(event), inputs);
+        return new Synapse(event.attribute("id").orElseThrow(), isFencing(event), action(event), inputs);
     }
 
     private static Optional<Action> action(XmlElement event) {
         String node = event.attribute("on_node").orElse("");
         if (event.name().equals("crm_event")) {
-            return attribute(event, "attributes", "CRM_meta_stonith_action").filter(kind -> !kind.equals("on"))
-                    .map(_ -> Action.fence(node));
+            return isFencing(event) ? Optional.of(Action.fence(node)) : Optional.empty();
         }
         return attribute(event, "primitive", "id").map(Assignment::resource)
                 .flatMap(resource -> event.attribute("operation").map(TASKS::get).map(task -> new Action(task, resource, node)));
+    }
+
+    /// Includes the pseudo-action that fences a guest node.
+    private static boolean isFencing(XmlElement event) {
+        return attribute(event, "attributes", "CRM_meta_stonith_action").filter(kind -> !kind.equals("on")).isPresent();
     }
 
     private static Optional<String> attribute(XmlElement event, String child, String name) {
         return CibTree.children(event, child).findFirst().flatMap(element -> element.attribute(name));
     }
 
-    /// Returns the actions that the DC can complete, in a possible order. Actions in an ordering loop never begin.
+    /// Returns the actions that the DC can complete. Actions in an ordering loop never begin.
     ///
     /// @param isFenceable whether the fencing of a node succeeds
     public List<Action> executed(Predicate<String> isFenceable) {
+        Set<String> done = completed(isFenceable);
+        return synapses.stream().filter(synapse -> done.contains(synapse.id())).flatMap(synapse -> synapse.action().stream()).toList();
+    }
+
+    private Set<String> completed(Predicate<String> isFenceable) {
         List<Synapse> pending = new ArrayList<>(synapses);
-        pending.removeIf(each -> each.action().filter(action -> action.task() == Task.FENCE && !isFenceable.test(action.node())).isPresent());
+        pending.removeIf(each -> each.isFencing() && each.action().filter(action -> !isFenceable.test(action.node())).isPresent());
         Set<String> done = new HashSet<>();
-        List<Action> actions = new ArrayList<>();
         do {
-            for (Synapse synapse : pending) {
-                if (done.containsAll(synapse.inputs())) {
-                    done.add(synapse.id());
-                    synapse.action().ifPresent(actions::add);
-                }
-            }
+            pending.stream().filter(synapse -> done.containsAll(synapse.inputs())).map(Synapse::id).toList().forEach(done::add);
         } while (pending.removeIf(synapse -> done.contains(synapse.id())));
-        return actions;
+        return done;
     }
 
     /// Reduces the transition summary to what the graph achieves. The summary includes actions in a loop, and a promotion after
     /// a restart that only the next transition executes.
     public Assignment achieved(Assignment summary) {
-        Set<Action> done = Set.copyOf(executed(_ -> true));
-        Set<Action> planned = synapses.stream().flatMap(synapse -> synapse.action().stream()).collect(Collectors.toSet());
+        Set<String> completed = completed(_ -> true);
+        List<Synapse> pending = synapses.stream().filter(synapse -> !completed.contains(synapse.id())).toList();
+        Progress progress = new Progress(Set.copyOf(executed(_ -> true)),
+                pending.stream().flatMap(synapse -> synapse.action().stream()).toList(), pending.stream().anyMatch(Synapse::isFencing));
         Map<String, Placed> places = new LinkedHashMap<>(summary.places());
-        places.replaceAll((instance, placed) -> {
-            Action start = new Action(Task.START, Assignment.resource(instance), placed.node().orElse(""));
-            if (Stream.of(start, start.as(Task.MIGRATE)).anyMatch(action -> planned.contains(action) && !done.contains(action))) {
-                return placed.before().stream().filter(node -> !done.contains(new Action(Task.STOP, start.resource(), node))).findFirst()
-                        .map(placed::unpromotedOn).orElseGet(placed::undone);
-            }
-            boolean lacksPromotion = placed.role() == Role.PROMOTED && !done.contains(start.as(Task.PROMOTE))
-                    && (placed.starts() || planned.contains(start.as(Task.PROMOTE)));
-            return lacksPromotion ? placed.unpromotedOn(start.node()) : placed;
-        });
+        places.replaceAll((instance, placed) -> progress.applyTo(Assignment.resource(instance), placed));
         return new Assignment(summary.engine(), places, summary.fenced());
+    }
+
+    /// @param isTemporary whether the loop contains the fencing of a guest node, which the next transition does not need
+    private record Progress(Set<Action> done, List<Action> stalled, boolean isTemporary) {
+
+        Placed applyTo(String resource, Placed placed) {
+            Optional<String> kept = placed.before().stream().filter(node -> stalled.contains(new Action(Task.STOP, resource, node))).findFirst();
+            if (kept.isPresent()) {
+                return isTemporary ? placed.unpromotedOn(kept.get()) : placed.blocked(Reason.DEADLOCK);
+            }
+            Action start = new Action(Task.START, resource, placed.node().orElse(""));
+            if (stalled.contains(start)) {
+                return isTemporary ? placed.undone() : placed.blocked(Reason.CIRCLE);
+            }
+            Action promote = start.as(Task.PROMOTE);
+            boolean lacksPromotion = stalled.contains(promote) || (placed.starts() && !done.contains(promote));
+            return placed.role() == Role.PROMOTED && lacksPromotion ? placed.unpromotedOn(start.node()) : placed;
+        }
     }
 }

@@ -116,7 +116,7 @@ record Question(String name, ClusterState state) {
             if (comparison.different().isEmpty()) {
                 known.add(seed, label() + " (hash table order)", comparison.uncertain().entrySet());
             } else {
-                known.add(seed, label() + (hasConfirmedLoop(folder) ? " (ordering loop)" : ""), comparison.different().entrySet());
+                known.add(seed, label() + (hasConfirmedLoop(folder) ? " (invalid transition)" : ""), comparison.different().entrySet());
             }
         } catch (CrmSimulate.Failure failure) {
             known.add(seed, label() + " (crm_simulate fails)", List.of(failure));
@@ -126,7 +126,7 @@ record Question(String name, ClusterState state) {
     /// Whether both schedulers find an ordering loop. crm_simulate lists the starts in it, but then fails to execute them.
     boolean hasConfirmedLoop(Path folder) throws IOException, InterruptedException {
         if (Scheduler.assign(state.problem(), state).places().values().stream()
-                .flatMap(placed -> placed.reason().stream()).noneMatch(List.of(Reason.CIRCLE, Reason.DEADLOCK)::contains)) {
+                .flatMap(placed -> placed.reason().stream()).noneMatch(List.of(Reason.CIRCLE, Reason.DEADLOCK, Reason.HELD)::contains)) {
             return false;
         }
         Path file = Files.writeString(folder.resolve("cib.xml"), XmlText.of(StatusWriting.cib(state)));

@@ -1,14 +1,13 @@
 package org.quorate.simulate.whatif.placement;
 
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
@@ -19,9 +18,11 @@ import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.CloneNumbers;
 import org.quorate.simulate.schedule.Placed;
 import org.quorate.simulate.schedule.Reason;
+import org.quorate.simulate.schedule.Scheduler;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
 import org.quorate.simulate.whatif.fencing.SharedLocks;
+import org.quorate.simulate.whatif.membership.PartitionOutcome;
 import org.quorate.simulate.whatif.membership.QuorumLoss;
 
 /// What becomes of each resource instance, and why.
@@ -63,16 +64,24 @@ final class Fates {
         return places.entrySet().stream().map(each -> fate(each.getKey(), each.getValue())).toList();
     }
 
-    /// The remote nodes of which the connection was held by a node that has lost quorum, by name, with that node: it stops what runs there before the
-    /// others are connected. crm_simulate plans so for such a node.
+    /// Maps the instances that a partition without quorum stops on its remote nodes to the holder of the connection.
     private Map<String, String> interrupted() {
-        if (plan.winner().isEmpty() || !policy.stopsAll()) {
-            return Map.of();
+        Map<String, String> holders = new HashMap<>();
+        for (PartitionOutcome partition : plan.partitions()) {
+            if (plan.isQuorate() && !partition.acts()) {
+                facts.nodes().of(Node.Kind.REMOTE).map(Node::name).filter(remote -> partition.nodes().contains(before.getOrDefault(remote, "")))
+                        .forEach(remote -> holders.put(remote, before.get(remote)));
+            }
         }
-        Set<String> stopping = IntStream.range(0, plan.membership().votes().size()).filter(i -> !plan.acting().contains(i))
-                .mapToObj(i -> plan.membership().votes().get(i).nodes()).flatMap(List::stream).collect(Collectors.toSet());
-        return facts.nodes().of(Node.Kind.REMOTE).map(Node::name).filter(remote -> stopping.contains(before.getOrDefault(remote, "")))
-                .collect(Collectors.toMap(remote -> remote, before::get));
+        Map<String, String> stopped = new HashMap<>();
+        plan.partitions().stream().filter(partition -> partition.nodes().stream().anyMatch(holders::containsValue))
+                .map(partition -> Scheduler.assign(problem, plan.failures().condition().withoutQuorum(partition.nodes())))
+                .forEach(stops -> CloneNumbers.kept(stops.places(), before).forEach((instance, placed) -> {
+                    if (!placed.runs() && !placed.stuck() && holders.containsKey(before.get(instance))) {
+                        stopped.put(instance, holders.get(before.get(instance)));
+                    }
+                }));
+        return stopped;
     }
 
     private Fate fate(String instance, Placed placed) {
@@ -121,7 +130,7 @@ final class Fates {
     private Optional<FateReason> moved(String instance, Optional<String> from, Turn turn) {
         return switch (turn) {
             case RESTARTED -> Optional.of(plan.situation().failing().contains(instance) ? new FateReason.Recovered()
-                    : from.map(interrupted::get).<FateReason>map(FateReason.StoppedByHolder::new)
+                    : Optional.ofNullable(interrupted.get(instance)).<FateReason>map(FateReason.StoppedByHolder::new)
                             .orElseGet(() -> new FateReason.MachineRestarted(from.filter(_ -> facts.nodes().find(instance).isEmpty()).orElse(instance))));
             case MOVED -> from.filter(plan.situation().gone()::contains)
                     .<FateReason>map(node -> new FateReason.NodeGone(node, absence(node))).or(() -> takenAlong(instance, from));
@@ -148,7 +157,7 @@ final class Fates {
         }
         boolean starts = places.get(instance).starts();
         if (from.equals(to)) {
-            return starts || interrupted.containsKey(from.get()) ? Turn.RESTARTED : Turn.KEPT;
+            return starts || interrupted.containsKey(instance) ? Turn.RESTARTED : Turn.KEPT;
         }
         boolean isLost = plan.situation().gone().contains(from.get()) && !plan.situation().left().contains(from.get());
         return starts || isLost ? Turn.MOVED : Turn.MIGRATED;

@@ -63,6 +63,9 @@ public final class PlacementStage {
 
     /// A fenced remote node is usable once it is reconnected. An unmanaged resource counts as running on a lost node until that is fenced.
     private boolean needsAnotherPlan(ClusterState state, Assignment plan, Situation situation) {
+        if (plan.isDeadlocked()) {
+            return false;
+        }
         return problem.needsAnotherPlan(state, plan)
                 || situation.gone().stream().filter(problem::isConnection).map(plan::place).anyMatch(each -> each != null && each.runs())
                 || plan.places().values().stream().anyMatch(placed -> placed.isUndone() || placed.node().filter(situation.gone()::contains).isPresent());

@@ -22,7 +22,7 @@ final class SecondPlacement {
     /// @return empty if the first decision holds
     static Optional<Decision> of(Engine engine, Course course, Decision first, Set<String> postponed) {
         Situation situation = course.plan().situation();
-        if (!situation.stuck().isEmpty()
+        if (!situation.stuck().isEmpty() || first.assignment().isDeadlocked()
                 || course.fates().stream().noneMatch(fate -> postponed.contains(fate.instance()) && losesStickiness(fate, course))) {
             return Optional.empty();
         }

@@ -64,6 +64,11 @@ public record ClusterCondition(Set<Part> failed, Set<String> down, Set<String> s
         return running.isBlocked(numberedIn(running, instance));
     }
 
+    /// Returns the scheduler's state in a partition that has lost all other cluster nodes, and quorum.
+    public ClusterState withoutQuorum(List<String> partition) {
+        return running.losing(up.stream().filter(node -> !partition.contains(node)).toList()).quorate(false);
+    }
+
     private static <T> Set<T> ordered(Set<T> set) {
         return Collections.unmodifiableSet(new LinkedHashSet<>(set));
     }

@@ -126,7 +126,7 @@ final class RecoverySteps {
 
     private static Awaits startAwaits(Fate fate, Course course) {
         SchedulingProblem problem = course.decision().problem();
-        if (!problem.startAwaitsFencing(fate.instance(), node -> !course.isAlive(node))) {
+        if (!problem.startAwaitsFencing(fate.instance(), node -> isFenced(node, course))) {
             return course.decision().startsLater(fate.resource(), fate.to()) ? Awaits.FENCING : Awaits.PLAN;
         }
         return problem.isConnection(fate.instance()) && !problem.requiresFencing(fate.instance()) ? Awaits.REMOTE_FENCING : Awaits.FENCING;
@@ -134,9 +134,18 @@ final class RecoverySteps {
 
     /// Resources in a lost guest node count as stopped only after fencing, whatever they require.
     private static Awaits impliedAwaits(Fate fate, Course course) {
+        Optional<String> guest = fate.from().filter(node -> course.decision().problem().container(node).isPresent());
+        return guest.filter(node -> isFenced(node, course)).isPresent() ? Awaits.FENCING : awaits(fate, course);
+    }
+
+    /// A guest node counts as fenced once its container counts as stopped, which may not require fencing. The scheduler processes nodes
+    /// by name, and also waits for a host that it has processed earlier.
+    ///
+    /// Source: lib/pacemaker/pcmk_sched_fencing.c (`pcmk__fence_guest`)
+    private static boolean isFenced(String node, Course course) {
         SchedulingProblem problem = course.decision().problem();
-        boolean isInGuest = fate.from().flatMap(problem::container).isPresent() && problem.replicaOf(fate.instance()).isEmpty();
-        return isInGuest ? Awaits.FENCING : awaits(fate, course);
+        return !course.isAlive(node) && problem.container(node).map(container -> problem.requiresFencing(container)
+                || course.before().placement().getOrDefault(container, "").compareToIgnoreCase(node) < 0).orElse(true);
     }
 
     /// the same that happens to several at the same time
