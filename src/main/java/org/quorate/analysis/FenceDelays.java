@@ -32,7 +32,8 @@ public final class FenceDelays {
     /// The fixed wait of a device before it fences a node, in ms: Pacemaker's, then that of the agent itself.
     public long base(FenceDevice device, String node) {
         String written = device.primitive().parameter("pcmk_delay_base").orElse("0");
-        return Durations.millis(written).or(() -> version.supportsDelayPerNode() ? mapped(written, node) : Optional.empty()).orElse(0L) + ofAgent(device);
+        return Durations.millis(written).or(() -> version.supportsDelayPerNode() ? mapped(written, node) : Optional.empty()).orElse(0L)
+                + ofAgent(device);
     }
 
     /// Whether a fence device has a delay for each node, and not one for all.

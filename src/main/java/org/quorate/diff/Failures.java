@@ -17,7 +17,6 @@ import java.util.stream.IntStream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Nodes;
 import org.quorate.analysis.Part;
-import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.sweep.FailureTrials;
@@ -43,7 +42,7 @@ final class Failures {
     record Pair(String one, String other) {
     }
 
-    private Failures(Design design, Facts facts) {
+    private Failures(Facts facts) {
         WhatIf whatIf = WhatIf.of(facts, Engine.BUILT_IN);
         nodes = facts.nodes();
         whatIf.running().placement().forEach((instance, node) -> facts.resources().find(Assignment.resource(instance))
@@ -54,8 +53,8 @@ final class Failures {
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    static Failures of(Design design, Facts facts) {
-        return new Failures(design, facts);
+    static Failures of(Facts facts) {
+        return new Failures(facts);
     }
 
     /// By the name of what fails alone, in the order of the design.

@@ -92,7 +92,7 @@ final class Verdicts {
     }
 
     Failures failures() {
-        return facts.keep(Failures.class, () -> Failures.of(design, facts));
+        return facts.keep(Failures.class, () -> Failures.of(facts));
     }
 
     /// The errors, a sentence each.

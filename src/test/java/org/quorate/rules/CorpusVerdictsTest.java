@@ -81,18 +81,18 @@ class CorpusVerdictsTest {
             count("without a cluster node");
             return;
         }
-        StartedCluster.of(folder, text(file)).ifPresentOrElse(started -> judge(file, design, facts, started),
+        StartedCluster.of(folder, text(file)).ifPresentOrElse(started -> judge(file, facts, started),
                 () -> count("refused by crm_simulate"));
     }
 
-    private void judge(Path file, Design design, Facts facts, StartedCluster started) {
+    private void judge(Path file, Facts facts, StartedCluster started) {
         count("CIBs");
-        boolean lacksDevice = find(design, facts, "FEN-02").findAny().isPresent();
+        boolean lacksDevice = find(facts, "FEN-02").findAny().isPresent();
         count("CIBs without a fence device: " + lacksDevice + ", by crm_simulate: " + started.lacksDevice());
         if (lacksDevice != started.lacksDevice()) {
             differences.add(file + ": FEN-02 " + (lacksDevice ? "finds no device" : "finds nothing"));
         }
-        Set<String> nowhere = find(design, facts, "RES-22").flatMap(problem -> problem.subjects().stream().limit(1))
+        Set<String> nowhere = find(facts, "RES-22").flatMap(problem -> problem.subjects().stream().limit(1))
                 .flatMap(id -> facts.resources().all().filter(resource -> resource.id().equals(id)))
                 .flatMap(facts.resources()::primitives).map(Resource::name).collect(Collectors.toCollection(TreeSet::new));
         Map<String, Idle> idle = Placement.estimate(facts).idle().stream().collect(Collectors.toMap(Idle::resource, each -> each));
@@ -128,7 +128,7 @@ class CorpusVerdictsTest {
         }
     }
 
-    private Stream<Problem> find(Design design, Facts facts, String id) {
+    private Stream<Problem> find(Facts facts, String id) {
         return rules.checks().stream().filter(rule -> rule.id().equals(id)).flatMap(rule -> rule.check(facts));
     }
 

@@ -103,10 +103,10 @@ public record RollingUpdate(List<Step> steps, List<String> cautions) {
                 condition = step.back().after();
             }
         }
-        return new RollingUpdate(steps, cautions(facts, whatIf));
+        return new RollingUpdate(steps, cautions(facts));
     }
 
-    private static List<String> cautions(Facts facts, WhatIf whatIf) {
+    private static List<String> cautions(Facts facts) {
         return Stream.of(
                 facts.topology().cluster().validateWith()
                         .map(_ -> "This plan assumes that the cluster has exactly this configuration. Apply pending changes first."),

@@ -73,7 +73,8 @@ final class Fen40DiskTimeouts implements Rule {
                         .formatted(Durations.seconds(all.millis()), Durations.seconds(SbdSetup.leastDiskTimeout(needed)), needed / 1000))
                         .at(all.option())
                         .because(TIMES_OUT))
-                        .fix(Remedy.setProperty(all.option(), Durations.seconds(SbdSetup.proposedDiskTimeout(facts, needed))))) : Stream.empty());
+                        .fix(Remedy.setProperty(all.option(), Durations.seconds(SbdSetup.proposedDiskTimeout(facts, needed)))))
+                : Stream.empty());
     }
 
     /// Nothing says how old the agent is where the CIB does not name its Pacemaker.
