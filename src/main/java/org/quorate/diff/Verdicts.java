@@ -42,7 +42,6 @@ final class Verdicts {
     private final Set<String> accepted = new HashSet<>();
     private final Map<String, Finding> findings = new LinkedHashMap<>();
     private final List<String> errors;
-    private final Design design;
     private final Rules rules;
 
     /// @param weight how much it counts against the design, for those that have a degree; else 1
@@ -50,7 +49,6 @@ final class Verdicts {
     }
 
     private Verdicts(Design design, Facts facts, Checker checker, Scope scope) {
-        this.design = design;
         this.facts = facts;
         rules = checker.rules();
         QuorumTable quorum = QuorumTable.of(facts);
