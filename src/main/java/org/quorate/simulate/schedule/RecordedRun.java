@@ -76,7 +76,7 @@ public final class RecordedRun {
         return work.recorder.placement().values().stream().filter(each -> wanted.contains(each.instance())).toList();
     }
 
-    /// Returns the promotion score of each instance of the resource that has a node. An instance of a cloned group is named after the group.
+    /// Returns the promotion score of the resource's instances that have a node. An instance of a cloned group is named after the group.
     public List<NodeScore> promotion() {
         return work.recorder.promotion().values().stream().filter(each -> work.problem.item(each.instance()).filter(isSubject).isPresent())
                 .toList();

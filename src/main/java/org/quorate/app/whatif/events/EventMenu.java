@@ -2,6 +2,7 @@ package org.quorate.app.whatif.events;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -74,7 +75,8 @@ public final class EventMenu {
         if (PlannedEvents.isInstance(box)) {
             return now.flatMap(state -> new PlannedEvents(session.facts(), playthrough.engine().words(), state).toggleInstance(box));
         }
-        return part.map(each -> now.filter(state -> state.failed().contains(each)).isPresent() ? new Event.Return(each) : new Event.Fail(each));
+        Set<Part> failed = now.map(ClusterCondition::failed).orElse(Set.of());
+        return part.map(each -> failed.contains(each) ? new Event.Return(each) : new Event.Fail(each));
     }
 
     private List<EventChoice> choices(Function<PlannedEvents, List<EventChoice>> of) {

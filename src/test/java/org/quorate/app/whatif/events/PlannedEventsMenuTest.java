@@ -2,6 +2,7 @@ package org.quorate.app.whatif.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import javafx.scene.control.Button;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
@@ -11,6 +12,9 @@ import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
+import org.quorate.app.canvas.CanvasView;
+import org.quorate.app.canvas.state.Probe;
+import org.quorate.model.ElementId;
 
 /// The menu of what an administrator may do to the cluster in what-if.
 @ExtendWith(WindowExtension.class)
@@ -33,5 +37,20 @@ class PlannedEventsMenuTest {
         Frames.after(planned::hide);
         Frames.after(planned::show);
         assertThat(planned.getItems()).extracting(MenuItem::getText).contains("End the network split");
+    }
+
+    @Test
+    void aClickFailsOneCloneInstance(TestWindow window) throws Exception {
+        window.open(TestWindow.read(Path.of("src/test/resources/simulate/ping.yaml")));
+        window.run(Command.WHAT_IF_MODE);
+        window.settle();
+        CanvasView canvas = window.lookup(node -> node instanceof CanvasView).queryAs(CanvasView.class);
+        ElementId ping = window.session().facts().resources().find("ping1").orElseThrow().id();
+        Frames.after(
+                () -> canvas.model().probe().orElseThrow().click(canvas.model().picture().arrangement().instances(ping).getLast(), false));
+        window.settle();
+
+        assertThat(canvas.model().probe().flatMap(Probe::step).orElseThrow().outcome().after().placement()).doesNotContainKey("ping1:1")
+                .containsEntry("ping1:0", "node1").containsEntry("postfix1", "node1");
     }
 }

@@ -129,7 +129,8 @@ class PlannedEventsTest {
 
             assertThat(failed.placement()).containsKeys("a:0", "b:0").doesNotContainKeys("a:1", "b:1");
             assertThat(click.apply(failed).placement()).containsKeys("a:0", "b:0", "a:1", "b:1");
-            assertThat(texts(new PlannedEvents(cloned, engine.words(), engine.running()).of(box))).contains("Fail on node2", "Crash on node2");
+            assertThat(texts(new PlannedEvents(cloned, engine.words(), engine.running()).of(box)))
+                    .contains("Fail on node2", "Crash on node2");
         }
     }
 }
