@@ -3,7 +3,6 @@ package org.quorate.analysis;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -181,7 +180,20 @@ public final class FenceAvailability {
     }
 
     private static Optional<FenceFailure> trouble(Try step, Node target, Collection<Node> executors, Outage outage, boolean itself) {
-        return step.never().or(() -> step.uses().stream().flatMap(use -> trouble(use, target, executors, outage, itself).stream()).findFirst());
+        if (step.never().isPresent()) {
+            return step.never();
+        }
+        for (Use use : step.uses()) {
+            for (Need need : use.needs()) {
+                if (!need.holds().test(outage)) {
+                    return Optional.of(need.otherwise());
+                }
+            }
+            if (!use.executors().isEmpty() && executor(use, target, executors, outage, itself, Map.of()).isEmpty()) {
+                return Optional.of(FenceFailure.of(Kind.NO_EXECUTOR, use.device()));
+            }
+        }
+        return Optional.empty();
     }
 
     private Outlook outlook(Node node, List<Try> steps, Collection<Node> executors, Outage outage, boolean itself,
@@ -208,24 +220,22 @@ public final class FenceAvailability {
         return new Outlook(false, Optional.empty(), List.of(), Optional.empty(), failed);
     }
 
-    private static Optional<FenceFailure> trouble(Use use, Node target, Collection<Node> executors, Outage outage, boolean itself) {
-        Optional<FenceFailure> broken = use.needs().stream().filter(need -> !need.holds().test(outage)).map(Need::otherwise).findFirst();
-        if (broken.isPresent() || use.executors().isEmpty()) {
-            return broken;
-        }
-        return executor(use, target, executors, outage, itself, Map.of()).isPresent() ? Optional.empty() : Optional.of(FenceFailure.of(Kind.NO_EXECUTOR, use.device()));
-    }
-
     /// fencing oneself is the last choice
     private static Optional<Node> executor(Use use, Node target, Collection<Node> executors, Outage outage, boolean itself, Map<String, String> running) {
-        Optional<Node> other = executors.stream().filter(node -> !node.equals(target) && reaches(use, node, outage))
-                .min(Comparator.comparing(node -> !node.name().equals(running.get(use.device()))));
-        return other.isPresent() || !itself ? other : executors.stream().filter(node -> node.equals(target) && reaches(use, node, outage)).findFirst();
+        String monitor = running.get(use.device());
+        Node chosen = null;
+        for (Node node : executors) {
+            if ((chosen == null || node.name().equals(monitor)) && !node.equals(target) && reaches(use, node, outage)) {
+                chosen = node;
+            }
+        }
+        return chosen == null && itself && executors.contains(target) && reaches(use, target, outage) ? Optional.of(target)
+                : Optional.ofNullable(chosen);
     }
 
     private static boolean reaches(Use use, Node node, Outage outage) {
-        return use.executors().containsKey(node)
-                && (use.executors().get(node).isEmpty() || use.executors().get(node).stream().anyMatch(outage::works));
+        List<Part> ports = use.executors().get(node);
+        return ports != null && (ports.isEmpty() || ports.stream().anyMatch(outage::works));
     }
 
     private List<Try> tries(Node node) {

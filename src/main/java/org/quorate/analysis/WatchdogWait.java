@@ -29,7 +29,8 @@ public final class WatchdogWait {
     private static final long MARGIN = 30_000;
 
     private final Facts facts;
-    private final PacemakerVersion version;
+    private final boolean isAffected;
+    private final boolean isFixed;
     private final FencingTimes times;
 
     /// A timeout that ends the wait.
@@ -50,7 +51,8 @@ public final class WatchdogWait {
 
     public WatchdogWait(Facts facts) {
         this.facts = facts;
-        version = facts.version();
+        isAffected = facts.version().isBefore(FIXED_IN);
+        isFixed = facts.version().isAtLeast(FIXED_IN);
         times = new FencingTimes(facts);
     }
 
@@ -65,13 +67,14 @@ public final class WatchdogWait {
 
     /// Whether the design's Pacemaker version is known to have the defect.
     public boolean isAffected() {
-        return version.isBefore(FIXED_IN);
+        return isAffected;
     }
 
     /// Lists the timeouts that end the wait when all earlier levels of a node fail. Empty if the version is known to have no such defect.
     public List<ShortTimeout> shortTimeouts() {
         Map<Optional<Primitive>, ShortTimeout> longest = new LinkedHashMap<>();
-        facts.nodes().all().stream().filter(facts.fencing()::isByWatchdog).flatMap(node -> after(levelsBeforeWatchdog(node)).stream())
+        facts.nodes().all().stream().filter(node -> !isFixed && facts.fencing().isByWatchdog(node))
+                .flatMap(node -> after(levelsBeforeWatchdog(node)).stream())
                 .sorted(Comparator.comparingLong(ShortTimeout::needed)).forEach(each -> longest.put(each.device(), each));
         return List.copyOf(longest.values());
     }
@@ -121,7 +124,7 @@ public final class WatchdogWait {
 
     private Optional<ShortTimeout> after(List<Attempt> failed) {
         long wait = facts.sbd().waitMillis();
-        if (failed.isEmpty() || version.isAtLeast(FIXED_IN) || wait < times.remaining(failed)) {
+        if (failed.isEmpty() || isFixed || wait < times.remaining(failed)) {
             return Optional.empty();
         }
         return times.device(failed.getLast()).map(device -> {

@@ -19,8 +19,11 @@ import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 import org.quorate.simulate.prevention.Precautions;
+import org.quorate.simulate.quorum.QuorumOutlook;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
+import org.quorate.simulate.whatif.membership.QuorumLoss;
+import org.quorate.simulate.whatif.outage.Upkeep;
 import org.quorate.text.Names;
 
 final class Dom02SurvivorsCanFence implements Rule {
@@ -73,8 +76,7 @@ final class Dom02SurvivorsCanFence implements Rule {
     public Stream<Problem> check(Facts facts) {
         Map<FailureDomain, List<Node>> stuck = new LinkedHashMap<>();
         if (facts.fencing().isEnabled()) {
-            WhatIf whatIf = WhatIf.of(facts);
-            facts.failureDomains().all().forEach(domain -> stuck.put(domain, stuck(whatIf, facts.failureDomains().outage(domain))));
+            facts.failureDomains().all().forEach(domain -> stuck.put(domain, stuck(facts, domain)));
         }
         // one remedy for all: a cluster has watchdogs or has none
         List<Node> all = facts.nodes().all().stream().filter(node -> stuck.values().stream().anyMatch(nodes -> nodes.contains(node))).toList();
@@ -88,16 +90,32 @@ final class Dom02SurvivorsCanFence implements Rule {
                         .formatted(domain, Names.listed(stuck.stream().map(Node::name).toList())),
                 Stream.concat(Stream.of(domain.element()), stuck.stream().map(Node::element)).toList())
                 .because("Every fencing method fails too, so the cluster does not recover the resources that ran there.");
-        for (Edit edit : Precautions.forFencing(facts, outage, all,
-                changed -> stuck(changed.keep(WhatIf.class, "", () -> WhatIf.of(changed)), changed.faultTree().outage(outage.failed())).isEmpty())) {
+        for (Edit edit : Precautions.forFencing(facts, outage, all, changed -> stuck(changed, domain).isEmpty())) {
             problem = problem.choice(edit);
         }
         return problem;
     }
 
     /// Other rules report a loss of quorum, and nodes that can never be fenced.
-    private static List<Node> stuck(WhatIf whatIf, Outage outage) {
+    private static List<Node> stuck(Facts facts, FailureDomain domain) {
+        Outage outage = facts.failureDomains().outage(domain);
+        if (!needsPrediction(facts, outage)) {
+            return List.of();
+        }
+        WhatIf whatIf = facts.keep(WhatIf.class, "", () -> WhatIf.of(facts));
         return whatIf.plan(whatIf.running(), outage).duties().stream().filter(duty -> duty.isLost() && !duty.outlook().possible())
-                .map(FencingPlan.Duty::target).filter(whatIf.facts().fenceAvailability()::canFence).toList();
+                .map(FencingPlan.Duty::target).filter(facts.fenceAvailability()::canFence).toList();
+    }
+
+    /// Saves placing all resources: nothing is blocked if each partition that may act can fence every node that it loses.
+    private static boolean needsPrediction(Facts facts, Outage outage) {
+        Upkeep upkeep = facts.keep(Upkeep.class, "", () -> new Upkeep(facts));
+        List<Node> members = facts.nodes().clusterNodes();
+        List<Node> remotes = upkeep.withoutHardware(outage).stream().flatMap(name -> facts.nodes().find(name).stream()).toList();
+        return QuorumOutlook.of(facts).after(outage).partitions().stream()
+                .filter(partition -> partition.members().getFirst().quorate() || QuorumLoss.of(facts) == QuorumLoss.IGNORE)
+                .map(partition -> members.stream().filter(node -> partition.nodes().contains(node.name())).toList())
+                .anyMatch(left -> Stream.concat(members.stream(), remotes.stream())
+                        .anyMatch(node -> !left.contains(node) && !facts.fenceAvailability().outlook(node, left, outage).possible()));
     }
 }

@@ -31,7 +31,8 @@ public final class FenceRace {
 
     /// Lets the first node win a race that a change has created.
     static Design withoutNewRace(Design before, Design after, Facts facts) {
-        if (!facts.fenceDelays().isRace() || Facts.of(before.topology()).fenceDelays().isRace()) {
+        if (facts.nodes().clusterNodes().size() != 2 || !facts.fenceDelays().isRace()
+                || Facts.of(before.topology()).fenceDelays().isRace()) {
             return after;
         }
         FenceRace race = new FenceRace(facts);

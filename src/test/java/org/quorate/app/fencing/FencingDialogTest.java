@@ -35,6 +35,10 @@ class FencingDialogTest {
         FencingUser user = new FencingUser(window);
         assertThat(window.actions().get(Command.UNDO).enabledProperty().get()).isFalse();
 
+        user.awaitForecast();
+        assertThat(window.labels("#fencing-verdict .label")).as("the verdict names nodes, whose rows can be out of view")
+                .anyMatch(text -> text.contains("node1"));
+
         user.enter("10.0.9.300");
         assertThat(window.lookup("#fencing-rejected").tryQuery()).isPresent();
         window.tap(KeyCode.ESCAPE);

@@ -103,14 +103,20 @@ public final class Upkeep {
         return count == 0 || IntStream.rangeClosed(1, count).anyMatch(number -> outage.works(Part.port(machine, number)));
     }
 
-    /// The resources that can run nowhere, because they have failed for good or what they need is dead.
-    public Set<String> banned(ClusterCondition before, Outage outage) {
-        Set<String> banned = new HashSet<>();
+    /// The resources and remote connections whose machine or storage is down or unreachable.
+    public Set<String> withoutHardware(Outage outage) {
+        Set<String> resources = new HashSet<>();
         for (Need need : needs) {
             if (!need.isMet(outage.numbers())) {
-                banned.add(need.resource());
+                resources.add(need.resource());
             }
         }
+        return resources;
+    }
+
+    /// The resources that can run nowhere, because they have failed for good or what they need is dead.
+    public Set<String> banned(ClusterCondition before, Outage outage) {
+        Set<String> banned = withoutHardware(outage);
         for (Part part : outage.failed()) {
             if (part.aspect() == Part.Aspect.WHOLE) {
                 facts.topology().find(part.element(), Resource.class).ifPresent(resource -> banned.addAll(instances(resource, before)));
