@@ -161,8 +161,8 @@ class LessonsTest {
     @Test
     void whereMistakesAreSoughtOnlyNewOnesAreNamed() throws UnusableFileException {
         LessonFolder votes = Lessons.all().get(1);
-        Score score = changed(votes, "    - name: node4\n      place: hall\n", "    - name: node4\n");
-        assertThat(score.goals().getFirst().actual()).hasValueSatisfying(actual -> assertThat(actual).contains("DOM-02", "hall"));
+        Score score = changed(votes, "\n  resources:\n", "\n  resources:\n    - {primitive: extra, agent: 'ocf:heartbeat:IPaddr2'}\n");
+        assertThat(score.goals().getFirst().actual()).hasValueSatisfying(actual -> assertThat(actual).contains("RES-21", "extra"));
         LessonFolder racks = Lessons.all().get(7);
         assertThat(new Judge(racks.lesson(), racks.start()).score(racks.start()).goals().getFirst().actual().orElse(""))
                 .doesNotContain("DOM-01");

@@ -100,7 +100,7 @@ class CheckAgreesWithSimulateTest {
             for (Node node : facts.nodes().all()) {
                 if (!fencingFails(after(node), node) && !waitsForAnother(outcome, node)) {
                     agree("DOM-02", domain + " " + node.name(), reports("DOM-02", domain.element(), node.element()),
-                            fencingFails(outcome, node));
+                            outcome.partitions().stream().anyMatch(PartitionOutcome::acts) && fencingFails(outcome, node));
                 }
             }
         }

@@ -103,7 +103,8 @@ final class Dom02SurvivorsCanFence implements Rule {
             return List.of();
         }
         WhatIf whatIf = facts.keep(WhatIf.class, "", () -> WhatIf.of(facts));
-        return whatIf.plan(whatIf.running(), outage).duties().stream().filter(duty -> duty.isLost() && !duty.outlook().possible())
+        FencingPlan plan = whatIf.plan(whatIf.running(), outage);
+        return plan.duties().stream().filter(duty -> plan.isQuorate() && duty.isLost() && !duty.outlook().possible())
                 .map(FencingPlan.Duty::target).filter(facts.fenceAvailability()::canFence).toList();
     }
 
