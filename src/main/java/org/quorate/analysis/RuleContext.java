@@ -14,7 +14,8 @@ public record RuleContext(@Nullable Values node, Values parameters, Values meta,
 
     /// Looks up a value by name; null if it is not set.
     public interface Values {
-        @Nullable String get(String name);
+        @Nullable
+        String get(String name);
     }
 
     /// An operation, with its interval in milliseconds.

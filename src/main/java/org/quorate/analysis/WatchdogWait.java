@@ -93,7 +93,8 @@ public final class WatchdogWait {
 
     private Optional<FenceFailure> failureAfter(List<Attempt> failed) {
         return after(failed)
-                .map(each -> FenceFailure.of(FenceFailure.Kind.WATCHDOG_TIMES_OUT, each.limit().option(), Durations.seconds(each.needed())));
+                .map(each -> FenceFailure.of(FenceFailure.Kind.WATCHDOG_TIMES_OUT, each.limit().option(),
+                        Durations.seconds(each.needed())));
     }
 
     /// Corrects the outlook for a node that is not a member of the partition that fences it.

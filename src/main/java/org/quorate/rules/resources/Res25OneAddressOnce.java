@@ -44,7 +44,8 @@ final class Res25OneAddressOnce implements Rule {
         facts.topology().all(Primitive.class).forEach(each -> facts.agent(each).value(Verb.ROUTES).ifPresent(address ->
                 routes.computeIfAbsent(Addresses.plain(address), _ -> new ArrayList<>()).add(new User(each.name(), each.id()))));
         // resources that move together can serve one routing table each
-        routes.values().removeIf(same -> same.stream().skip(1).allMatch(each -> facts.colocations().areTied(same.getFirst().name(), each.name())));
+        routes.values()
+                .removeIf(same -> same.stream().skip(1).allMatch(each -> facts.colocations().areTied(same.getFirst().name(), each.name())));
         return Stream.concat(users.entrySet().stream(), routes.entrySet().stream()).filter(entry -> entry.getValue().size() > 1)
                 .map(entry -> Problem.of("%s have the same IP address (%s)."
                         .formatted(Names.listed(entry.getValue().stream().map(User::name).toList()), entry.getKey()),

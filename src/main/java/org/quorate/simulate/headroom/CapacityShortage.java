@@ -49,11 +49,13 @@ public final class CapacityShortage {
     /// Names the missing data because of which a shortage can go unnoticed.
     public Optional<String> missing() {
         return isEnforced() || facts.capacity().isKnown() ? facts.capacity().unsizedText()
-                : Optional.of("The design does not specify the capacity of every cluster node and the utilization of the virtual machines.");
+                : Optional
+                        .of("The design does not specify the capacity of every cluster node and the utilization of the virtual machines.");
     }
 
     public String consequence() {
-        return isEnforced() ? "Resources that do not fit stay stopped." : "Pacemaker starts these resources anyway and overloads the nodes.";
+        return isEnforced() ? "Resources that do not fit stay stopped."
+                : "Pacemaker starts these resources anyway and overloads the nodes.";
     }
 
     public List<? extends Resource> after(Outage outage) {
