@@ -52,7 +52,7 @@ final class RandomMachineRoom {
                     .operation("remote", "monitor", "30s");
             cable("outpost", "remote");
         }
-        if (nodes % 2 == 0 && oneIn(2)) {
+        if (nodes % 2 == 0 && oneIn(nodes == 2 ? 4 : 2)) {
             designs.qdevice("ffsplit");
             QuorumDevice device = designs.design().topology().quorumDevice().orElseThrow();
             designs.change(QuorumDevice.class, device.name(),
@@ -86,8 +86,11 @@ final class RandomMachineRoom {
             }
             if (oneIn(4)) {
                 restrict("fence-" + node);
+            } else if (oneIn(40)) {
+                location("ban-" + node, new LocationConstraint.Named("fence-" + node), "-INFINITY",
+                        List.of(NodeExpression.of("#id", "gt", "0")));
             }
-            if (oneIn(3)) {
+            if (oneIn(6)) {
                 designs.param("fence-" + node, any("pcmk_delay_base", "pcmk_delay_base", "pcmk_delay_max"), "5s");
             }
         }

@@ -44,7 +44,7 @@ final class RemedyLaw {
     private static final Map<String, String> HIDDEN = Map.ofEntries(
             Map.entry("FEN-01", "FEN-.*|DOM-02|QUO-24"), Map.entry("FEN-03", HOW), Map.entry("FEN-04", HOW), Map.entry("FEN-09", HOW),
             Map.entry("FEN-17", HOW), Map.entry("FEN-19", "REM-22|RES-28"), Map.entry("FEN-22", HOW),
-            Map.entry("FEN-15", HOW), Map.entry("FEN-18", HOW), Map.entry("DOM-01", "DOM-02|DOM-11"),
+            Map.entry("FEN-15", HOW), Map.entry("FEN-18", HOW), Map.entry("FEN-49", HOW), Map.entry("DOM-01", "DOM-02|DOM-11"),
             Map.entry("NET-15", "NET-0[78]"), Map.entry("REM-07", "RES-28"), Map.entry("RES-05", "REM-22"), Map.entry("RES-22", "RES-24"),
             Map.entry("RES-29", "RES-24"), Map.entry("RES-40", "RES-30"));
 
