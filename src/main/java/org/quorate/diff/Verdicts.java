@@ -15,10 +15,12 @@ import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.RemoteWatchdogs;
 import org.quorate.finding.Finding;
+import org.quorate.finding.FindingId;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.OptionHistory;
 import org.quorate.model.Resource;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
@@ -74,7 +76,9 @@ final class Verdicts {
 
     /// Findings of one rule about the same objects count as one, so that a change of their case is neither a gain nor a loss.
     private static String key(Finding finding) {
-        return finding.subjects().isEmpty() ? finding.id().toString() : finding.rule() + " " + finding.subjects();
+        FindingId id = finding.id();
+        List<?> setting = List.of(id.caseId(), id.option().map(OptionHistory::commonName), id.value(), id.substitute());
+        return id.rule() + " " + (id.subjects().isEmpty() ? setting : id.subjects());
     }
 
     private static Stream<String> points(String rule, List<ElementId> subjects) {

@@ -9,9 +9,10 @@ from masking import is_secret, is_secret_of_alert, printable
 from objects import id_of, object_name, objects_in, read_objects
 
 NO_CHANGE, ONLY_ADDS, CHANGES, REMOVES = 0, 3, 4, 5
+FENCE_DEVICE = "fence device"
 VERBS = collections.OrderedDict([("+", "add"), ("~", "change"), ("-", "remove")])
 
-Difference = collections.namedtuple("Difference", "sign label text")
+Difference = collections.namedtuple("Difference", "sign label text is_hidden")
 
 
 def label_rank(label):
@@ -24,10 +25,11 @@ def differences(before, after, must_hide):
         if before.get(label) == after.get(label):
             continue
         values = [side[label] for side in (before, after) if label in side]
-        if any(must_hide(label, value) for value in values):
+        is_hidden = any(must_hide(label, value) for value in values)
+        if is_hidden:
             values = ["(secret)", "(new secret)"][: len(values)]
         sign = "-" if label not in after else "+" if label not in before else "~"
-        yield Difference(sign, printable(label.strip()), " -> ".join(map(printable, values)))
+        yield Difference(sign, printable(label.strip()), " -> ".join(map(printable, values)), is_hidden)
 
 
 def loses_values(changes):
@@ -102,7 +104,7 @@ class Plan:
         if constraint is not None:
             return constraints.kind_of(constraint)
         if values.get("agent", "").startswith("stonith:"):
-            return "fence device"
+            return FENCE_DEVICE
         if values.get("agent") == "ocf:pacemaker:remote":
             return "remote node"
         if "meta remote-node" in values:
@@ -130,8 +132,8 @@ class Plan:
             print(f"      {change.sign if sign == '~' else ' '} {change.label}: {change.text}")
         if sign == "~" and is_monitored(self.old, name) and not is_monitored(self.new, name):
             print("      ! it is no longer monitored: Pacemaker will not detect its failure")
-        if any(change.text.endswith("(new secret)") for change in changes):
-            risk = ": with a wrong one, fencing fails" if self.kind_of(name) == "fence device" else ""
+        if any(change.is_hidden and change.sign == "~" for change in changes):
+            risk = ": with a wrong one, fencing fails" if self.kind_of(name) == FENCE_DEVICE else ""
             print("      ! this script does not test the secret" + risk)
 
     def show_constraint(self, name, sign):

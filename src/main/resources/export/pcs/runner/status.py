@@ -2,6 +2,8 @@
 import os
 import xml.etree.ElementTree as ET
 
+OUTAGES = {"resource": "resource %s is not running", "node": "node %s is not online", "votes": "%s has no quorum"}
+
 
 def active_resources(state_file, only_unmanaged=False):
     """Returns the ids of the active resources, and of the groups, clones and bundles that contain them."""
@@ -19,7 +21,7 @@ def require_inactive(state_file, names, only_unmanaged=False):
 
 
 def outages(state_file):
-    """Returns {description of what is down: whether that is intended}."""
+    """Returns {(kind, name) of what is down: whether that is intended}."""
     state = ET.parse(state_file)
     resources = state.findall("resources//resource")
     running = {resource.get("id") for resource in resources if resource.get("role") != "Stopped"}
@@ -29,7 +31,7 @@ def outages(state_file):
         if resource.get("target_role") == "Stopped" or resource.get("managed") != "true"
     }
     stopped = {resource.get("id") for resource in resources} - running
-    found = {f"resource {name} is not running": name in disabled for name in stopped}
+    found = {("resource", name): name in disabled for name in stopped}
     for node in state.findall("nodes/node"):
         is_clean = node.get("unclean") != "true"
         if node.get("online") == "true" and is_clean:
@@ -38,18 +40,18 @@ def outages(state_file):
             is_intended = node.get("expected_up") == "false"
         else:
             is_intended = node.get("id_as_resource", node.get("name")) in disabled
-        found[f"node {node.get('name')} is not online"] = is_intended and is_clean
+        found["node", node.get("name")] = is_intended and is_clean
     if state.find("summary/current_dc[@with_quorum='false']") is not None:
-        found["the cluster has no quorum"] = False
+        found["votes", "the cluster"] = False
     return found
 
 
 def show_stopped(state_file):
-    for outage, is_intended in sorted(outages(state_file).items()):
-        if outage.startswith("node"):
-            print(f"  = {outage}, and is left unchanged")
+    for (kind, name), is_intended in sorted(outages(state_file).items()):
+        if kind == "node":
+            print(f"  = {OUTAGES[kind] % name}, and is left unchanged")
         elif not is_intended:
-            print(f"  ! {outage} now")
+            print(f"  ! {OUTAGES[kind] % name} now")
 
 
 def new_events(state_file, earlier_file, tag, *keys):
@@ -63,10 +65,12 @@ def new_events(state_file, earlier_file, tag, *keys):
 
 
 def describe_outage(outage, is_intended, earlier_outages):
+    kind, name = outage
+    text = OUTAGES[kind] % name
     if is_intended:
-        reason = "was stopped on purpose" if outage.startswith("node") else "is disabled or not managed"
-        return f"  = {outage}: it {reason}"
-    return f"  = {outage}, as before" if outage in earlier_outages else "  ! " + outage
+        reason = "was stopped on purpose" if kind == "node" else "is disabled or not managed"
+        return f"  = {text}: it {reason}"
+    return f"  = {text}, as before" if outage in earlier_outages else "  ! " + text
 
 
 def require_running(state_file, earlier_file):
@@ -74,7 +78,7 @@ def require_running(state_file, earlier_file):
     state = ET.parse(state_file)
     earlier = set(outages(earlier_file)) if os.path.exists(earlier_file) else set()
     for failure in state.iter("failure"):
-        earlier.discard("resource %s is not running" % failure.get("op_key", "").rsplit("_", 2)[0])
+        earlier.discard(("resource", failure.get("op_key", "").rsplit("_", 2)[0]))
     lines = {describe_outage(outage, is_intended, earlier) for outage, is_intended in outages(state_file).items()}
     for resource in state.findall("resources//resource[@failed='true']"):
         lines.add(f"  ! resource {resource.get('id')} has failed")

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.Designs;
 import org.quorate.RandomShop;
 import org.quorate.designfile.DesignText;
@@ -346,5 +349,21 @@ class ComparisonTest {
                 cluster:
                   nodes: [{node: n1, machine: h1}, {node: n2, machine: h2}, {node: n3, machine: h3}]
                 """.formatted(racks, first, second, third)).design();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"stonith-enabled, false, fencing-enabled, false", "stonith-enabled, true, fencing-enabled, true",
+            "stonith-timeout, 1s, fencing-timeout, 1s", "stonith-watchdog-timeout, 10, fencing-watchdog-timeout, 10",
+            "stonith-action, off, fencing-action, off", "stonith-max-attempts, 1, fencing-max-attempts, 1",
+            "stop-orphan-resources, false, stop-removed-resources, false", "no-quorum-policy, suicide, no-quorum-policy, fence"})
+    void aRenamedSettingHasConsequencesOnlyIfTheVersionLacksIt(String oldName, String oldValue, String newName, String newValue) {
+        Function<String, Comparison> renamedIn = version -> compared(
+                cluster().property("dc-version", version).property(oldName, oldValue).design(),
+                cluster().property("dc-version", version).property(newName, newValue).design());
+
+        Comparison supported = renamedIn.apply("3.0.2");
+        assertThat(supported.consequences()).isEmpty();
+        assertThat(supported.hazards()).isEmpty();
+        assertThat(renamedIn.apply("2.1.5").consequences()).extracting(Consequence::topic).contains("OPS-02");
     }
 }

@@ -63,9 +63,8 @@ public final class Menus {
 
     private Menu menu(MenuName name) {
         Menu menu = new Menu(name.title());
-        menu.setId("menu-" + name.title().toLowerCase(java.util.Locale.ROOT));
         menu.addEventHandler(Menu.ON_SHOWING, _ -> addIcons(menu.getItems()));
-        Map<String, Menu> submenus = new LinkedHashMap<>();
+        Map<Command.Submenu, Menu> submenus = new LinkedHashMap<>();
         int section = 0;
         for (Action action : actions.all()) {
             Command command = action.command();
@@ -82,9 +81,9 @@ public final class Menus {
         return menu;
     }
 
-    private static Menu holder(Menu menu, Map<String, Menu> submenus, String name) {
-        return name.isEmpty() ? menu : submenus.computeIfAbsent(name, title -> {
-            Menu submenu = new Menu(title);
+    private static Menu holder(Menu menu, Map<Command.Submenu, Menu> submenus, Command.Submenu name) {
+        return name == Command.Submenu.NONE ? menu : submenus.computeIfAbsent(name, _ -> {
+            Menu submenu = new Menu(name.title());
             menu.getItems().add(submenu);
             return submenu;
         });

@@ -27,7 +27,7 @@ final class ParameterForm extends VBox {
 
     private final BiConsumer<String, String> entered;
     private final Map<Parameter, Control> fields = new HashMap<>();
-    private final Hyperlink more = new Hyperlink(ADVANCED);
+    private final Hyperlink more = new Hyperlink("Advanced");
     private final VBox advanced = new VBox(6);
     private boolean filling;
 

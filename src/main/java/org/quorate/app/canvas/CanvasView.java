@@ -409,8 +409,8 @@ public final class CanvasView extends Region implements DesignView {
     }
 
     @Override
-    public String choice() {
-        return Command.OVERLAY_NONE.submenu();
+    public Command.Submenu choice() {
+        return Command.Submenu.OVERLAY;
     }
 
     @Override

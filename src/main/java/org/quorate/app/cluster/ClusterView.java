@@ -108,8 +108,8 @@ public final class ClusterView extends DiagramView<ClusterDiagram> {
     }
 
     @Override
-    public String choice() {
-        return Command.GROUP_BY_RACK.submenu();
+    public Command.Submenu choice() {
+        return Command.Submenu.GROUP_BY;
     }
 
     @Override

@@ -34,7 +34,7 @@ final class ClusterViewCommands {
     /// Overlays and new objects belong to Hardware.
     static boolean runs(Command command) {
         return command.menu() == MenuName.INSERT ? command == Command.CONNECT || command == Command.INSERT_WORKLOAD
-                : !command.submenu().equals(Command.OVERLAY_NONE.submenu()) && command != Command.DUPLICATE_SEVERAL;
+                : command.submenu() != Command.Submenu.OVERLAY && command != Command.DUPLICATE_SEVERAL;
     }
 
     void bind() {

@@ -180,7 +180,7 @@ public final class CompareMode implements Mode {
     /// @param taken   runs when the user says so
     public void offer(String name, Design merged, List<String> remarks, Runnable taken) {
         leave();
-        Version imported = Version.of(name + ", imported", merged);
+        Version imported = new Version(name + ", imported", () -> Opened.fresh(merged, List.of()));
         offer = Optional.of(new Offer(name, new Decisions(this::preview), taken));
         view.ask(Optional.of(new CompareView.Question(
                 "Import " + name + " into this design? Data that the import does not contain, such as racks and power, is kept.", remarks,
@@ -247,7 +247,7 @@ public final class CompareMode implements Mode {
     }
 
     private static void select(ComboBox<Version> choice, Version wanted) {
-        choice.setValue(choice.getItems().stream().filter(version -> version.title().equals(wanted.title())).findFirst().orElse(wanted));
+        choice.setValue(choice.getItems().stream().filter(version -> version.origin().equals(wanted.origin())).findFirst().orElse(wanted));
     }
 
     private void versionsChosen() {

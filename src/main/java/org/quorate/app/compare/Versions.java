@@ -48,7 +48,7 @@ final class Versions {
 
     /// The cluster as it was when it was imported; empty where the design was not.
     Optional<Version> imported() {
-        return store.found().map(found -> new Version("as imported", () -> Opened.imported(found)));
+        return store.found().map(found -> new Version("as imported", () -> Opened.imported(found), found));
     }
 
     /// What the file held before it was last saved from here.
@@ -69,7 +69,7 @@ final class Versions {
 
     /// Adds one to the choices.
     void add(Version version) {
-        chosen.removeIf(known -> known.title().equals(version.title()));
+        chosen.removeIf(known -> known.origin().equals(version.origin()));
         chosen.add(version);
     }
 
@@ -88,13 +88,13 @@ final class Versions {
         if (files.isEmpty()) {
             return Optional.empty();
         }
-        Version version = new Version(files.getFirst().getFileName().toString(), () -> FileReading.read(files));
+        Version version = new Version(files.getFirst().getFileName().toString(), () -> FileReading.read(files), files);
         add(version);
         return Optional.of(version);
     }
 
     private static Version of(Path file, String title) {
-        return new Version(title + time(file), () -> Opened.read(file));
+        return new Version(title + time(file), () -> Opened.read(file), file);
     }
 
     private static String time(Path file) {

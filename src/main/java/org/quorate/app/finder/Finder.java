@@ -131,7 +131,7 @@ public final class Finder {
 
     private static Entry entry(Action action) {
         String key = action.keyText().isEmpty() ? action.command().menu().title() : action.keyText();
-        String text = action.command().submenu().isEmpty() ? action.textProperty().get() : action.command().fullText();
+        String text = action.command().submenu() == Command.Submenu.NONE ? action.textProperty().get() : action.command().fullText();
         return new Entry(text, key, Synonyms.of(action.command()), action.command().icon().orElse(""), action::run, action::run);
     }
 

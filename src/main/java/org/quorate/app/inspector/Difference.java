@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.quorate.agents.ParameterLabels;
 import org.quorate.agents.SecretParameters;
-import org.quorate.app.inspector.parameter.ParameterWords;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
 import org.quorate.model.Host;
@@ -47,7 +47,7 @@ record Difference(String title, Function<Element, Optional<String>> read, BiFunc
     }
 
     private static Difference parameter(String name) {
-        return new Difference(ParameterWords.of(name), element -> ((Primitive) element).parameter(name),
+        return new Difference(ParameterLabels.of(name), element -> ((Primitive) element).parameter(name),
                 (element, text) -> ((Primitive) element)
                         .withInstanceAttributes(NvSet.with(((Primitive) element).instanceAttributes(), name, given(text).map(Value::of))));
     }

@@ -52,7 +52,7 @@ final class Permission {
 
     private static boolean isHarmless(Command command) {
         return HARMLESS.contains(command) || command.menu() == MenuName.HELP || command == Command.COMMAND_PALETTE
-                || command.menu() == MenuName.VIEW && !command.submenu().equals(Command.PANEL_PALETTE.submenu())
+                || command.menu() == MenuName.VIEW && command.submenu() != Command.Submenu.PANELS
                         && !JUDGING.contains(command);
     }
 

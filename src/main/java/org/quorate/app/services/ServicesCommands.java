@@ -54,7 +54,7 @@ final class ServicesCommands {
             return INSERTING.contains(command)
                     || Optional.ofNullable(PaletteLook.commands().get(command)).filter(ServicesEditing.ITEMS::contains).isPresent();
         }
-        return !command.submenu().equals(Command.OVERLAY_NONE.submenu()) && command != Command.DUPLICATE_SEVERAL;
+        return command.submenu() != Command.Submenu.OVERLAY && command != Command.DUPLICATE_SEVERAL;
     }
 
     void bind() {

@@ -104,8 +104,8 @@ public final class ServicesView extends DiagramView<ServicesDiagram> {
     }
 
     @Override
-    public String choice() {
-        return Command.SHOW_ALL.submenu();
+    public Command.Submenu choice() {
+        return Command.Submenu.SHOW;
     }
 
     @Override

@@ -1,12 +1,12 @@
 package org.quorate.app.shell;
 
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
-import javafx.scene.control.MenuItem;
 import javafx.scene.control.RadioMenuItem;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
@@ -25,11 +25,12 @@ public final class ViewSwitch extends HBox {
 
     private final Actions actions;
     private final MenuButton choices = new MenuButton();
+    private final Map<RadioMenuItem, Action> items = new LinkedHashMap<>();
     private final Label title = Labels.of("", "muted");
 
     /// @param views  the commands that switch views
     /// @param choice the submenu whose commands the drop-down lists
-    public ViewSwitch(Actions actions, List<Command> views, ObservableValue<String> choice) {
+    public ViewSwitch(Actions actions, List<Command> views, ObservableValue<Command.Submenu> choice) {
         super(12);
         this.actions = actions;
         setAlignment(Pos.CENTER_LEFT);
@@ -65,32 +66,25 @@ public final class ViewSwitch extends HBox {
         return button;
     }
 
-    private Stream<Action> listed() {
-        return actions.all().stream().filter(action -> action.isToggle() && action.command().submenu().equals(title.getText()));
-    }
-
-    private void list(String submenu) {
-        title.setText(submenu);
-        choices.getItems().setAll(listed().map(action -> {
+    private void list(Command.Submenu submenu) {
+        title.setText(submenu.title());
+        items.clear();
+        for (Action action : actions.all().stream().filter(each -> each.isToggle() && each.command().submenu() == submenu).toList()) {
             RadioMenuItem item = new RadioMenuItem(action.command().text());
             item.setId("tool-" + action.command().id());
             item.disableProperty().bind(action.enabledProperty().not());
-            item.setUserData(action);
+            items.put(item, action);
             item.setOnAction(_ -> {
                 action.run();
                 showChosen();
             });
-            return item;
-        }).toList());
+        }
+        choices.getItems().setAll(items.keySet());
         showChosen();
     }
 
     private void showChosen() {
-        for (MenuItem item : choices.getItems()) {
-            if (item instanceof RadioMenuItem radio && item.getUserData() instanceof Action action) {
-                radio.setSelected(action.onProperty().get());
-            }
-        }
-        listed().filter(action -> action.onProperty().get()).findFirst().ifPresent(action -> choices.setText(action.command().text()));
+        items.forEach((item, action) -> item.setSelected(action.onProperty().get()));
+        items.keySet().stream().filter(RadioMenuItem::isSelected).findFirst().ifPresent(item -> choices.setText(item.getText()));
     }
 }

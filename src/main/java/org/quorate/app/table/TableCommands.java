@@ -36,7 +36,7 @@ final class TableCommands {
 
     static boolean runs(Command command) {
         return command.menu() == MenuName.INSERT ? INSERTING.contains(command)
-                : !DRAWN.contains(command) && !command.submenu().equals(Command.OVERLAY_NONE.submenu());
+                : !DRAWN.contains(command) && command.submenu() != Command.Submenu.OVERLAY;
     }
 
     void bind() {

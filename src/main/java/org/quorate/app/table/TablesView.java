@@ -146,8 +146,8 @@ public final class TablesView extends Region implements DesignView {
     }
 
     @Override
-    public String choice() {
-        return Command.GROUP_BY_NONE.submenu();
+    public Command.Submenu choice() {
+        return Command.Submenu.GROUP_BY;
     }
 
     @Override

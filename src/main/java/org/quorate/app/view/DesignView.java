@@ -23,8 +23,8 @@ public interface DesignView {
     /// Returns the command that switches to this view.
     Command command();
 
-    /// Returns the title of the drop-down beside the views. The drop-down lists the commands of the submenu with this name.
-    String choice();
+    /// Returns the submenu whose commands the drop-down beside the views lists.
+    Command.Submenu choice();
 
     Region node();
 

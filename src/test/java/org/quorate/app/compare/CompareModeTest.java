@@ -191,4 +191,18 @@ class CompareModeTest {
         window.fire("#compare-over");
         assertThat(window.labels(".compare-caption")).isEmpty();
     }
+
+    @Test
+    void filesWithTheSameNameAreComparedWithEachOther(TestWindow window) throws Exception {
+        changed(window, shop());
+        for (String side : List.of("before", "now")) {
+            Path file = Files.createDirectory(window.home().resolve(side)).resolve("cluster.yaml");
+            DesignFile.write(file, Designs.cluster().nodes(3).links(1).fenceEach().resource("web-" + side).design(), Comments.NONE);
+            window.dialogs().willChoose(file);
+            ComboBox<?> choice = window.lookup("#compare-" + side).queryComboBox();
+            Frames.after(() -> choice.getSelectionModel().selectLast());
+            window.settle();
+        }
+        assertThat(script(window)).contains("new resource remove web-before", "web-now");
+    }
 }

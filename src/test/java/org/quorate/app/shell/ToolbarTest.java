@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleDoubleProperty;
-import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Scene;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
@@ -52,7 +52,8 @@ class ToolbarTest {
             runs.add(command);
         })));
         Toolbar toolbar =
-                new Toolbar(actions, new SimpleDoubleProperty(1), new ViewSwitch(actions, VIEWS, new SimpleStringProperty("Overlay")),
+                new Toolbar(actions, new SimpleDoubleProperty(1),
+                        new ViewSwitch(actions, VIEWS, new SimpleObjectProperty<>(Command.Submenu.OVERLAY)),
                         new SimpleBooleanProperty(true));
         toolbar.setMinWidth(1500);
         Scene scene = new Scene(new Pane(toolbar), 1000, 60);

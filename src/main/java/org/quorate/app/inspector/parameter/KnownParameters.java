@@ -3,13 +3,13 @@ package org.quorate.app.inspector.parameter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,6 +21,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.quorate.agents.AgentCatalogue;
 import org.quorate.agents.Parameter;
+import org.quorate.agents.ParameterLabels;
 import org.quorate.agents.ParameterType;
 import org.quorate.agents.Releases;
 import org.quorate.analysis.AgentDemand;
@@ -32,7 +33,7 @@ import org.quorate.app.inspector.editor.FormContext;
 import org.quorate.app.inspector.editor.FormRows;
 import org.quorate.app.inspector.editor.RowButtons;
 import org.quorate.app.inspector.editor.WideEditor;
-import org.quorate.app.inspector.parameter.ParameterWords.Headings;
+import org.quorate.app.inspector.parameter.ParameterWords.Section;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
@@ -47,7 +48,7 @@ public final class KnownParameters implements WideEditor<List<NvSet>> {
     private final FormContext context;
     private final Changes<List<NvSet>> changes;
     private final Editor<List<NvSet>> sets;
-    private final Function<Record, Headings> headings;
+    private final boolean headed;
     private final VBox rows = new VBox();
     private final ParameterSearch search;
     private final VBox node;
@@ -64,10 +65,10 @@ public final class KnownParameters implements WideEditor<List<NvSet>> {
         List<Parameter> of(Record owner, AgentCatalogue catalogue);
     }
 
-    private KnownParameters(String word, Known known, Function<Record, Headings> headings, EditorType<List<NvSet>> setsType, FormContext context,
+    private KnownParameters(String word, Known known, boolean headed, EditorType<List<NvSet>> setsType, FormContext context,
                             Changes<List<NvSet>> changes) {
         this.known = known;
-        this.headings = headings;
+        this.headed = headed;
         this.context = context;
         this.changes = changes;
         sets = setsType.create(context, changes);
@@ -82,12 +83,12 @@ public final class KnownParameters implements WideEditor<List<NvSet>> {
 
     /// @param word what one is called: "parameter"
     public static EditorType<List<NvSet>> of(String word, Known known, EditorType<List<NvSet>> sets) {
-        return (context, changes) -> new KnownParameters(word, known, _ -> Headings.NONE, sets, context, changes);
+        return (context, changes) -> new KnownParameters(word, known, false, sets, context, changes);
     }
 
     /// Under headings of their own.
     public static EditorType<List<NvSet>> headed(String word, Known known, EditorType<List<NvSet>> sets) {
-        return (context, changes) -> new KnownParameters(word, known, ParameterWords::headings, sets, context, changes);
+        return (context, changes) -> new KnownParameters(word, known, true, sets, context, changes);
     }
 
     @Override
@@ -135,18 +136,18 @@ public final class KnownParameters implements WideEditor<List<NvSet>> {
     private void rebuild(List<Parameter> shown) {
         Map<Parameter, Editor<Optional<Value>>> kept = new LinkedHashMap<>(editors);
         editors.clear();
-        Headings titles = owners.stream().map(headings).findFirst().orElse(Headings.NONE);
+        boolean divided = headed && !owners.isEmpty() && owners.getFirst() instanceof Primitive primitive && primitive.isFenceDevice();
         List<Region> sections = new ArrayList<>();
-        for (String title : titles.titles()) {
-            List<Parameter> here = shown.stream().filter(parameter -> titles.of().apply(parameter).equals(title)).toList();
+        for (Section section : divided ? EnumSet.range(Section.TARGETS, Section.BEHAVIOUR) : EnumSet.of(Section.PLAIN)) {
+            List<Parameter> here = shown.stream().filter(each -> !divided || Section.ofFenceParameter(each.name()) == section).toList();
             FormRows fields = new FormRows();
-            here.forEach(parameter -> fields.add(ParameterWords.of(parameter.name()) + (parameter.isSecret() ? " (secret name)" : ""),
+            here.forEach(parameter -> fields.add(ParameterLabels.of(parameter.name()) + (parameter.isSecret() ? " (secret name)" : ""),
                     parameter.name() + "\n" + ParameterEditor.meaning(parameter),
                     editor(parameter, kept), isShort(parameter) ? FormRows.Size.SHORT : FormRows.Size.USUAL));
-            if (title.isEmpty()) {
+            if (!divided) {
                 sections.add(fields);
-            } else if (!here.isEmpty() || title.equals(titles.titles().getLast())) {
-                sections.add(new FoldingSection(title, here.stream().anyMatch(Parameter::required) ? "required" : "", fields));
+            } else if (!here.isEmpty() || section == Section.BEHAVIOUR) {
+                sections.add(new FoldingSection(section.title, here.stream().anyMatch(Parameter::required) ? "required" : "", fields));
             }
         }
         rows.getChildren().setAll(sections);
@@ -187,7 +188,7 @@ public final class KnownParameters implements WideEditor<List<NvSet>> {
 
     /// Whether each of several has a text of its own. Those stand in the table of differences: one field for all would make them alike.
     private boolean isOwn(Parameter parameter) {
-        return values.size() > 1 && headings.apply(owners.getFirst()) != Headings.NONE && !parameter.isSecret() && values.stream()
+        return values.size() > 1 && headed && !parameter.isSecret() && values.stream()
                 .flatMap(value -> value(value, parameter.name()).stream()).filter(Value.Text.class::isInstance).distinct().count() == values.size();
     }
 

@@ -20,6 +20,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.quorate.agents.Parameter;
+import org.quorate.agents.ParameterLabels;
 import org.quorate.app.control.Labels;
 import org.quorate.app.inspector.editor.FoldingSection;
 import org.quorate.app.inspector.editor.RowButtons;
@@ -118,7 +119,7 @@ final class ParameterSearch {
     static List<Parameter> matching(List<Parameter> all, String search) {
         List<String> words = List.of(search.split("\\s+"));
         return all.stream().filter(parameter -> {
-            String text = (parameter.name() + " " + ParameterWords.of(parameter.name()) + " " + parameter.text()).toLowerCase(Locale.ROOT);
+            String text = (parameter.name() + " " + ParameterLabels.of(parameter.name()) + " " + parameter.text()).toLowerCase(Locale.ROOT);
             return words.stream().allMatch(text::contains);
         }).sorted(Comparator
                 .comparingInt((Parameter parameter) -> parameter.name().equals(search) ? 0 : parameter.name().startsWith(search) ? 1

@@ -2,13 +2,10 @@ package org.quorate.app.inspector.parameter;
 
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.agents.Parameter;
-import org.quorate.agents.ParameterLabels;
 import org.quorate.agents.ParameterType;
 import org.quorate.fencing.FenceTargets;
-import org.quorate.model.Primitive;
 
 /// What people call the usual parameters, and where a form has them.
 public final class ParameterWords {
@@ -20,35 +17,23 @@ public final class ParameterWords {
     private static final Set<String> ACCESS = Set.of("ip", "ipaddr", "ipport", "username", "login", "password", "passwd", "lanplus",
             "community", "identity_file", "ssl", "ssl_insecure", "snmp_version", "secure", "ssh");
     private static final Set<String> TARGET = Set.of("plug", "port");
-    private static final String TARGETS = "Targets";
-    private static final String REACHED = "Connection";
-    private static final String WORKS = "Behaviour";
 
     private ParameterWords() {
     }
 
-    /// The headings under which an owner's parameters stand, in their order.
-    ///
-    /// @param of the one for a parameter
-    public record Headings(List<String> titles, Function<Parameter, String> of) {
+    /// The sections of a form, in their order. Only fence devices have headings.
+    enum Section {
+        PLAIN(""), TARGETS("Targets"), CONNECTION("Connection"), BEHAVIOUR("Behaviour");
 
-        /// All below each other.
-        public static final Headings NONE = new Headings(List.of(""), _ -> "");
-    }
+        final String title;
 
-    public static Headings headings(Record owner) {
-        return owner instanceof Primitive primitive && primitive.isFenceDevice()
-                ? new Headings(List.of(TARGETS, REACHED, WORKS), parameter -> ofFenceDevice(parameter.name()))
-                : new Headings(List.of(""), _ -> "");
-    }
+        Section(String title) {
+            this.title = title;
+        }
 
-    private static String ofFenceDevice(String name) {
-        return name.startsWith("pcmk_host_") || TARGET.contains(name) ? TARGETS : ACCESS.contains(name) ? REACHED : WORKS;
-    }
-
-    /// What stands before its field: a word, or the name itself where there is none.
-    public static String of(String parameter) {
-        return ParameterLabels.of(parameter);
+        static Section ofFenceParameter(String name) {
+            return name.startsWith("pcmk_host_") || TARGET.contains(name) ? TARGETS : ACCESS.contains(name) ? CONNECTION : BEHAVIOUR;
+        }
     }
 
     /// Whether so many set it that it has a field from the start.

@@ -12,12 +12,7 @@ import org.quorate.app.whatif.weakpoints.WeakPoint.Toll;
 import org.quorate.simulate.sweep.SweepResult;
 
 /// Weak points that answer one question.
-///
-/// @param title the question; the same for the same question of another sweep
 record WeakPointGroup(String title, List<WeakPoint> points, boolean isOfSingleFailures) {
-
-    static final String SINGLE = "Single points of failure";
-    static final String LATENT = "Failures that prevent later fencing";
 
     WeakPointGroup {
         points = List.copyOf(points);
@@ -26,13 +21,14 @@ record WeakPointGroup(String title, List<WeakPoint> points, boolean isOfSingleFa
     /// The single points of failure, the worst first; then, of a sweep of more than those, the smallest sets by what they take along.
     static List<WeakPointGroup> of(SweepResult result, Function<Part, Culprit> naming) {
         List<WeakPointGroup> groups = new ArrayList<>();
-        groups.add(new WeakPointGroup(SINGLE, WeakPoint.single(result, naming), true));
+        groups.add(new WeakPointGroup("Single points of failure", WeakPoint.single(result, naming), true));
         if (result.failures().stream().anyMatch(failure -> failure.failed().size() > 1)) {
             groups.add(sets("Smallest combinations that lose quorum", Gravity.QUORUM, result.quorum(), naming));
             add(groups, "Combinations that prevent fencing of %s", Gravity.FENCING, result.fencing(), naming);
             add(groups, "Combinations that leave %s stopped", Gravity.SERVICES, result.services(), naming);
         } else {
-            Optional.of(WeakPoint.latent(result, naming)).filter(points -> !points.isEmpty()).ifPresent(points -> groups.add(new WeakPointGroup(LATENT, points, false)));
+            Optional.of(WeakPoint.latent(result, naming)).filter(points -> !points.isEmpty())
+                    .ifPresent(points -> groups.add(new WeakPointGroup("Failures that prevent later fencing", points, false)));
         }
         return groups;
     }

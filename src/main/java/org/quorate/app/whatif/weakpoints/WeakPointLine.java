@@ -23,12 +23,12 @@ sealed interface WeakPointLine {
     record None(String sentence) implements WeakPointLine {
     }
 
-    /// @param closed   titles of groups of which only the head is shown
+    /// @param closed   groups of which only the head is shown
     /// @param unfolded those alike that are shown one by one
-    static List<WeakPointLine> of(List<WeakPointGroup> groups, Set<String> closed, Set<AlikePoints> unfolded) {
+    static List<WeakPointLine> of(List<WeakPointGroup> groups, Set<WeakPointGroup> closed, Set<AlikePoints> unfolded) {
         List<WeakPointLine> lines = new ArrayList<>();
         for (WeakPointGroup group : groups) {
-            boolean open = !closed.contains(group.title());
+            boolean open = !closed.contains(group);
             lines.add(new Head(group, open));
             if (open && group.points().isEmpty()) {
                 lines.add(new None(group.isOfSingleFailures() ? "No single failure loses quorum, leaves a service stopped or blocks recovery." : "No such failures found."));

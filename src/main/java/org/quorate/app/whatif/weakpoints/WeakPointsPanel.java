@@ -35,7 +35,7 @@ public final class WeakPointsPanel implements Panel {
     private final ListView<WeakPointLine> list = new ListView<>();
     private final VBox content;
     private final ReadOnlyIntegerWrapper count = new ReadOnlyIntegerWrapper();
-    private final Set<String> closed = new HashSet<>();
+    private final Set<WeakPointGroup> closed = new HashSet<>();
     private final Set<AlikePoints> unfolded = new HashSet<>();
     private List<WeakPointGroup> groups = List.of();
 
@@ -108,7 +108,7 @@ public final class WeakPointsPanel implements Panel {
             groups = found;
             closed.clear();
             unfolded.clear();
-            groups.stream().filter(group -> group.points().size() > MANY && !group.isOfSingleFailures()).forEach(group -> closed.add(group.title()));
+            groups.stream().filter(group -> group.points().size() > MANY && !group.isOfSingleFailures()).forEach(closed::add);
             count.set(groups.isEmpty() ? 0 : groups.getFirst().points().size());
             list.getItems().setAll(WeakPointLine.of(groups, closed, unfolded));
         }
@@ -125,7 +125,7 @@ public final class WeakPointsPanel implements Panel {
     private void use(WeakPointLine line) {
         switch (line) {
             case WeakPointLine.Head(WeakPointGroup group, boolean open) -> {
-                toggle(closed, group.title());
+                toggle(closed, group);
                 show(new WeakPointLine.Head(group, !open));
             }
             case WeakPointLine.Fold(AlikePoints points, boolean open) -> {

@@ -127,11 +127,12 @@ public final class PcsPlanner {
 
     private static void append(List<Part> parts, ClusterElement element, List<Step> steps) {
         String title = title(element);
-        if (!parts.isEmpty() && parts.getLast().title().equals(title)) {
+        boolean isRemote = element instanceof Primitive primitive && primitive.isRemoteConnection();
+        if (!parts.isEmpty() && parts.getLast().addsRemoteNodes() == isRemote && parts.getLast().title().equals(title)) {
             Part last = parts.removeLast();
             parts.add(last.withSteps(Stream.concat(last.steps().stream(), steps.stream()).toList()));
         } else {
-            parts.add(new Part("resources", title, steps, element instanceof Primitive primitive && primitive.isRemoteConnection()));
+            parts.add(new Part("resources", title, steps, isRemote));
         }
     }
 

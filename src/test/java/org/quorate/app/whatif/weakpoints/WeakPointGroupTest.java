@@ -54,7 +54,8 @@ class WeakPointGroupTest {
     void ofPairsTheSmallestSetsAreGroupedByWhatTheyTakeAlong() {
         SweepResult result = new SweepResult(List.of(failure(true, List.of(), List.of(), HOST), failure(false, List.of(), List.of(), HOST, SWITCH)), 2, 2,
                 List.of(List.of(RACK), List.of(HOST, SWITCH)), Map.of("node3", List.of(List.of(SWITCH)), "node4", List.of()), Map.of("web", List.of(List.of(HOST))));
-        assertThat(groups(result)).extracting(WeakPointGroup::title).containsExactly(WeakPointGroup.SINGLE, "Smallest combinations that lose quorum",
+        assertThat(groups(result)).extracting(WeakPointGroup::title).containsExactly("Single points of failure",
+                "Smallest combinations that lose quorum",
                 "Combinations that prevent fencing of node3", "Combinations that leave web stopped");
         assertThat(names(groups(result).get(1))).containsExactly("rack-a", "host-1+switch-1");
         assertThat(groups(result).get(1).points().get(1).events()).hasSize(2);
@@ -63,7 +64,8 @@ class WeakPointGroupTest {
     @Test
     void whatOnlyTakesTheFencingOfANodeAlongIsNoAllClear() {
         SweepResult result = new SweepResult(List.of(failure(true, List.of(), List.of(), SWITCH)), 1, 1, List.of(), Map.of("node3", List.of(List.of(SWITCH))), Map.of());
-        assertThat(groups(result).getLast()).returns(WeakPointGroup.LATENT, WeakPointGroup::title).extracting(group -> group.points().getFirst().effect())
+        assertThat(groups(result).getLast()).returns("Failures that prevent later fencing", WeakPointGroup::title)
+                .extracting(group -> group.points().getFirst().effect())
                 .isEqualTo("node3 cannot be fenced.");
     }
 
@@ -77,7 +79,7 @@ class WeakPointGroupTest {
     void aClosedGroupShowsItsHeadOnlyAndAnEmptyOneSaysSo() {
         SweepResult result = new SweepResult(List.of(failure(true, List.of(), List.of(), HOST), failure(true, List.of(), List.of(), HOST, SWITCH)), 2, 2,
                 List.of(List.of(RACK)), Map.of(), Map.of());
-        List<WeakPointLine> lines = WeakPointLine.of(groups(result), Set.of("Smallest combinations that lose quorum"), Set.of());
+        List<WeakPointLine> lines = WeakPointLine.of(groups(result), Set.of(groups(result).get(1)), Set.of());
         assertThat(lines).hasSize(3);
         assertThat(lines.get(1)).isEqualTo(new WeakPointLine.None("No single failure loses quorum, leaves a service stopped or blocks recovery."));
         assertThat(lines.get(2)).isInstanceOfSatisfying(WeakPointLine.Head.class, head -> assertThat(head.open()).isFalse());
