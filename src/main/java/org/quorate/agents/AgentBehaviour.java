@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.quorate.text.Identifiers;
 
 /// The behaviour of one resource or fence device: its agent's description with its own parameters filled in.
 ///
@@ -57,7 +58,7 @@ public final class AgentBehaviour {
     }
 
     private boolean claims(Asset kind, Predicate<AgentStatement> counts) {
-        return !description.all(Verb.OWNS).isEmpty() && about(Verb.OWNS, Verb.word(kind)).anyMatch(counts);
+        return !description.all(Verb.OWNS).isEmpty() && about(Verb.OWNS, Identifiers.of(kind)).anyMatch(counts);
     }
 
     /// Evaluates every condition, also those that no question has needed yet.
@@ -87,7 +88,7 @@ public final class AgentBehaviour {
 
     private Stream<String> assets(Verb verb, Asset kind) {
         return description.all(verb).isEmpty() ? Stream.empty()
-                : about(verb, Verb.word(kind)).filter(each -> each.applies(values)).flatMap(each -> rest(each).stream())
+                : about(verb, Identifiers.of(kind)).filter(each -> each.applies(values)).flatMap(each -> rest(each).stream())
                         .map(name -> name.strip().replaceFirst("/+$", ""))
                         .filter(name -> !name.isEmpty());
     }

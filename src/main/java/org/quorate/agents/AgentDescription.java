@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.model.AgentName;
 import org.quorate.model.Primitive;
+import org.quorate.text.Identifiers;
 
 /// The catalogue's statements about one agent, before a resource's parameters are filled in.
 public final class AgentDescription {
@@ -22,7 +23,7 @@ public final class AgentDescription {
         this.agent = agent;
         statements = all.stream().collect(Collectors.groupingBy(AgentStatement::verb));
         for (AgentTrait trait : AgentTrait.values()) {
-            String word = Verb.word(trait);
+            String word = Identifiers.of(trait);
             traits.put(trait, all(Verb.IS).stream().filter(each -> each.words().contains(word)).toList());
         }
     }
@@ -62,7 +63,7 @@ public final class AgentDescription {
 
     /// The parameter that names an object which the agent owns, whatever the conditions of the statement.
     public Optional<String> parameterOwning(Asset kind) {
-        return all(Verb.OWNS).stream().map(AgentStatement::words).filter(words -> words.getFirst().equals(Verb.word(kind)))
+        return all(Verb.OWNS).stream().map(AgentStatement::words).filter(words -> words.getFirst().equals(Identifiers.of(kind)))
                 .map(words -> words.get(1)).filter(word -> word.matches("\\{[\\w-]+}")).map(word -> word.substring(1, word.length() - 1))
                 .findFirst();
     }

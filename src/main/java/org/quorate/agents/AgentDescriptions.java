@@ -1,14 +1,9 @@
 package org.quorate.agents;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
@@ -16,6 +11,7 @@ import java.util.stream.Stream;
 import org.quorate.model.AgentName;
 import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
+import org.quorate.text.DataFile;
 
 /// The catalogue of what agents mean: the lines of `agents/catalogue.txt`, and those that a profile adds. Safe for several threads.
 public final class AgentDescriptions {
@@ -112,15 +108,11 @@ public final class AgentDescriptions {
     }
 
     private static List<Line> read() {
-        try (InputStream stream = Objects.requireNonNull(AgentDescriptions.class.getResourceAsStream("/agents/catalogue.txt"))) {
-            List<Line> lines = new ArrayList<>();
-            List<String> verbs = Verb.words(Verb.values());
-            new String(stream.readAllBytes(), StandardCharsets.UTF_8).replace("\n ", " ").lines()
-                    .filter(line -> !line.isBlank() && !line.startsWith("#")).map(line -> line.split(": ", 2))
-                    .forEach(parts -> Line.parse(parts[0], parts[1], verbs).forEach(lines::add));
-            return List.copyOf(lines);
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
+        List<Line> lines = new ArrayList<>();
+        List<String> verbs = Verb.words(Verb.values());
+        DataFile.text(AgentDescriptions.class, "/agents/catalogue.txt").replace("\n ", " ").lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("#")).map(line -> line.split(": ", 2))
+                .forEach(parts -> Line.parse(parts[0], parts[1], verbs).forEach(lines::add));
+        return List.copyOf(lines);
     }
 }

@@ -1,17 +1,13 @@
 package org.quorate.agents;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.quorate.text.DataFile;
 
 /// The options that corosync 2 and 3 read, by section. What is not among them may still be right: corosync takes options
 /// that it does not know, and other programs read them.
@@ -39,7 +35,7 @@ public final class CorosyncCatalogue {
     private static Map<String, List<CorosyncOption>> read() {
         Map<String, List<CorosyncOption>> all = new LinkedHashMap<>();
         List<CorosyncOption> section = new ArrayList<>();
-        for (String line : text().lines().filter(line -> !line.isBlank() && !line.startsWith("#")).toList()) {
+        for (String line : DataFile.lines(CorosyncCatalogue.class, "/agents/options/corosync.txt").toList()) {
             if (line.startsWith("[")) {
                 section = new ArrayList<>();
                 all.put(line.substring(1, line.indexOf(']')), section);
@@ -49,13 +45,5 @@ public final class CorosyncCatalogue {
             }
         }
         return Collections.unmodifiableMap(all);
-    }
-
-    private static String text() {
-        try (InputStream in = Objects.requireNonNull(CorosyncCatalogue.class.getResourceAsStream("/agents/options/corosync.txt"))) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
-        }
     }
 }

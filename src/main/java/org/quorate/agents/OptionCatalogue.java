@@ -1,11 +1,16 @@
 package org.quorate.agents;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.quorate.model.Bundle;
+import org.quorate.model.Clone;
+import org.quorate.model.Group;
 import org.quorate.model.OptionHistory;
+import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
+import org.quorate.text.Identifiers;
 
 /// What Pacemaker itself lets one set, with the versions that know it.
 ///
@@ -21,19 +26,28 @@ public enum OptionCatalogue {
     FENCE_META,
     /// parameters that every fence device has, whatever its agent
     FENCE_DEVICE,
-    OPERATION,
-    NODE_ATTRIBUTES;
+    OPERATION;
 
     /// Read from its file when first asked for.
     private final class Content {
 
         private final List<Parameter> parameters = MetadataJson.parameters(MetadataJson.read("/agents/options/"
-                + name().toLowerCase(Locale.ROOT).replace('_', '-') + ".json").orElseThrow(), Releases.PACEMAKER).stream()
+                + Identifiers.of(OptionCatalogue.this) + ".json").orElseThrow(), Releases.PACEMAKER).stream()
                 .map(parameter -> parameter.withHistory(kind())).toList();
         private final Map<String, Parameter> byName = parameters.stream().collect(Collectors.toMap(Parameter::name, each -> each, (first, _) -> first));
     }
 
     private final java.util.concurrent.atomic.AtomicReference<Content> content = new java.util.concurrent.atomic.AtomicReference<>();
+
+    /// The meta attributes of a resource's type.
+    public static OptionCatalogue metaOf(Resource resource) {
+        return switch (resource) {
+            case Clone _ -> CLONE_META;
+            case Group _ -> GROUP_META;
+            case Bundle _ -> BUNDLE_META;
+            case Primitive _ -> PRIMITIVE_META;
+        };
+    }
 
     /// In alphabetical order.
     public List<Parameter> all() {

@@ -1,12 +1,7 @@
 package org.quorate.agents;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -16,6 +11,7 @@ import java.util.stream.Stream;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Nv;
 import org.quorate.model.Value;
+import org.quorate.text.DataFile;
 
 /// A value or constraint that one resource writes into the configuration of a running cluster. `agents/runtime-values.txt` lists them.
 ///
@@ -61,7 +57,7 @@ public record RuntimeValue(Place place, Pattern name, Kind kind, Optional<String
     }
 
     private static final Pattern VARIABLE = Pattern.compile("\\{(\\w+)}");
-    private static final List<Row> ROWS = read();
+    private static final List<Row> ROWS = DataFile.lines(RuntimeValue.class, "/agents/runtime-values.txt").map(Row::parse).toList();
 
     /// The values that one resource writes.
     ///
@@ -96,14 +92,5 @@ public record RuntimeValue(Place place, Pattern name, Kind kind, Optional<String
     Optional<Nv> initial(Nv pair) {
         return kind != Kind.INITIAL ? Optional.empty()
                 : Optional.of(preset.map(text -> new Nv(pair.name(), Value.of(text), pair.id())).orElse(pair));
-    }
-
-    private static List<Row> read() {
-        try (InputStream stream = Objects.requireNonNull(RuntimeValue.class.getResourceAsStream("/agents/runtime-values.txt"))) {
-            return new String(stream.readAllBytes(), StandardCharsets.UTF_8).lines().filter(line -> !line.startsWith("#")).map(Row::parse)
-                    .toList();
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
     }
 }

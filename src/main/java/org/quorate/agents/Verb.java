@@ -1,8 +1,8 @@
 package org.quorate.agents;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
+import org.quorate.text.Identifiers;
 
 /// The first word of a statement in the catalogue.
 public enum Verb {
@@ -72,13 +72,8 @@ public enum Verb {
         this.choices = choices;
     }
 
-    /// The catalogue's spelling of a constant.
-    static String word(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
     static List<String> words(Enum<?>[] constants) {
-        return Stream.of(constants).map(Verb::word).toList();
+        return Stream.of(constants).map(Identifiers::of).toList();
     }
 
     /// The least number of words after the verb.
@@ -93,6 +88,6 @@ public enum Verb {
 
     /// The verbs of the profile format.
     static List<String> ofProfiles() {
-        return Stream.of(values()).filter(verb -> verb != TARGET_LIST && verb != SNMP && verb != ROUTES).map(Verb::word).toList();
+        return Stream.of(values()).filter(verb -> verb != TARGET_LIST && verb != SNMP && verb != ROUTES).map(Identifiers::of).toList();
     }
 }

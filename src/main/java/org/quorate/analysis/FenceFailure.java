@@ -1,8 +1,8 @@
 package org.quorate.analysis;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
+import org.quorate.text.Identifiers;
 
 /// Why a way to fence a node is tried in vain.
 public sealed interface FenceFailure {
@@ -63,7 +63,7 @@ public sealed interface FenceFailure {
             case Always(Verdict.Reason reason) -> reason.cause();
             case Now(Kind kind, List<String> _) -> kind;
         };
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return Identifiers.of(constant);
     }
 
     /// Whether it speaks of a device, or of anything else, by this name.

@@ -132,9 +132,9 @@ public final class FencePaths {
 
     private Verdict byKind(FenceDevice device, Node node) {
         return switch (device.agent()) {
-            case CONTROLLER -> physical(device, node).map(host -> Verdict.all(Stream.of(controller(device, node, host), controllerPower(host), network(device, node))))
+            case CONTROLLER -> physical(node).map(host -> Verdict.all(Stream.of(controller(device, node, host), controllerPower(host), network(device, node))))
                     .orElseGet(() -> notOnHost(device, node));
-            case OUTLET -> physical(device, node).map(host -> Verdict.all(Stream.of(outlet(device, node, host), network(device, node))))
+            case OUTLET -> physical(node).map(host -> Verdict.all(Stream.of(outlet(device, node, host), network(device, node))))
                     .orElseGet(() -> notOnHost(device, node));
             case HYPERVISOR -> hypervisor(device, node);
             case FABRIC -> device.behaviour().is(AgentTrait.RESERVATION) && !node.isClusterNode()
@@ -151,7 +151,7 @@ public final class FencePaths {
         };
     }
 
-    private Optional<Host> physical(FenceDevice device, Node node) {
+    private Optional<Host> physical(Node node) {
         return topology.find(node.machine(), Host.class);
     }
 

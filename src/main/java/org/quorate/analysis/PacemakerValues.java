@@ -8,11 +8,8 @@ import java.util.regex.Pattern;
 import org.quorate.agents.OptionCatalogue;
 import org.quorate.agents.Parameter;
 import org.quorate.agents.ParameterType;
-import org.quorate.model.Bundle;
-import org.quorate.model.Clone;
 import org.quorate.model.Cluster;
 import org.quorate.model.ElementId;
-import org.quorate.model.Group;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
 import org.quorate.model.Primitive;
@@ -54,12 +51,7 @@ final class PacemakerValues {
     }
 
     private void look(Resource resource) {
-        OptionCatalogue meta = switch (resource) {
-            case Clone _ -> OptionCatalogue.CLONE_META;
-            case Group _ -> OptionCatalogue.GROUP_META;
-            case Bundle _ -> OptionCatalogue.BUNDLE_META;
-            default -> OptionCatalogue.PRIMITIVE_META;
-        };
+        OptionCatalogue meta = OptionCatalogue.metaOf(resource);
         List<ElementId> subject = List.of(resource.id());
         look(subject, resource.name(), resource.metaAttributes(), meta::find);
         if (resource instanceof Primitive primitive) {

@@ -8,6 +8,7 @@ import org.quorate.agents.Verb;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
+import org.quorate.text.Identifiers;
 
 /// A cloud in which the nodes are virtual machines, known by the agents that speak to it, and what its maker asks of a cluster there.
 /// Whatever is below the machines, networks and power, is the cloud's to make redundant. Times are in ms; 0: the maker asks for none.
@@ -56,7 +57,7 @@ public enum Platform {
 
     /// Returns the API that all fence devices of this cloud depend on. Events name it by its id, such as `azure-api`.
     public Part api() {
-        return new Part(ElementId.of(name().toLowerCase(Locale.ROOT).replace('_', '-') + "-api"), Part.Aspect.API, 0);
+        return new Part(ElementId.of(Identifiers.of(this) + "-api"), Part.Aspect.API, 0);
     }
 
     /// Its name for people.

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Verb;
 import org.quorate.model.Host;
+import org.quorate.model.Ordered;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Sbd;
@@ -58,7 +59,7 @@ public record Preparation(List<String> machines, Needs needs, Map<String, List<S
         public Needs {
             packages = List.copyOf(packages);
             services = List.copyOf(services);
-            ports = Collections.unmodifiableMap(new LinkedHashMap<>(ports));
+            ports = Ordered.copyOf(ports);
             disks = List.copyOf(disks);
             keys = List.copyOf(keys);
         }

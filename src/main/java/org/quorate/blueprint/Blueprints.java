@@ -1,9 +1,6 @@
 package org.quorate.blueprint;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -24,6 +20,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.designfile.DesignFile;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.platform.FileNames;
+import org.quorate.text.DataFile;
 
 /// Holds the bundled blueprints and a team's own. A later file replaces an earlier one of the same name.
 public final class Blueprints {
@@ -142,10 +139,6 @@ public final class Blueprints {
     }
 
     private static String bundled(String file) {
-        try (InputStream text = Objects.requireNonNull(Blueprints.class.getResourceAsStream("/blueprints/" + file), file)) {
-            return new String(text.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        return DataFile.text(Blueprints.class, "/blueprints/" + file);
     }
 }

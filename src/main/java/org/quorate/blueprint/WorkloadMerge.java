@@ -33,6 +33,7 @@ import org.quorate.model.Settings;
 import org.quorate.model.Tag;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
+import org.quorate.text.Identifiers;
 
 /// Adds the objects of one expanded workload to a design, and records the changes that need confirmation.
 final class WorkloadMerge {
@@ -118,11 +119,7 @@ final class WorkloadMerge {
     }
 
     private String free(String wanted) {
-        String name = wanted;
-        for (int number = 2; !taken.add(name); number++) {
-            name = wanted + "-" + number;
-        }
-        return name;
+        return Identifiers.unique(wanted, 2, taken::add);
     }
 
     private void add(Element element) {

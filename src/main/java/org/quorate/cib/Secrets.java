@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.quorate.agents.SecretParameters;
 import org.quorate.model.ElementId;
 import org.quorate.model.Value;
+import org.quorate.text.Identifiers;
 
 /// Replaces what should not be read by everyone by a name for it.
 final class Secrets {
@@ -72,10 +73,7 @@ final class Secrets {
     private String nameFor(String owner, String parameter, String text) {
         String wanted = (owner + "-" + parameter).replaceAll("[^A-Za-z0-9._-]", "-");
         String base = ElementId.isValid(wanted) ? wanted : "secret-" + parameter;
-        String name = base;
-        for (int number = 2; !text.equals(textByName.getOrDefault(name, text)); number++) {
-            name = base + "-" + number;
-        }
+        String name = Identifiers.unique(base, 2, each -> text.equals(textByName.getOrDefault(each, text)));
         textByName.put(name, text);
         return name;
     }

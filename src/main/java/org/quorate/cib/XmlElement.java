@@ -1,12 +1,11 @@
 package org.quorate.cib;
 
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.model.Ordered;
 
 /// An XML element without text content, as every element of a CIB is.
 ///
@@ -14,7 +13,7 @@ import java.util.stream.Stream;
 public record XmlElement(String name, Map<String, String> attributes, List<XmlElement> children) {
 
     public XmlElement {
-        attributes = Collections.unmodifiableMap(new LinkedHashMap<>(attributes));
+        attributes = Ordered.copyOf(attributes);
         children = List.copyOf(children);
     }
 

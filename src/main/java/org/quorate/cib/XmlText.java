@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
@@ -136,6 +137,15 @@ public final class XmlText {
             case '"' -> out.append("&quot;");
             case '\t', '\n', '\r' -> out.append("&#").append(c).append(';');
             default -> out.appendCodePoint(c);
+        }
+    }
+
+    /// Returns empty if the text is not well-formed.
+    public static Optional<XmlElement> tryParse(String xml) {
+        try {
+            return Optional.of(parse(xml));
+        } catch (UnusableFileException malformed) {
+            return Optional.empty();
         }
     }
 }

@@ -1,28 +1,16 @@
 package org.quorate.cli;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.text.DataFile;
 
 /// What people do with each subcommand, for its help and its manual page. Each line is a call behind `quorate`, and what it is for.
 final class Examples {
 
-    static final List<String> ALL = read();
+    static final List<String> ALL = DataFile.text(Examples.class, "examples.txt").lines().toList();
 
     private Examples() {
-    }
-
-    private static List<String> read() {
-        try (InputStream text = Objects.requireNonNull(Examples.class.getResourceAsStream("examples.txt"))) {
-            return new String(text.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
     }
 
     /// For a subcommand, none if it has no example.

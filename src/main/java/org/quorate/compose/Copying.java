@@ -51,12 +51,8 @@ public final class Copying {
 
     /// Copies elements within their design.
     ///
-    /// @return empty when nothing of it can be copied (a cluster has one quorum device)
-    public static Optional<Offer> duplicate(Design design, Collection<ElementId> ids) {
-        return duplicate(design, ids, Design.EMPTY);
-    }
-
     /// @param spared has what is cut: no copy gets its names and addresses
+    /// @return empty when nothing of it can be copied (a cluster has one quorum device)
     public static Optional<Offer> duplicate(Design design, Collection<ElementId> ids, Design spared) {
         return paste(design, clip(design, ids), spared, "Duplicate ");
     }

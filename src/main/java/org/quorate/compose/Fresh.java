@@ -17,6 +17,7 @@ import org.quorate.model.NaturalId;
 import org.quorate.model.Numbers;
 import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
+import org.quorate.text.Identifiers;
 
 /// Names, ids and numbers that nothing in a design has yet. What was given out once is not given out again.
 final class Fresh {
@@ -95,8 +96,7 @@ final class Fresh {
     }
 
     private static String free(String name, Set<String> taken) {
-        return Stream.iterate(1, number -> number + 1).map(number -> number == 1 ? name : name + "-" + number).filter(taken::add)
-                .findFirst().orElseThrow();
+        return Identifiers.unique(name, 2, taken::add);
     }
 
     /// The natural id of a new element, numbered where it is taken.

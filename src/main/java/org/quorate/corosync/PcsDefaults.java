@@ -1,8 +1,7 @@
 package org.quorate.corosync;
 
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.Map;
+import org.quorate.model.Ordered;
 
 /// What `pcs cluster setup` writes into corosync.conf without being asked, and what a design therefore means when it does
 /// not say otherwise.
@@ -11,8 +10,8 @@ import java.util.Map;
 public final class PcsDefaults {
 
     public static final String TRANSPORT = "knet";
-    public static final Map<String, String> CRYPTO = ordered("crypto_cipher", "aes256", "crypto_hash", "sha256");
-    public static final Map<String, String> LOGGING = ordered("to_logfile", "yes", "logfile", "/var/log/corosync/corosync.log",
+    public static final Map<String, String> CRYPTO = Ordered.of("crypto_cipher", "aes256", "crypto_hash", "sha256");
+    public static final Map<String, String> LOGGING = Ordered.of("to_logfile", "yes", "logfile", "/var/log/corosync/corosync.log",
             "to_syslog", "yes", "timestamp", "on");
 
     private PcsDefaults() {
@@ -23,13 +22,5 @@ public final class PcsDefaults {
     /// @param quorum options of the section `quorum`
     public static boolean twoNode(int nodes, Map<String, String> quorum, boolean device) {
         return nodes == 2 && !device && !"1".equals(quorum.get("auto_tie_breaker"));
-    }
-
-    private static Map<String, String> ordered(String... pairs) {
-        Map<String, String> map = new LinkedHashMap<>();
-        for (int i = 0; i < pairs.length; i += 2) {
-            map.put(pairs[i], pairs[i + 1]);
-        }
-        return Collections.unmodifiableMap(map);
     }
 }

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.designfile.form.Field;
 import org.quorate.designfile.form.Forms;
@@ -31,6 +30,7 @@ import org.quorate.model.Pdu;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Topology;
+import org.quorate.text.Identifiers;
 
 /// The fence devices and levels of all hosts in one line of the file: they follow from the hosts' controllers and supplies.
 ///
@@ -155,8 +155,7 @@ record HostFencing(List<Way> by, String user, String secret, String community) {
 
     private static Fenced fenced(Element node, Host host, Set<String> taken) {
         String first = NaturalId.firstName(node);
-        return new Fenced(node.name(), IntStream.iterate(1, number -> number + 1)
-                .mapToObj(number -> number == 1 ? first : first + "-" + number).filter(taken::add).findFirst().orElseThrow(), host);
+        return new Fenced(node.name(), Identifiers.unique(first, 2, taken::add), host);
     }
 
     /// @param isAhead whether it wins when two nodes fence each other

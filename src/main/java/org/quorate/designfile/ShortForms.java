@@ -35,8 +35,6 @@ import org.quorate.model.Topology;
 /// @param rule      what the text says of them in one line
 record ShortForms(Map<String, List<Member>> lists, Set<ElementId> following, Set<ElementId> fencing, Optional<HostFencing> rule) {
 
-    static final ShortForms NONE = new ShortForms(Map.of(), Set.of(), Set.of(), Optional.empty());
-
     private static final String FENCING = "fencing";
     private static final String COROSYNC = "corosync";
     private static final String LINKS = "links";
@@ -127,10 +125,6 @@ record ShortForms(Map<String, List<Member>> lists, Set<ElementId> following, Set
 
     /// The trees of two designs.
     record Pair(Mapping old, Mapping next) {
-
-        Pair map(UnaryOperator<Mapping> change) {
-            return new Pair(change.apply(old), change.apply(next));
-        }
     }
 
     /// A tree that says where a short form would be seen and none is meant.

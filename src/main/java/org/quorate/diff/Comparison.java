@@ -69,12 +69,7 @@ public final class Comparison {
         judged = changes.isEmpty() ? Optional.empty() : Optional.of(judge());
     }
 
-    /// @param checker by whose rules both are judged
-    public static Comparison of(Design before, Design after, Checker checker) {
-        return of(before, after, Optional.empty(), checker);
-    }
-
-    /// The same where the earlier design may be that of a running cluster.
+    /// Compares two designs by the rules of a checker. The earlier design may be that of a running cluster.
     ///
     /// @param status how it stands, if its CIB says so
     public static Comparison of(Design before, Design after, Optional<Observed> status, Checker checker) {

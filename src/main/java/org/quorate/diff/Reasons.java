@@ -1,10 +1,10 @@
 package org.quorate.diff;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.quorate.export.change.ObjectChange;
+import org.quorate.model.Ordered;
 
 /// Which differences matter, and for what.
 ///
@@ -13,8 +13,8 @@ import org.quorate.export.change.ObjectChange;
 public record Reasons(Map<Consequence, List<ObjectChange>> because, Map<ObjectChange, Consequence> kept) {
 
     public Reasons {
-        because = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(because));
-        kept = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(kept));
+        because = Ordered.copyOf(because);
+        kept = Ordered.copyOf(kept);
     }
 
     /// The causes of a consequence that cause no earlier one, for a list that has each difference once.

@@ -6,7 +6,6 @@ import java.util.stream.Stream;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
-import org.quorate.layout.Rect;
 import org.quorate.model.Host;
 import org.quorate.model.ManagementController;
 import org.quorate.model.Port;
@@ -16,13 +15,11 @@ import org.quorate.model.SiteLink;
 final class EquipmentLinks {
 
     private final Scene scene;
-    private final Directory directory;
     private final ZoomedArrangement seen;
     private final Routes routes;
 
-    EquipmentLinks(Scene scene, Directory directory, ZoomedArrangement seen, Routes routes) {
+    EquipmentLinks(Scene scene, ZoomedArrangement seen, Routes routes) {
         this.scene = scene;
-        this.directory = directory;
         this.seen = seen;
         this.routes = routes;
     }

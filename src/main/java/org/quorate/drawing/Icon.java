@@ -5,7 +5,6 @@ public enum Icon {
 
     SITE("office-building-outline", 0xF151F),
     RACK("view-agenda-outline", 0xF11D8),
-    PDU("power-socket", 0xF0427),
     PLUG("power-plug-outline", 0xF1425),
     NETWORK("switch", 0xF04E4),
     STORAGE("harddisk", 0xF02CA),
@@ -24,10 +23,7 @@ public enum Icon {
     FENCE_DEVICE("shield-outline", 0xF0499),
     FENCING_WORKS("shield-check-outline", 0xF0CC8),
     FENCING_LIMITED("shield-alert-outline", 0xF0ECD),
-    WATCHDOG("heart-pulse", 0xF05F6),
     QUORUM_DEVICE("scale-balance", 0xF05D1),
-    CONSTRAINT("vector-polyline", 0xF0561),
-    ORDER("order-bool-ascending", 0xF02BE),
     LOCATION("pin-outline", 0xF0931),
     TICKET("ticket-outline", 0xF0913),
     TAG("tag-outline", 0xF04FC),
@@ -43,7 +39,6 @@ public enum Icon {
     UNDER_WAY("sync", 0xF04E6),
     STOPPED("stop", 0xF04DB),
     PAUSED("pause", 0xF03E4),
-    POWER_CUT("power-plug-off-outline", 0xF1424),
     REFUSED("cancel", 0xF073A),
     /// it runs elsewhere now
     MOVED("arrow-right", 0xF0054),

@@ -33,20 +33,7 @@ public record Link(BoxId id, LinkKind kind, String caption, Set<BoxId> ends, Sta
         return new Link(id, kind, caption, ends, states, route, start, end, label, back);
     }
 
-    /// The middle of its longest part.
-    public Point middle() {
-        Point from = route.getFirst();
-        Point to = route.get(1);
-        for (int i = 2; i < route.size(); i++) {
-            if (length(route.get(i - 1), route.get(i)) > length(from, to)) {
-                from = route.get(i - 1);
-                to = route.get(i);
-            }
-        }
-        return new Point(Math.floor((from.x() + to.x()) / 2), Math.floor((from.y() + to.y()) / 2));
-    }
-
-    static double length(Point from, Point to) {
+    public static double length(Point from, Point to) {
         return Math.abs(to.x() - from.x()) + Math.abs(to.y() - from.y());
     }
 

@@ -95,10 +95,10 @@ final class LinkLook {
             Point from = route.get(i - 1);
             Point to = route.get(i);
             if (i == 1 && link.start() == Link.End.JOINT && !view.isFull()) {
-                from = behindHeading(link, from, to, view, seen, shapes);
+                from = behindHeading(link, from, to, seen, shapes);
             }
             shapes.add(new Shape.Line(from.x(), from.y(), to.x(), to.y(), ink, px, link.kind().dash(), phase));
-            phase += length(from, to) * view.zoom();
+            phase += Link.length(from, to) * view.zoom();
         }
         if (!INWARD.contains(link.kind()) && (view.isFull() || link.start() == Link.End.JOINT)) {
             end(link.start(), route.get(1), route.getFirst(), ink, view.unit(), shapes);
@@ -109,7 +109,7 @@ final class LinkLook {
     }
 
     /// A line from a network above a site passes behind the site's heading. Draws the part above it, and returns where the rest begins.
-    private static Point behindHeading(Link link, Point from, Point to, View view, ZoomedArrangement seen, List<Shape> shapes) {
+    private static Point behindHeading(Link link, Point from, Point to, ZoomedArrangement seen, List<Shape> shapes) {
         Placed site = seen.at(to.x(), to.y()).stream().filter(box -> box.kind() == Box.Kind.SITE && box.bounds().y() > from.y()).findFirst()
                 .orElse(null);
         if (site == null || from.x() != to.x()) {
@@ -121,10 +121,6 @@ final class LinkLook {
 
     static Ink faint(LinkKind kind) {
         return Ink.faded(kind.token(), Token.SITE, FAINT);
-    }
-
-    private static double length(Point from, Point to) {
-        return Math.abs(to.x() - from.x()) + Math.abs(to.y() - from.y());
     }
 
     /// @param before where the last segment comes from
@@ -157,7 +153,7 @@ final class LinkLook {
         Point to = link.route().get(1);
         boolean outlet = link.kind() == LinkKind.POWER_A || link.kind() == LinkKind.POWER_B;
         for (int i = 2; i < link.route().size(); i++) {
-            if (outlet || length(link.route().get(i - 1), link.route().get(i)) > length(from, to)) {
+            if (outlet || Link.length(link.route().get(i - 1), link.route().get(i)) > Link.length(from, to)) {
                 from = link.route().get(i - 1);
                 to = link.route().get(i);
             }

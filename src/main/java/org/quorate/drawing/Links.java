@@ -48,7 +48,7 @@ final class Links {
         }
         ZoomedArrangement seen = scene.seen(view);
         Routes routes = new Routes(seen);
-        EquipmentLinks equipment = new EquipmentLinks(scene, directory, seen, routes);
+        EquipmentLinks equipment = new EquipmentLinks(scene, seen, routes);
         boolean overlay = !wanted.kinds().isEmpty();
         Set<BoxId> selected = selected(wanted);
         if (wanted.kinds().contains(LinkKind.FENCING) && !selected.isEmpty()) {

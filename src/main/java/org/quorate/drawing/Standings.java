@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.layout.BoxId;
+import org.quorate.model.Ordered;
 
 /// How everything stands at a moment of a what-if, for the drawing: what differs from the undisturbed cluster. Immutable.
 ///
@@ -21,7 +22,7 @@ public record Standings(Map<BoxId, Standing> states, Map<BoxId, List<Arrival>> a
     public static final Standings NONE = new Standings(Map.of(), Map.of(), List.of(), Set.of());
 
     public Standings {
-        states = Collections.unmodifiableMap(new LinkedHashMap<>(states));
+        states = Ordered.copyOf(states);
         Map<BoxId, List<Arrival>> copies = new LinkedHashMap<>();
         arrivals.forEach((box, names) -> copies.put(box, List.copyOf(names)));
         arrivals = Collections.unmodifiableMap(copies);

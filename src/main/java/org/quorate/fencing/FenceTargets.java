@@ -227,6 +227,14 @@ public final class FenceTargets {
         return edited.isClosed() ? edited.stored : edited.writing(HOST_CHECK, "").stored;
     }
 
+    /// Keeps all named nodes, and adds these or replaces their ports. The caller must know that the device controls the nodes.
+    public Primitive extend(Map<String, List<String>> ports) {
+        Map<String, List<String>> all = new LinkedHashMap<>();
+        named().forEach(node -> all.put(node, List.of()));
+        all.putAll(ports);
+        return set(all);
+    }
+
     /// Points a copy of a device at one node. The ports of other nodes and fixed ports are dropped; the caller sets the address.
     public Primitive retarget(String node) {
         FenceTargets edited = this;

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
@@ -19,6 +18,7 @@ import org.quorate.model.FencingLevel;
 import org.quorate.model.NaturalId;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
+import org.quorate.text.Identifiers;
 
 /// Collects new, changed and removed objects, so that a large design is copied only once.
 public final class FencingDraft {
@@ -69,8 +69,7 @@ public final class FencingDraft {
     /// A valid CIB id that no object has as its name.
     public String freeName(String wanted) {
         String name = wanted.replaceAll("[^A-Za-z0-9._-]", "-");
-        return IntStream.iterate(1, number -> number + 1).mapToObj(number -> number == 1 ? name : name + "-" + number)
-                .filter(names::add).findFirst().orElseThrow();
+        return Identifiers.unique(name, 2, names::add);
     }
 
     public ElementId freeId(Class<? extends Element> kind, String name) {

@@ -17,6 +17,7 @@ import org.quorate.model.NaturalId;
 import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
+import org.quorate.model.edit.References;
 
 /// The machines behind nodes and resources, of which a cluster's files say nothing: a host for each cluster node and
 /// remote node, a virtual machine for each resource that starts one.
@@ -42,22 +43,14 @@ final class Machines {
     static Elements onlyWhereKnown(Elements elements, Topology design) {
         Elements known = elements;
         for (Element element : elements) {
-            Optional<ElementId> madeUp = machine(element).filter(id -> !design.elements().contains(id))
-                    .filter(_ -> design.find(element.id()).filter(own -> machine(own).isEmpty()).isPresent());
+            Optional<ElementId> madeUp = References.machine(element).filter(id -> !design.elements().contains(id))
+                    .filter(_ -> design.find(element.id()).filter(own -> References.machine(own).isEmpty()).isPresent());
             if (madeUp.isPresent()) {
                 known = known.without(List.of(madeUp.get())).with(element instanceof ClusterNode node ? node.withMachine(Optional.empty())
                         : ((Primitive) element).withMachine(Optional.empty()));
             }
         }
         return known;
-    }
-
-    private static Optional<ElementId> machine(Element element) {
-        return switch (element) {
-            case ClusterNode node -> node.machine();
-            case Primitive primitive -> primitive.machine();
-            default -> Optional.empty();
-        };
     }
 
     private Element withMachine(Element element) {

@@ -36,6 +36,7 @@ import org.quorate.model.Sbd;
 import org.quorate.model.Term;
 import org.quorate.model.Topology;
 import org.quorate.model.Unmodelled;
+import org.quorate.model.edit.References;
 
 /// Replaces in a design what the files define, and keeps what only the design knows: physical facts and which machine is
 /// which, where devices stand and draw power, intentions, diagram, notes, waivers and the names of secrets. Objects are
@@ -82,7 +83,7 @@ final class Reimport {
     }
 
     private List<Element> clusterElements() {
-        existingByKey.values().forEach(element -> machine(element).ifPresent(usedMachines::add));
+        existingByKey.values().forEach(element -> References.machine(element).ifPresent(usedMachines::add));
         List<Element> result = new ArrayList<>();
         Keys keys = new Keys();
         Map<String, ClusterElement> byId = nodesById();
@@ -184,7 +185,7 @@ final class Reimport {
 
     /// the machine of that name which has no other task, else a new one
     private Optional<ElementId> machineFor(ClusterElement fresh) {
-        Optional<Machine> wanted = imported.design().topology().find(machine(fresh), Machine.class);
+        Optional<Machine> wanted = imported.design().topology().find(References.machine(fresh), Machine.class);
         if (wanted.isEmpty()) {
             return Optional.empty();
         }
@@ -213,14 +214,6 @@ final class Reimport {
         // its ports lead to networks of the import; the survey plugs it into those of the design
         newMachines.add(withId(machine.withPorts(List.of()), id));
         return id;
-    }
-
-    private static Optional<ElementId> machine(ClusterElement element) {
-        return switch (element) {
-            case ClusterNode node -> node.machine();
-            case Primitive primitive -> primitive.machine();
-            default -> Optional.empty();
-        };
     }
 
     @SuppressWarnings("unchecked")

@@ -8,9 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.text.DataFile;
 
 /// Finds and runs the system's programs, independently of the user's environment.
 final class Programs {
@@ -61,9 +61,7 @@ final class Programs {
     }
 
     /// Returns the text of a bundled shell script.
-    static String script(String name) throws IOException {
-        try (InputStream text = Objects.requireNonNull(Programs.class.getResourceAsStream("/lab/" + name))) {
-            return new String(text.readAllBytes(), StandardCharsets.UTF_8);
-        }
+    static String script(String name) {
+        return DataFile.text(Programs.class, "/lab/" + name);
     }
 }

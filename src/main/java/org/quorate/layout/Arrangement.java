@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.layout.Box.Kind;
-import org.quorate.model.Diagram;
 import org.quorate.model.Diagram.Point;
 import org.quorate.model.Diagram.Spot;
 import org.quorate.model.ElementId;
@@ -17,8 +16,6 @@ import org.quorate.simulate.Placement;
 
 /// Where every visible box lies.
 public final class Arrangement {
-
-    private static final Set<Kind> MOVABLE = EnumSet.of(Kind.SITE, Kind.RACK, Kind.HOST, Kind.STORAGE, Kind.QUORUM_DEVICE, Kind.NOTE);
 
     private static final Set<Kind> FEET = EnumSet.of(Kind.FENCE_STRIP, Kind.TRAY);
     private static final double ENDLESS = 1e9;
@@ -95,12 +92,6 @@ public final class Arrangement {
         return show(element).map(Placed::bounds);
     }
 
-    /// The innermost box at a point; empty outside of all but the root.
-    public Optional<BoxId> at(double x, double y) {
-        return boxes.values().stream().filter(placed -> placed.kind() != Kind.ROOT && placed.bounds().contains(x, y))
-                .reduce((_, inner) -> inner).map(Placed::id);
-    }
-
     /// The boxes directly inside a box, in the order in which they are painted.
     public List<Placed> children(BoxId parent) {
         return children.getOrDefault(parent, List.of());
@@ -120,21 +111,6 @@ public final class Arrangement {
                 .min().orElse(bounds.bottom() - Sizes.PADDING);
         double left = around.kind() == Kind.RACK ? Sizes.GUTTER : Sizes.PADDING;
         return new Rect(bounds.x() + left, top, bounds.width() - left - Sizes.PADDING, foot - top);
-    }
-
-    /// A diagram with the positions of all movable boxes as they are; sizes, folding and locks as in the given one.
-    public Diagram positions(Diagram diagram) {
-        Map<ElementId, Spot> spots = new LinkedHashMap<>();
-        boxes.values().stream().filter(Arrangement::isMovable).forEach(placed -> {
-            ElementId id = placed.id().element().orElseThrow();
-            Spot spot = diagram.spot(id).orElse(Spot.at(0, 0));
-            spots.put(id, spot.withAt(Optional.of(relative(placed))));
-        });
-        return diagram.with(spots);
-    }
-
-    private static boolean isMovable(Placed placed) {
-        return placed.id().isElement() && MOVABLE.contains(placed.kind());
     }
 
     /// The position relative to the box around it, as a [Spot] has it.

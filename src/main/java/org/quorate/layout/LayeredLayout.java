@@ -43,9 +43,6 @@ public final class LayeredLayout {
     /// How far it is, and whether anybody still wants it. Called on the thread that lays out.
     public interface Progress {
 
-        /// to the end, always
-        Progress NONE = _ -> true;
-
         /// @param share 0 to 1
         /// @return whether to go on
         boolean done(double share);

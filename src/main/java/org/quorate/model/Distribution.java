@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.quorate.text.DataFile;
 
 /// A release of a Linux distribution, from `distributions.txt`. A design names it in the `platform` of its cluster nodes.
 ///
@@ -75,7 +76,7 @@ public record Distribution(String id, String title, String pacemaker, Optional<S
     private static List<Row> read() {
         List<Row> rows = new ArrayList<>();
         List<String> family = List.of();
-        for (String line : DataFile.lines("/distributions.txt")) {
+        for (String line : DataFile.lines(Distribution.class, "/distributions.txt").toList()) {
             if (line.startsWith(" ")) {
                 rows.add(row(family, List.of(line.strip().split(" {2,}"))));
             } else {

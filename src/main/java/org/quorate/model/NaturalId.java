@@ -3,6 +3,7 @@ package org.quorate.model;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.quorate.text.Identifiers;
 
 /// The id that an element of a kind and name has by nature. It needs not be written down in a file, so whoever makes
 /// elements (an import, the palette) gives them this one where it is free.
@@ -24,10 +25,6 @@ public final class NaturalId {
         return Optional.of(prefix(kind) + name).filter(ElementId::isValid).map(ElementId::of);
     }
 
-    public static boolean isOf(Element element) {
-        return element.id().value().equals(prefix(element.getClass()) + element.name());
-    }
-
     /// The name by which the element got its id: a rename leaves it as it is.
     public static String firstName(Element element) {
         String prefix = prefix(element.getClass());
@@ -44,11 +41,7 @@ public final class NaturalId {
         String wanted = prefix(kind) + name.replaceAll("[^A-Za-z0-9._-]", "-");
         String valid = (ElementId.isValid(wanted.substring(0, Math.min(1, wanted.length()))) ? wanted : "x" + wanted);
         String base = valid.substring(0, Math.min(190, valid.length()));
-        ElementId id = ElementId.of(base);
-        for (int number = 2; taken.test(id); number++) {
-            id = ElementId.of(base + "-" + number);
-        }
-        return id;
+        return ElementId.of(Identifiers.unique(base, 2, id -> !taken.test(ElementId.of(id))));
     }
 
     private static String prefix(Class<? extends Element> kind) {

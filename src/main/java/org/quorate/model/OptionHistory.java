@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.quorate.text.DataFile;
 
 /// The table of settings that Pacemaker versions add, remove or rename, from `option-history.txt`.
 public final class OptionHistory {
@@ -56,8 +57,9 @@ public final class OptionHistory {
         }
     }
 
-    private static final Map<String, List<Entry>> BY_NAME = DataFile.lines("/option-history.txt").stream().map(OptionHistory::parse)
-            .collect(Collectors.groupingBy(Entry::name));
+    private static final Map<String, List<Entry>> BY_NAME =
+            DataFile.lines(OptionHistory.class, "/option-history.txt").map(OptionHistory::parse)
+                    .collect(Collectors.groupingBy(Entry::name));
     private static final Map<String, List<String>> SPELLINGS = indexSpellings();
 
     private OptionHistory() {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.quorate.model.Ordered;
 
 /// Markup that is well-formed both as HTML and as XML. Texts are escaped here and nowhere else.
 sealed interface Html {
@@ -21,7 +22,7 @@ sealed interface Html {
 
         public Element {
 
-            attributes = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(attributes));
+            attributes = Ordered.copyOf(attributes);
             children = List.copyOf(children);
         }
 

@@ -1,8 +1,5 @@
 package org.quorate.report;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -16,6 +13,7 @@ import java.util.stream.Stream;
 import org.quorate.export.picture.PdfWriter;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
+import org.quorate.text.DataFile;
 
 /// The report as one file that needs nothing else: no script, no link, fonts inside. The same review gives the same bytes.
 public final class ReportText {
@@ -131,7 +129,7 @@ public final class ReportText {
         // a page may be read alone
         String head = Stream.of(revision.isBlank() ? "" : "Revision " + css(revision), review.isAheadOfCluster() ? "with the changes" : "",
                 review.isRefused() ? "not accepted" : "").filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
-        return new String(resource("report.css"), StandardCharsets.UTF_8)
+        return DataFile.text(ReportText.class, "report.css")
                 .replace("@@TITLE@@", css(review.title()))
                 .replace("@@REVISION@@", head.isEmpty() ? "" : head.substring(0, 1).toUpperCase(Locale.ROOT) + head.substring(1))
                 .replace("@@HASH@@", review.hash().substring(0, 12));
@@ -148,15 +146,7 @@ public final class ReportText {
     private static String face(String font) {
         String[] parts = font.split(" ");
         return "@font-face{font-family:\"%s\";font-weight:%s;src:url(data:font/woff2;base64,%s) format(\"woff2\")}\n"
-                .formatted(parts[0].replace('_', ' '), parts[1], Base64.getEncoder().encodeToString(resource(parts[2] + ".woff2")));
-    }
-
-    private static byte[] resource(String name) {
-        try (InputStream stream = ReportText.class.getResourceAsStream(name)) {
-            return Stream.ofNullable(stream).findFirst().orElseThrow(() -> new IllegalStateException("there is no resource " + name))
-                    .readAllBytes();
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
+                .formatted(parts[0].replace('_', ' '), parts[1],
+                        Base64.getEncoder().encodeToString(DataFile.bytes(ReportText.class, parts[2] + ".woff2")));
     }
 }

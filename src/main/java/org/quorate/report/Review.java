@@ -1,9 +1,7 @@
 package org.quorate.report;
 
+import com.google.common.hash.Hashing;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -72,13 +70,9 @@ public record Review(
         files = List.copyOf(files);
     }
 
-    /// @param text of the design, as it stands in its file
-    public static Review of(Design design, String text, Checker checker) {
-        return of(design, text, Optional.empty(), checker);
-    }
-
-    /// The same of a cluster whose CIB may say what runs where.
+    /// Reviews a cluster whose CIB may say what runs where.
     ///
+    /// @param text   of the design, as in its file
     /// @param status of that CIB
     public static Review of(Design design, String text, Optional<Observed> status, Checker checker) {
         Facts facts = Facts.of(checker.described(design).topology(), status);
@@ -178,11 +172,7 @@ public record Review(
 
     /// The SHA-256 of a design's text.
     public static String hash(String text) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        return Hashing.sha256().hashString(text, StandardCharsets.UTF_8).toString();
     }
 
     String title() {

@@ -78,7 +78,7 @@ public record Cause(Finding finding, List<Finding> consequences) {
     }
 
     /// A finding that is worded anew, since it counts one less, is still there.
-    private static String about(Finding finding) {
+    public static String about(Finding finding) {
         return finding.rule() + " " + finding.subjects().stream().findFirst();
     }
 }

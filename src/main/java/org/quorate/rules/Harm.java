@@ -1,8 +1,8 @@
 package org.quorate.rules;
 
 import java.util.Arrays;
-import java.util.Locale;
 import java.util.Optional;
+import org.quorate.text.Identifiers;
 
 /// What follows for the cluster when a rule is not kept, the worst first.
 public enum Harm {
@@ -23,7 +23,7 @@ public enum Harm {
 
     /// The word for programs: `data-damaged`.
     public String word() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return Identifiers.of(this);
     }
 
     public static Optional<Harm> parse(String word) {

@@ -13,6 +13,7 @@ import org.quorate.model.Value;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.text.Count;
+import org.quorate.text.Identifiers;
 
 /// The edits that rules offer as fixes, each with the words for it. They look at the design they are applied to, so they
 /// stay right when something else was changed in between.
@@ -96,11 +97,7 @@ public final class Remedy {
 
     /// A name that is not taken: the wanted one, else the same with a number.
     public static String free(List<String> taken, String wanted) {
-        String name = wanted;
-        for (int number = 2; taken.contains(name); number++) {
-            name = wanted + "-" + number;
-        }
-        return name;
+        return Identifiers.unique(wanted, 2, each -> !taken.contains(each));
     }
 
     private static Edit meta(String label, Resource resource, String name, Optional<String> value) {

@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
+import org.quorate.model.Ordered;
 
 /// What a rule says to people: the one place for its title, severity, reason, remedy and source.
 ///
@@ -53,7 +54,7 @@ public record RulePage(String id, String title, Severity severity, Kind kind, Op
     }
 
     public RulePage {
-        sections = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(sections));
+        sections = Ordered.copyOf(sections);
     }
 
     /// @throws IllegalArgumentException if the text has not the form of a page

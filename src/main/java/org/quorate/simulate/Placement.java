@@ -1,6 +1,5 @@
 package org.quorate.simulate;
 
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +9,7 @@ import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Cluster;
 import org.quorate.model.NvSet;
+import org.quorate.model.Ordered;
 import org.quorate.model.Value;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.Reason;
@@ -26,7 +26,7 @@ import org.quorate.simulate.schedule.SchedulingProblem;
 public record Placement(Map<String, Optional<String>> nodes, List<Idle> idle, Set<String> promoted) {
 
     public Placement {
-        nodes = Collections.unmodifiableMap(new LinkedHashMap<>(nodes));
+        nodes = Ordered.copyOf(nodes);
         idle = List.copyOf(idle);
         promoted = Set.copyOf(promoted);
     }

@@ -1,15 +1,10 @@
 package org.quorate.spreadsheet;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -19,6 +14,7 @@ import org.quorate.agents.SecretParameters;
 import org.quorate.compose.hosts.MachineColumn;
 import org.quorate.compose.hosts.MachineField;
 import org.quorate.compose.hosts.Role;
+import org.quorate.text.DataFile;
 
 /// Recognises the headers, roles and placeholders that `words.txt` lists.
 final class TableWords {
@@ -38,19 +34,15 @@ final class TableWords {
     record Header(MachineField field, Optional<Integer> index) {}
 
     private TableWords() {
-        try (InputStream in = Objects.requireNonNull(TableWords.class.getResourceAsStream("words.txt"))) {
-            new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().filter(line -> !line.isBlank() && !line.startsWith("#"))
-                    .map(line -> line.split(":? ", 3)).forEach(parts -> Stream.of(parts[2].split(", ", -1)).forEach(word -> {
-                        switch (parts[0]) {
-                            case "header" -> addHeader(MachineField.valueOf(parts[1]), word);
-                            case "role" -> roles.put(key(word), Role.valueOf(parts[1]));
-                            case "secret" -> secrets.add(key(word));
-                            default -> (parts[1].equals("TOTAL") ? totals : unknown).add(key(word));
-                        }
-                    }));
-        } catch (IOException damaged) {
-            throw new UncheckedIOException(damaged);
-        }
+        DataFile.lines(TableWords.class, "words.txt")
+                .map(line -> line.split(":? ", 3)).forEach(parts -> Stream.of(parts[2].split(", ", -1)).forEach(word -> {
+                    switch (parts[0]) {
+                        case "header" -> addHeader(MachineField.valueOf(parts[1]), word);
+                        case "role" -> roles.put(key(word), Role.valueOf(parts[1]));
+                        case "secret" -> secrets.add(key(word));
+                        default -> (parts[1].equals("TOTAL") ? totals : unknown).add(key(word));
+                    }
+                }));
     }
 
     private void addHeader(MachineField field, String word) {

@@ -26,6 +26,7 @@ import org.quorate.model.LocationConstraint;
 import org.quorate.model.NaturalId;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
+import org.quorate.model.Ordered;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Sbd;
@@ -95,15 +96,6 @@ final class Draft {
         return values.isEmpty() ? List.of() : List.of(NvSet.of(values.entrySet().stream().map(e -> Nv.of(e.getKey(), e.getValue())).toList()));
     }
 
-    /// A parameter list in the order of writing: name, value, name, value ...
-    static Map<String, String> values(String... namesAndValues) {
-        Map<String, String> values = new LinkedHashMap<>();
-        for (int i = 0; i < namesAndValues.length; i += 2) {
-            values.put(namesAndValues[i], namesAndValues[i + 1]);
-        }
-        return values;
-    }
-
     /// Fencing by the nodes' own watchdogs: a node that is lost or without quorum is reset by SBD within the timeout.
     ///
     /// @param timeout SBD's, in seconds; peers wait twice as long
@@ -138,8 +130,8 @@ final class Draft {
     }
 
     void quorumDevice(String name, String address, ElementId place) {
-        add(new QuorumDevice(id(QuorumDevice.class, name), name, Optional.of(place), "net", values("votes", "1"),
-                values("algorithm", "ffsplit", "host", address), Map.of()));
+        add(new QuorumDevice(id(QuorumDevice.class, name), name, Optional.of(place), "net", Ordered.of("votes", "1"),
+                Ordered.of("algorithm", "ffsplit", "host", address), Map.of()));
     }
 
     Design design(String cluster, Info info, Intentions intentions, Sbd sbd, List<ElementId> rings) {
@@ -147,10 +139,11 @@ final class Draft {
         for (ElementId ring : rings) {
             links.add(new Corosync.Link(links.size(), Optional.of(ring), Map.of()));
         }
-        Corosync corosync = new Corosync(Optional.of("knet"), links, values("crypto_cipher", "aes256", "crypto_hash", "sha256"), Map.of(),
+        Corosync corosync = new Corosync(Optional.of("knet"), links, Ordered.of("crypto_cipher", "aes256", "crypto_hash", "sha256"),
+                Map.of(),
                 Map.of());
         Cluster configuration = new Cluster(cluster, corosync, Optional.of(sbd), set(properties),
-                set(values("resource-stickiness", "1")), List.of(), Optional.empty(), Map.of(), List.of());
+                set(Ordered.of("resource-stickiness", "1")), List.of(), Optional.empty(), Map.of(), List.of());
         return new Design(info, new Topology(Elements.of(elements), configuration, intentions), Diagram.EMPTY, Settings.DEFAULT, List.of()).withScenarios(scenarios);
     }
 }

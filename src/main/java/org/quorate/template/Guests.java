@@ -9,6 +9,7 @@ import org.quorate.model.AgentName;
 import org.quorate.model.ElementId;
 import org.quorate.model.Foreign;
 import org.quorate.model.NvSet;
+import org.quorate.model.Ordered;
 import org.quorate.model.Primitive;
 import org.quorate.model.Score;
 import org.quorate.model.VirtualMachine;
@@ -36,9 +37,9 @@ final class Guests {
     /// The resource that starts the machine and makes it the guest node of the same name.
     void resource(String machine, String address) {
         String name = "vm-" + machine;
-        Map<String, String> parameters = Draft.values("config", "/etc/libvirt/qemu/" + machine + ".xml", "hypervisor", "qemu:///system",
+        Map<String, String> parameters = Ordered.of("config", "/etc/libvirt/qemu/" + machine + ".xml", "hypervisor", "qemu:///system",
                 "migration_transport", "ssh");
-        Map<String, String> meta = Draft.values("allow-migrate", "true", "remote-node", machine, "remote-addr", address,
+        Map<String, String> meta = Ordered.of("allow-migrate", "true", "remote-node", machine, "remote-addr", address,
                 "remote-connect-timeout", "60s");
         draft.add(new Primitive(Draft.resource(name), name, MACHINE, Optional.empty(), Draft.set(parameters),
                 Draft.set(meta), List.<NvSet>of(), Stream.concat(AdvisedOperations.of(MACHINE).stream(), AdvisedOperations.ofMigration(MACHINE).stream()).toList(),
@@ -53,7 +54,7 @@ final class Guests {
     /// The connection to a remote node on a host of the same name.
     void connection(String host, String address) {
         draft.add(new Primitive(Draft.resource(host), host, CONNECTION, Optional.empty(),
-                Draft.set(Draft.values("server", address, "reconnect_interval", "60s")), List.of(), List.of(),
+                Draft.set(Ordered.of("server", address, "reconnect_interval", "60s")), List.of(), List.of(),
                 AdvisedOperations.of(CONNECTION), Optional.of(ElementId.of(host)), Optional.empty(), Foreign.NONE));
     }
 }

@@ -6,6 +6,7 @@ import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Info;
 import org.quorate.model.Intentions;
+import org.quorate.model.Ordered;
 import org.quorate.model.Sbd;
 import org.quorate.model.Site;
 
@@ -42,10 +43,10 @@ final class TwoNodes implements Template {
         hall.fenceDevices();
         Sbd sbd = draft.watchdogs(hall.hosts(), 35);
         for (int i = 1; i <= counts.get("services"); i++) {
-            draft.service("fs-db" + i, "ocf:heartbeat:Filesystem", Draft.values("device", "/dev/disk/by-id/lun-data-part" + i,
+            draft.service("fs-db" + i, "ocf:heartbeat:Filesystem", Ordered.of("device", "/dev/disk/by-id/lun-data-part" + i,
                     "directory", "/srv/db" + i, "fstype", "xfs"));
-            draft.service("ip-db" + i, "ocf:heartbeat:IPaddr2", Draft.values("ip", "10.0.0." + (100 + i), "cidr_netmask", "24"));
-            draft.service("db" + i, "ocf:heartbeat:pgsql", Draft.values("pgdata", "/srv/db" + i + "/data", "pgport", Integer.toString(5431 + i)));
+            draft.service("ip-db" + i, "ocf:heartbeat:IPaddr2", Ordered.of("ip", "10.0.0." + (100 + i), "cidr_netmask", "24"));
+            draft.service("db" + i, "ocf:heartbeat:pgsql", Ordered.of("pgdata", "/srv/db" + i + "/data", "pgport", Integer.toString(5431 + i)));
             draft.group("shop" + i, "fs-db" + i, "ip-db" + i, "db" + i);
         }
         hall.levels();

@@ -10,6 +10,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Foreign;
 import org.quorate.model.Info;
 import org.quorate.model.Intentions;
+import org.quorate.model.Ordered;
 import org.quorate.model.Sbd;
 import org.quorate.model.Site;
 import org.quorate.model.SiteLink;
@@ -92,13 +93,13 @@ final class TwoSites implements Template {
         halls.forEach(hall -> hosts.addAll(hall.hosts()));
         Sbd sbd = draft.watchdogs(hosts, 35);
         for (int i = 1; i <= counts.get("services"); i++) {
-            draft.service("ip-web" + i, "ocf:heartbeat:IPaddr2", Draft.values("ip", "10.0.0." + (100 + i), "cidr_netmask", "24"));
-            draft.service("web" + i, "ocf:heartbeat:apache", Draft.values("configfile", "/etc/apache2/web" + i + ".conf"));
+            draft.service("ip-web" + i, "ocf:heartbeat:IPaddr2", Ordered.of("ip", "10.0.0." + (100 + i), "cidr_netmask", "24"));
+            draft.service("web" + i, "ocf:heartbeat:apache", Ordered.of("configfile", "/etc/apache2/web" + i + ".conf"));
             draft.group("site" + i, "ip-web" + i, "web" + i);
         }
-        draft.service("ping", "ocf:pacemaker:ping", Draft.values("host_list", "10.0.0.1", "dampen", "5s"));
+        draft.service("ping", "ocf:pacemaker:ping", Ordered.of("host_list", "10.0.0.1", "dampen", "5s"));
         draft.add(new Clone(Draft.id(Clone.class, "ping-clone"), "ping-clone", Optional.empty(), "ping", List.of(),
-                Draft.set(Draft.values("interleave", "true")), false, Foreign.NONE));
+                Draft.set(Ordered.of("interleave", "true")), false, Foreign.NONE));
         halls.forEach(Hall::levels);
         scenarios(draft, counts.get("nodes"));
         return draft.design("stretched", new Info("A cluster across two sites", "", "1",

@@ -16,10 +16,7 @@ public final class Search {
     }
 
     /// Those that have all the words in their name or their text, the best first; those that fit alike keep their order.
-    public static <T> Stream<T> in(List<T> all, Function<T, String> name, Function<T, String> text, String question) {
-        return in(all, name, _ -> List.of(), text, question);
-    }
-
+    ///
     /// @param called the words by which people mean a thing before others, in lower case
     public static <T> Stream<T> in(List<T> all, Function<T, String> name, Function<T, List<String>> called, Function<T, String> text,
             String question) {

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.analysis.Verdict;
-import org.quorate.cli.output.OutcomeJson;
 import org.quorate.simulate.quorum.Reason;
+import org.quorate.text.Identifiers;
 
 /// Programs know what decides about quorum and fencing by the names of constants, which therefore never change. New ones may come.
 class OutcomeJsonTest {
 
     private static Stream<String> words(Enum<?>... constants) {
-        return Stream.of(constants).map(OutcomeJson::word);
+        return Stream.of(constants).map(Identifiers::of);
     }
 
     @Test

@@ -105,7 +105,7 @@ class ConfigurationTest {
 
     @Test
     void aCopyTakesSetsTagsAndTicketsAlong() {
-        Design copied = Copying.duplicate(design, ids("web", "db", "ip", "app")).orElseThrow().edit().apply(design);
+        Design copied = Copying.duplicate(design, ids("web", "db", "ip", "app"), Design.EMPTY).orElseThrow().edit().apply(design);
         assertThat(last(copied, ColocationSetConstraint.class).resources()).containsExactly("web2", "db2", "ip2", "app2");
         assertThat(last(copied, LocationConstraint.class).resources()).containsExactly("web2", "db2");
         assertThat(last(copied, TicketConstraint.class).resources()).containsExactly("db2");
@@ -123,7 +123,7 @@ class ConfigurationTest {
 
     @Test
     void aCopiedBundleHasItsOwnServiceAndAddresses() {
-        Design copied = Copying.duplicate(design, ids("httpd-bundle")).orElseThrow().edit().apply(design);
+        Design copied = Copying.duplicate(design, ids("httpd-bundle"), Design.EMPTY).orElseThrow().edit().apply(design);
         Bundle bundle = last(copied, Bundle.class);
         assertThat(bundle.child()).contains("httpd2");
         assertThat(bundle.network().orElseThrow().options()).containsEntry("ip-range-start", "192.168.122.134");

@@ -48,7 +48,7 @@ class CopyingTest {
     @Test
     void copiesOfEverythingAreOnTheNetworksOfTheCluster() {
         Design design = Templates.named("two-node-qdevice").orElseThrow().create(Map.of());
-        Design twice = Copying.duplicate(design, design.topology().elements().ids()).orElseThrow().edit().apply(design);
+        Design twice = Copying.duplicate(design, design.topology().elements().ids(), Design.EMPTY).orElseThrow().edit().apply(design);
         assertThat(twice.topology().all(Network.class).toList()).isEqualTo(design.topology().all(Network.class).toList());
         assertThat(twice.topology().named(Host.class, "node3").orElseThrow().ports()).extracting(Port::network)
                 .isEqualTo(design.topology().named(Host.class, "node1").orElseThrow().ports().stream().map(Port::network).toList());
@@ -67,7 +67,7 @@ class CopyingTest {
     }
 
     private static Design duplicated(Design design, String... ids) {
-        return Copying.duplicate(design, Arrays.stream(ids).map(ElementId::of).toList()).orElseThrow().edit().apply(design);
+        return Copying.duplicate(design, Arrays.stream(ids).map(ElementId::of).toList(), Design.EMPTY).orElseThrow().edit().apply(design);
     }
 
     @Test
@@ -205,12 +205,12 @@ class CopyingTest {
     @Test
     void a_cluster_has_one_quorum_device() {
         Design judged = Room.designs().qdevice("ffsplit").design();
-        assertThat(Copying.duplicate(judged, List.of(get(judged, QuorumDevice.class, "qdevice").id()))).isEmpty();
+        assertThat(Copying.duplicate(judged, List.of(get(judged, QuorumDevice.class, "qdevice").id()), Design.EMPTY)).isEmpty();
     }
 
     @Test
     void copies_are_shown_without_their_inner_parts() {
-        Offer offer = Copying.duplicate(Room.design(), List.of(id("rack-a"))).orElseThrow();
+        Offer offer = Copying.duplicate(Room.design(), List.of(id("rack-a")), Design.EMPTY).orElseThrow();
         assertThat(offer.shows()).hasSize(1);
         assertThat(offer.edit().label()).containsPattern("^(Duplicate|Paste a copy of) ");
     }
@@ -228,7 +228,7 @@ class CopyingTest {
     @Test
     void aClusterKeepsItsOneDeviceForWatchdogs() {
         Design design = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
-        Design twice = Copying.duplicate(design, design.topology().elements().ids()).orElseThrow().edit().apply(design);
+        Design twice = Copying.duplicate(design, design.topology().elements().ids(), Design.EMPTY).orElseThrow().edit().apply(design);
         assertThat(twice.topology().fenceDevices()).filteredOn(device -> device.agent().type().equals("fence_watchdog")).hasSize(1);
     }
 
@@ -243,7 +243,7 @@ class CopyingTest {
     @Test
     void aCopyOfAFaultlessRackIsFencedByItsWatchdogsToo() {
         Design design = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
-        Design after = Copying.duplicate(design, List.of(id("rack-a"))).orElseThrow().edit().apply(design);
+        Design after = Copying.duplicate(design, List.of(id("rack-a")), Design.EMPTY).orElseThrow().edit().apply(design);
         assertThat(Room.facts(after).fencing().levels("node4")).extracting(FencingLevel::index).containsExactly("1", "2", "3");
         assertThat(new Checker(Rules.standard()).check(after).findings()).filteredOn(finding -> finding.severity() == Severity.ERROR)
                 .extracting(Finding::rule).containsOnly("FEN-15");
@@ -266,7 +266,7 @@ class CopyingTest {
     @Test
     void theDevicesOfPdusAreNotCopiedWithTheOnlyHostThatTheyFence() {
         Design design = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
-        Offer offer = Copying.duplicate(design, List.of(id("node3"))).orElseThrow();
+        Offer offer = Copying.duplicate(design, List.of(id("node3")), Design.EMPTY).orElseThrow();
         assertThat(offer.edit().label()).isEqualTo("Duplicate node3");
         assertThat(Room.facts(offer.edit().apply(design)).fencing().covering("node4").map(FenceDevice::name))
                 .containsExactlyInAnyOrder("fence-node4", "watchdog");
@@ -276,7 +276,7 @@ class CopyingTest {
     void aCopiedPduFencesTheCopiesThoughItsOriginalFeedsAnotherRackToo() {
         Design sample = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
         Design design = Room.best(sample, Relocation.of(sample, Room.facts(sample), List.of(id("remote1")), Optional.of(id("rack-b"))));
-        Design after = Copying.duplicate(design, List.of(id("rack-a"))).orElseThrow().edit().apply(design);
+        Design after = Copying.duplicate(design, List.of(id("rack-a")), Design.EMPTY).orElseThrow().edit().apply(design);
         List<String> devices = Room.facts(after).fencing().levels("node4").get(1).devices();
         assertThat(devices).hasSize(2).allSatisfy(name -> assertThat(get(after, Primitive.class, name).parameter("pcmk_host_map")).contains("node4:1"));
     }
@@ -311,6 +311,6 @@ class CopyingTest {
                 .map(device -> FenceTargets.of(device).without(Set.of("node1", "node2", "node3"))).toList();
         Design design = Edit.put("", idle).then(Edit.remove("", List.of(id("node2")))).apply(source);
         assertThat(Copying.clip(design, List.of(id("rack-b"))).topology().fenceDevices().filter(idle::contains)).hasSize(2);
-        assertThat(Copying.duplicate(design, List.of(id("rack-b"))).orElseThrow().shows()).hasSize(1);
+        assertThat(Copying.duplicate(design, List.of(id("rack-b")), Design.EMPTY).orElseThrow().shows()).hasSize(1);
     }
 }

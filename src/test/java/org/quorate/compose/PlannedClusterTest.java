@@ -97,7 +97,8 @@ class PlannedClusterTest {
     @Test
     void aCopyOfAHostIsFencedByItsWatchdogToo() {
         Design design = planned(2, 3, 1, 2, Plan.Service.NGINX, "10.0.0.200");
-        Design more = Copying.duplicate(design, List.of(Room.id(design, Host.class, "remote1"))).orElseThrow().edit().apply(design);
+        Design more =
+                Copying.duplicate(design, List.of(Room.id(design, Host.class, "remote1")), Design.EMPTY).orElseThrow().edit().apply(design);
         assertThat(Room.get(more, Primitive.class, "watchdog").parameter("pcmk_host_list")).contains("node1,node2,node3,remote1,remote2");
         assertSound(ResourceRemedy.setParameter(Room.get(more, Primitive.class, "fence-remote2"), "ip", "10.0.9.99").apply(more));
     }

@@ -49,7 +49,7 @@ class RepluggingTest {
 
     @Test
     void aCopyAsksForItsBmcAddressAndOutlets() {
-        Design copied = Copying.duplicate(design, List.of(Room.id("node3"))).orElseThrow().edit().apply(design);
+        Design copied = Copying.duplicate(design, List.of(Room.id("node3")), Design.EMPTY).orElseThrow().edit().apply(design);
         assertThat(Replugging.after(design.topology(), copied.topology())).isEmpty();
         assertThat(MissingFencingValues.after(design.topology(), copied.topology()))
                 .contains("Fencing needs the BMC address of node4. Fencing needs the outlet numbers of node4.");

@@ -30,7 +30,8 @@ class FollowingDevicesTest {
     }
 
     private static Design duplicated(DesignText.Parsed parsed) {
-        return parsed.followingDevices().with(Copying.duplicate(parsed.design(), NODE2).orElseThrow().edit()).apply(parsed.design());
+        return parsed.followingDevices().with(Copying.duplicate(parsed.design(), NODE2, Design.EMPTY).orElseThrow().edit())
+                .apply(parsed.design());
     }
 
     @Test

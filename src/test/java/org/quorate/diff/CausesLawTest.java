@@ -27,7 +27,7 @@ import org.quorate.rules.Rules;
 class CausesLawTest {
 
     private static Comparison compare(Design before, Design after) {
-        return Comparison.of(before, after, new Checker(Rules.standard()));
+        return Comparison.of(before, after, Optional.empty(), new Checker(Rules.standard()));
     }
 
     private static Map<Consequence, List<ObjectChange>> causes(Designs before, Designs after) {

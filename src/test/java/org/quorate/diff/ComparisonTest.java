@@ -36,7 +36,7 @@ class ComparisonTest {
     private static final Checker CHECKER = new Checker(Rules.standard());
 
     private static Comparison compared(Design before, Design after) {
-        return Comparison.of(before, after, CHECKER);
+        return Comparison.of(before, after, Optional.empty(), CHECKER);
     }
 
     private static Designs cluster() {

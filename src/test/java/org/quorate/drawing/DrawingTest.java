@@ -158,7 +158,7 @@ class DrawingTest {
     void fenceDevicesBelowOthersLieOverNone() {
         Design design = sample();
         for (int i = 0; i < 6; i++) {
-            design = Copying.duplicate(design, List.of(ElementId.of(i % 2 == 0 ? "rack-c" : "rack-a"))).orElseThrow().edit().apply(design);
+            design = Copying.duplicate(design, List.of(ElementId.of(i % 2 == 0 ? "rack-c" : "rack-a")), Design.EMPTY).orElseThrow().edit().apply(design);
             Scene scene = Scene.of(design);
             for (double zoom : List.of(0.3, 0.35, 0.43, 0.49)) {
                 List<Placed> devices = scene.seen(View.at(zoom)).in(scene.arrangement().bounds()).stream()

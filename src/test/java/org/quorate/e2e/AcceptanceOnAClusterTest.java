@@ -127,7 +127,8 @@ class AcceptanceOnAClusterTest {
 
     static Stream<AcceptanceTest> tests() {
         Design design = design();
-        return AcceptanceTests.of(Review.of(design, DesignText.print(design, Comments.NONE), new Checker(Rules.standard()))).stream();
+        return AcceptanceTests
+                .of(Review.of(design, DesignText.print(design, Comments.NONE), Optional.empty(), new Checker(Rules.standard()))).stream();
     }
 
     @ParameterizedTest

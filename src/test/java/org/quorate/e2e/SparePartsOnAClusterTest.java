@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,7 +46,7 @@ class SparePartsOnAClusterTest {
                 .addresses("node2", "10.85.0.12", "10.86.0.12").qdevice(algorithm).qdeviceNet("host", "arbiter").qdeviceNet("tls", "off")
                 .design();
         Files.writeString(folder.resolve("corosync.conf"), new CorosyncExporter().export(design, ExportOptions.DEFAULT).text());
-        List<AcceptanceTest> tests = AcceptanceTests.of(Review.of(design, "", new Checker(Rules.standard())));
+        List<AcceptanceTest> tests = AcceptanceTests.of(Review.of(design, "", Optional.empty(), new Checker(Rules.standard())));
         try (RealCluster cluster = RealCluster.up(folder, SPECIFICATION)) {
             say(cluster, "arbiter", "corosync-qnetd-certutil -i; systemctl start corosync-qnetd");
             List.of("node1", "node2").forEach(node -> say(cluster, node, "systemctl start corosync-qdevice"));

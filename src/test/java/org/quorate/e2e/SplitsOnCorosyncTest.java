@@ -85,7 +85,7 @@ class SplitsOnCorosyncTest {
             "udpu, 4, node1", "udpu, 6, node2+node3", "udpu, 6, node3"})
     void theCommandsCreateThePredictedPartitions(String transport, String links, String split) {
         Design design = design(transport, links, split);
-        Review review = Review.of(design, DesignText.print(design, Comments.NONE), new Checker(Rules.standard()));
+        Review review = Review.of(design, DesignText.print(design, Comments.NONE), Optional.empty(), new Checker(Rules.standard()));
         List<Stage> stages =
                 AcceptanceTests.of(review).stream().filter(test -> test.title().equals("Split")).findFirst().orElseThrow().stages();
         Outcome outcome = review.whatIf().next(review.whatIf().running(), stages.getFirst().events());

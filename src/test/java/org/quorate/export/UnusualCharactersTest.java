@@ -8,6 +8,7 @@ import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import javax.imageio.ImageIO;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
@@ -89,7 +90,7 @@ class UnusualCharactersTest {
 
     @Test
     void theReportIsWrittenAsHtmlAndPdf() throws Exception {
-        Review review = Review.of(design(), DESIGN, new Checker(Rules.standard()));
+        Review review = Review.of(design(), DESIGN, Optional.empty(), new Checker(Rules.standard()));
         assertThat(textOf(ReportText.bytes(review, Path.of("report.pdf")))).contains("Shop ", "n1");
         assertThat(ReportText.missing(design(), Path.of("report.pdf")).orElseThrow()).contains("中").doesNotContain("\033");
     }

@@ -141,7 +141,7 @@ class FencingCreatorsTest {
     void aCopiedNodeJoinsTheWatchdogDeviceAndGetsNoPortOfItsOriginal() {
         Design design = Designs.cluster().hosts(3).fenceAt("san", "fence_brocade").param("san", FenceTargets.HOST_MAP, "node3:7")
                 .sbd().fence("watchdog", "fence_watchdog", "node3").level("node3", 1, "san").level("node3", 2, "watchdog").design();
-        Design after = Copying.duplicate(design, List.of(Designs.id("host3"))).orElseThrow().edit().apply(design);
+        Design after = Copying.duplicate(design, List.of(Designs.id("host3")), Design.EMPTY).orElseThrow().edit().apply(design);
         assertThat(Facts.of(after.topology()).fencing().covering("node4")).extracting(FenceDevice::name).containsExactly("watchdog");
         assertThat(Setups.levels(after, "node4")).containsExactly("2 watchdog");
     }

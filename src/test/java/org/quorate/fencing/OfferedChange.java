@@ -97,7 +97,7 @@ record OfferedChange(String source, String label, List<ElementId> subjects, Edit
     }
 
     private static List<OfferedChange> copies(Design design, Facts facts) {
-        return someObjects(design, facts).stream().flatMap(id -> Copying.duplicate(design, List.of(id)).stream())
+        return someObjects(design, facts).stream().flatMap(id -> Copying.duplicate(design, List.of(id), Design.EMPTY).stream())
                 .map(offer -> of("copy", offer.edit())).toList();
     }
 

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -108,7 +109,7 @@ class PackingTest {
     void storedPositionsReproduceTheArrangement() {
         Design design = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
         Arrangement packed = Layouts.pack(design);
-        Arrangement again = Layouts.pack(design.withDiagram(packed.positions(design.diagram())));
+        Arrangement again = Layouts.pack(design.withDiagram(positions(packed, design.diagram())));
         assertThat(again.boxes()).filteredOn(placed -> placed.kind() == Kind.HOST).allSatisfy(placed ->
                 assertThat(placed.bounds()).isEqualTo(packed.find(placed.id()).orElseThrow().bounds()));
     }
@@ -123,18 +124,9 @@ class PackingTest {
     }
 
     @Test
-    void theInnermostBoxIsFoundAtAPoint() {
-        Design design = Designs.cluster().hosts(1).resource("web").design();
-        Arrangement arrangement = Layouts.pack(design);
-        Rect web = arrangement.bounds(Designs.id("web")).orElseThrow();
-        assertThat(arrangement.at(web.centerX(), web.centerY())).contains(BoxId.of(Designs.id("web")));
-        assertThat(arrangement.at(-100, -100)).isEmpty();
-    }
-
-    @Test
     void layersGiveEveryHostAPlaceOfItsOwn() {
         Design design = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
-        Diagram diagram = LayeredLayout.arrange(design.topology(), Layouts.pack(design), design.diagram(), LayeredLayout.Progress.NONE).orElseThrow();
+        Diagram diagram = LayeredLayout.arrange(design.topology(), Layouts.pack(design), design.diagram(), _ -> true).orElseThrow();
         Arrangement arrangement = Layouts.pack(design.withDiagram(diagram));
         assertThat(diagram.spots().keySet()).containsAll(design.topology().all(Host.class).map(Host::id).toList());
         for (Placed parent : arrangement.boxes()) {
@@ -153,9 +145,20 @@ class PackingTest {
     @ValueSource(strings = {"two-node-qdevice", "stretched-two-site", "three-node-remotes-guests"})
     void layersPutNoPlaceOverAnother(String template) {
         Design design = Templates.named(template).orElseThrow().create(Map.of());
-        Diagram diagram = LayeredLayout.arrange(design.topology(), Layouts.pack(design), design.diagram(), LayeredLayout.Progress.NONE).orElseThrow();
+        Diagram diagram = LayeredLayout.arrange(design.topology(), Layouts.pack(design), design.diagram(), _ -> true).orElseThrow();
         Arrangement arrangement = Layouts.pack(design.withDiagram(diagram));
         List<Placed> places = arrangement.boxes().stream().filter(placed -> placed.kind() == Kind.SITE).toList();
         assertThat(places).allSatisfy(one -> assertThat(places).filteredOn(other -> other != one).noneMatch(other -> other.bounds().overlaps(one.bounds())));
+    }
+
+    /// Records the current positions of all movable boxes.
+    private static Diagram positions(Arrangement packed, Diagram diagram) {
+        Set<Box.Kind> movable = Set.of(Box.Kind.SITE, Box.Kind.RACK, Box.Kind.HOST, Box.Kind.STORAGE, Box.Kind.QUORUM_DEVICE, Box.Kind.NOTE);
+        Map<ElementId, Spot> spots = new LinkedHashMap<>();
+        packed.boxes().stream().filter(placed -> placed.id().isElement() && movable.contains(placed.kind())).forEach(placed -> {
+            ElementId id = placed.id().element().orElseThrow();
+            spots.put(id, diagram.spot(id).orElse(Spot.at(0, 0)).withAt(Optional.of(packed.relative(placed))));
+        });
+        return diagram.with(spots);
     }
 }

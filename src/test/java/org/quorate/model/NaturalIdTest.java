@@ -29,10 +29,4 @@ class NaturalIdTest {
         assertThat(NaturalId.free(one, Host.class, "")).isEqualTo(ElementId.of("x"));
         assertThat(NaturalId.free(one, Host.class, "-".repeat(500)).value()).hasSize(190);
     }
-
-    @Test
-    void belongs_to_the_present_name() {
-        assertThat(NaturalId.isOf(Host.named(ElementId.of("alpha"), "alpha"))).isTrue();
-        assertThat(NaturalId.isOf(Host.named(ElementId.of("alpha"), "beta"))).isFalse();
-    }
 }

@@ -22,7 +22,8 @@ import org.quorate.template.Templates;
 class AcceptanceTestsTest {
 
     private static List<AcceptanceTest> tests(Design design) {
-        return AcceptanceTests.of(Review.of(design, DesignText.print(design, Comments.NONE), new Checker(Rules.standard())));
+        return AcceptanceTests
+                .of(Review.of(design, DesignText.print(design, Comments.NONE), Optional.empty(), new Checker(Rules.standard())));
     }
 
     private static AcceptanceTest test(List<AcceptanceTest> tests, String title) {

@@ -3,6 +3,7 @@ package org.quorate.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
@@ -12,7 +13,8 @@ class CapacitySectionTest {
 
     private static String section(String sample) {
         StringBuilder html = new StringBuilder();
-        CapacitySection.of(Review.of(Templates.named(sample).orElseThrow().create(Map.of()), "", new Checker(Rules.standard())))
+        CapacitySection
+                .of(Review.of(Templates.named(sample).orElseThrow().create(Map.of()), "", Optional.empty(), new Checker(Rules.standard())))
                 .forEach(part -> part.write(html));
         return html.toString();
     }

@@ -3,6 +3,7 @@ package org.quorate.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.export.svg.BandPages;
@@ -15,7 +16,7 @@ class ClusterSectionTest {
     @Test
     void theReportDrawsTheClusterAndListsFoldedNodes() {
         StringBuilder html = new StringBuilder();
-        ClusterSection.of(Review.of(ClusterDesigns.of(1, 12).design(), "", new Checker(Rules.standard())))
+        ClusterSection.of(Review.of(ClusterDesigns.of(1, 12).design(), "", Optional.empty(), new Checker(Rules.standard())))
                 .forEach(part -> part.write(html));
 
         assertThat(html).contains(">node1<", "remote1 to remote12");

@@ -50,7 +50,7 @@ import org.xml.sax.SAXException;
 class ReportTextTest {
 
     private static Review review(Design design) {
-        return Review.of(design, DesignText.print(design, Comments.NONE), new Checker(Rules.standard()));
+        return Review.of(design, DesignText.print(design, Comments.NONE), Optional.empty(), new Checker(Rules.standard()));
     }
 
     private static String report(Design design) {
@@ -573,7 +573,8 @@ class ReportTextTest {
         Design before = cluster.sbd("/dev/disk/by-id/a").design();
         Design after = cluster.sbd("/dev/disk/by-id/a", "/dev/disk/by-id/b", "/dev/disk/by-id/c").design();
 
-        assertThat(Comparison.of(before, after, new Checker(Rules.standard())).script(Optional.empty()).leftOut().toString())
+        assertThat(
+                Comparison.of(before, after, Optional.empty(), new Checker(Rules.standard())).script(Optional.empty()).leftOut().toString())
                 .contains("sbd device setup device=/dev/disk/by-id/b", "setup device=/dev/disk/by-id/c")
                 .doesNotContain("setup device=/dev/disk/by-id/a");
         assertThat(text(report(template("two-node-qdevice")))).contains("fallback fence device (fence-pdu-a1");

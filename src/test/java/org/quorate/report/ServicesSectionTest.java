@@ -3,6 +3,7 @@ package org.quorate.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -36,7 +37,7 @@ class ServicesSectionTest {
     void theReportListsTheMembersOfAFold() {
         Design design = Designs.cluster().nodes(2).fenceEach().resource("web1").resource("web2").resource("shop").design();
         StringBuilder html = new StringBuilder();
-        ServicesSection.of(Review.of(design, "", new Checker(Rules.standard()))).forEach(part -> part.write(html));
+        ServicesSection.of(Review.of(design, "", Optional.empty(), new Checker(Rules.standard()))).forEach(part -> part.write(html));
 
         assertThat(html).contains("<svg class=\"lane\"", "web1, web2, shop");
     }

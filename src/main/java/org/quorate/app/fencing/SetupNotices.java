@@ -1,7 +1,6 @@
 package org.quorate.app.fencing;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javafx.scene.control.Hyperlink;
@@ -15,6 +14,7 @@ import org.quorate.compose.fencing.FencingTable;
 import org.quorate.compose.fencing.SetupNotice;
 import org.quorate.compose.table.TableEdit;
 import org.quorate.text.Count;
+import org.quorate.text.Identifiers;
 
 /// The lines below the fencing table: rejected, missing and conflicting values, and nodes that keep other fencing.
 final class SetupNotices extends VBox {
@@ -57,7 +57,7 @@ final class SetupNotices extends VBox {
     }
 
     private HBox line(SetupNotice notice) {
-        String id = "fencing-" + notice.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
+        String id = "fencing-" + Identifiers.of(notice.kind());
         HBox line = switch (notice.kind()) {
             case CONFLICT, DISABLED -> line(id, "mdi2a-alert-octagon", "error-icon", notice.text());
             case MISSING_VALUES, MISSING_DISK, REMOTE_WATCHDOG, DIFFERENT -> line(id, "mdi2a-alert", "warning-icon", notice.text());

@@ -1,15 +1,9 @@
 package org.quorate.app.finder;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import org.quorate.agents.AgentDescriptions;
 import org.quorate.app.action.Command;
@@ -17,6 +11,8 @@ import org.quorate.model.Clone;
 import org.quorate.model.Element;
 import org.quorate.model.Primitive;
 import org.quorate.model.Term;
+import org.quorate.text.DataFile;
+import org.quorate.text.Identifiers;
 
 /// Provides the other words that administrators type for a search target. They are listed in `synonyms.txt`.
 public final class Synonyms {
@@ -31,12 +27,12 @@ public final class Synonyms {
     }
 
     public static List<String> of(InspectorField field) {
-        return of("field " + id(field));
+        return of("field " + Identifiers.of(field));
     }
 
     /// The words for the object's type, and for its agent if it has one.
     static List<String> of(Element element) {
-        List<String> words = new ArrayList<>(of("object " + id(Term.of(element))));
+        List<String> words = new ArrayList<>(of("object " + Identifiers.of(Term.of(element))));
         if (element instanceof Clone clone && clone.isPromotable()) {
             words.addAll(of("object promotable-clone"));
         }
@@ -58,26 +54,18 @@ public final class Synonyms {
         return Set.copyOf(WORDS.keySet());
     }
 
-    static String id(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
     private static List<String> of(String target) {
         return List.copyOf(WORDS.getOrDefault(target, List.of()));
     }
 
     private static Map<String, List<String>> read() {
-        try (InputStream stream = Objects.requireNonNull(Synonyms.class.getResourceAsStream("synonyms.txt"))) {
-            Map<String, List<String>> words = new HashMap<>();
-            new String(stream.readAllBytes(), StandardCharsets.UTF_8).lines().filter(line -> !line.isBlank() && !line.startsWith("#"))
-                    .map(line -> line.split(": ", 2)).forEach(parts -> {
-                        for (String target : parts[0].split(", ", -1)) {
-                            words.computeIfAbsent(target, _ -> new ArrayList<>()).addAll(List.of(parts[1].split(", ", -1)));
-                        }
-                    });
-            return words;
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
+        Map<String, List<String>> words = new HashMap<>();
+        DataFile.lines(Synonyms.class, "synonyms.txt")
+                .map(line -> line.split(": ", 2)).forEach(parts -> {
+                    for (String target : parts[0].split(", ", -1)) {
+                        words.computeIfAbsent(target, _ -> new ArrayList<>()).addAll(List.of(parts[1].split(", ", -1)));
+                    }
+                });
+        return words;
     }
 }

@@ -51,6 +51,7 @@ import org.quorate.model.TicketConstraint;
 import org.quorate.model.Topology;
 import org.quorate.model.Unmodelled;
 import org.quorate.model.VirtualMachine;
+import org.quorate.model.edit.References;
 
 /// The design as a tree, without anything visible: what contains what, and headings for what stands in nothing.
 public final class Outline {
@@ -133,12 +134,7 @@ public final class Outline {
 
     /// A machine's node and resource are what it *is* in the cluster: shown and edited with it, not below it.
     static ElementId lineOf(Element element, Topology topology) {
-        Optional<ElementId> machine = switch (element) {
-            case ClusterNode node -> node.machine();
-            case Primitive primitive -> primitive.machine();
-            default -> Optional.empty();
-        };
-        return machine.filter(topology.elements()::contains).orElse(element.id());
+        return References.machine(element).filter(topology.elements()::contains).orElse(element.id());
     }
 
     private Optional<ElementId> container(Element element) {

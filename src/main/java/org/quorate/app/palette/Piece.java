@@ -10,6 +10,7 @@ import org.quorate.app.finder.Synonyms;
 import org.quorate.app.kind.Kind;
 import org.quorate.compose.PaletteItem;
 import org.quorate.model.AgentName;
+import org.quorate.text.Identifiers;
 
 /// Something to put into a design: an item of the palette, or a service by its agent.
 ///
@@ -20,7 +21,7 @@ record Piece(String id, String title, String detail, List<String> called, Kind k
         Supplier<PaletteTarget.Drag> drag) {
 
     static Piece of(PaletteItem item, PaletteTarget target) {
-        return new Piece(item.name().toLowerCase(Locale.ROOT).replace('_', '-'), item.title(),
+        return new Piece(Identifiers.of(item), item.title(),
                 item == PaletteItem.VIRTUAL_MACHINE ? "guest node, opaque VM or cluster node" : "", synonyms(item), PaletteLook.kind(item),
                 () -> target.insert(item), () -> target.insertSeveral(item), () -> target.begin(item));
     }

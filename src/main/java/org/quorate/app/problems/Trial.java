@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
 import org.quorate.finding.Severity;
+import org.quorate.rules.Cause;
 import org.quorate.rules.Correction;
 
 /// A remedy that was tried on a copy.
@@ -34,12 +35,8 @@ record Trial(Fix fix, List<ChangedLines.Line> lines, List<Finding> gone, List<Fi
 
     /// A finding that is only worded anew, since it counts one less, neither goes nor comes.
     private static Stream<Finding> without(List<Finding> findings, List<Finding> others) {
-        Set<String> known = others.stream().map(Trial::about).collect(Collectors.toSet());
-        return findings.stream().filter(finding -> !known.contains(about(finding)));
-    }
-
-    private static String about(Finding finding) {
-        return finding.rule() + " " + finding.subjects().stream().findFirst();
+        Set<String> known = others.stream().map(Cause::about).collect(Collectors.toSet());
+        return findings.stream().filter(finding -> !known.contains(Cause.about(finding)));
     }
 
     /// Whether nothing new is found with it.

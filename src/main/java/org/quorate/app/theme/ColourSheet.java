@@ -3,10 +3,10 @@ package org.quorate.app.theme;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import org.quorate.drawing.Palette;
 import org.quorate.drawing.Token;
+import org.quorate.text.Identifiers;
 
 /// The colours of a palette as looked-up colours of a style sheet: `-q-field-line` for the token `fieldLine`, and
 /// AtlantaFX's own names for those that its controls use.
@@ -29,7 +29,7 @@ final class ColourSheet {
     }
 
     static String variable(Token token) {
-        return "-q-" + token.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return "-q-" + Identifiers.of(token);
     }
 
     private static Map<String, Token> atlanta() {

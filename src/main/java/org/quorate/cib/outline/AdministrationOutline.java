@@ -3,7 +3,6 @@ package org.quorate.cib.outline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.quorate.cib.CibIds;
 import org.quorate.cib.XmlElement;
 import org.quorate.model.AclGroup;
@@ -11,7 +10,6 @@ import org.quorate.model.AclRole;
 import org.quorate.model.AclTarget;
 import org.quorate.model.Alert;
 import org.quorate.model.Foreign;
-import org.quorate.model.NvSet;
 import org.quorate.model.Tag;
 
 /// Tags, access control lists and alerts as XML.
@@ -52,7 +50,7 @@ final class AdministrationOutline {
     }
 
     XmlElement alert(Alert alert) {
-        List<XmlElement> usual = new ArrayList<>(sets(alert.name(), alert.instanceAttributes(), alert.metaAttributes()));
+        List<XmlElement> usual = new ArrayList<>(sets.instanceAndMeta(alert.name(), alert.instanceAttributes(), alert.metaAttributes()));
         alert.select().ifPresent(select -> usual.add(select(alert, select)));
         int before = usual.size();
         alert.recipients().forEach(recipient -> usual.add(recipient(recipient, CibIds.recipient(alert.name(), usual.size() - before))));
@@ -82,13 +80,8 @@ final class AdministrationOutline {
     private XmlElement recipient(Alert.Recipient recipient, String natural) {
         String id = building.ids().of(recipient.id(), natural);
         return new XmlElement("recipient", building.attributes().with("id", id).with("value", recipient.value())
-                .with("description", recipient.description()).map(), sets(id, recipient.instanceAttributes(), recipient.metaAttributes()));
-    }
-
-    private List<XmlElement> sets(String owner, List<NvSet> instanceAttributes, List<NvSet> metaAttributes) {
-        return Stream.concat(
-                sets.sets("instance_attributes", instanceAttributes, index -> CibIds.set(owner, "instance_attributes", index)).stream(),
-                sets.sets("meta_attributes", metaAttributes, index -> CibIds.set(owner, "meta_attributes", index)).stream()).toList();
+                .with("description", recipient.description()).map(),
+                sets.instanceAndMeta(id, recipient.instanceAttributes(), recipient.metaAttributes()));
     }
 
     private static XmlElement empty(String name, Building.Attributes attributes) {

@@ -11,7 +11,6 @@ import org.quorate.cib.SecretPlaceholder;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.XmlText;
 import org.quorate.finding.LeftOut;
-import org.quorate.finding.UnusableFileException;
 import org.quorate.model.ElementId;
 import org.quorate.model.Foreign;
 import org.quorate.model.Value;
@@ -125,19 +124,11 @@ final class Building {
 
     /// What is carried along as XML; if that cannot be read it is left out.
     Optional<XmlElement> fragment(String xml) {
-        Optional<XmlElement> element = parsed(xml);
+        Optional<XmlElement> element = XmlText.tryParse(xml);
         if (element.isEmpty()) {
             leftOut.add(LeftOut.of("Preserved XML is omitted, because it is not well-formed: " + printable(xml)));
         }
         return element;
-    }
-
-    static Optional<XmlElement> parsed(String xml) {
-        try {
-            return Optional.of(XmlText.parse(xml));
-        } catch (UnusableFileException malformed) {
-            return Optional.empty();
-        }
     }
 
     XmlElement from(ElementId id, XmlElement element) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.cib.XmlElement;
+import org.quorate.cib.XmlText;
 import org.quorate.model.AclGroup;
 import org.quorate.model.AclRole;
 import org.quorate.model.AclTarget;
@@ -35,6 +36,7 @@ import org.quorate.model.Template;
 import org.quorate.model.TicketConstraint;
 import org.quorate.model.Topology;
 import org.quorate.model.Unmodelled;
+import org.quorate.text.Identifiers;
 
 /// The ids of a CIB, each once: those that the design has are kept, others are made so that they clash with none.
 final class Ids {
@@ -54,11 +56,7 @@ final class Ids {
         if (written.isPresent()) {
             return written.get();
         }
-        String id = natural;
-        for (int number = 1; !taken.add(id); number++) {
-            id = natural + "-" + number;
-        }
-        return id;
+        return Identifiers.unique(natural, 1, taken::add);
     }
 
     private void reserve(ClusterElement element) {
@@ -186,6 +184,6 @@ final class Ids {
 
     /// what cannot be read is left out later, and said there
     private void reserveXml(String xml) {
-        Building.parsed(xml).stream().flatMap(XmlElement::all).flatMap(element -> element.attribute("id").stream()).forEach(taken::add);
+        XmlText.tryParse(xml).stream().flatMap(XmlElement::all).flatMap(element -> element.attribute("id").stream()).forEach(taken::add);
     }
 }

@@ -79,7 +79,8 @@ final class ResourceOutline {
             agent(attributes, primitive.agent());
         }
         attributes.with("template", primitive.template()).with("description", primitive.description()).with(primitive.foreign());
-        List<XmlElement> usual = new ArrayList<>(sets(primitive.name(), primitive.instanceAttributes(), primitive.metaAttributes()));
+        List<XmlElement> usual =
+                new ArrayList<>(sets.instanceAndMeta(primitive.name(), primitive.instanceAttributes(), primitive.metaAttributes()));
         operations(primitive.name(), primitive.operationSet()).ifPresent(usual::add);
         usual.addAll(utilization(primitive.name(), primitive.utilization()));
         return new XmlElement("primitive", attributes.map(), building.children(usual, primitive.foreign()));
@@ -88,7 +89,8 @@ final class ResourceOutline {
     private XmlElement template(Template template) {
         Building.Attributes attributes = agent(building.attributes().with("id", template.name()), template.agent())
                 .with("description", template.description()).with(template.foreign());
-        List<XmlElement> usual = new ArrayList<>(sets(template.name(), template.instanceAttributes(), template.metaAttributes()));
+        List<XmlElement> usual =
+                new ArrayList<>(sets.instanceAndMeta(template.name(), template.instanceAttributes(), template.metaAttributes()));
         operations(template.name(), template.operationSet()).ifPresent(usual::add);
         usual.addAll(utilization(template.name(), template.utilization()));
         return new XmlElement("template", attributes.map(), building.children(usual, template.foreign()));
@@ -109,7 +111,7 @@ final class ResourceOutline {
     }
 
     private XmlElement bundle(Bundle bundle) {
-        List<XmlElement> usual = new ArrayList<>(sets(bundle.name(), bundle.instanceAttributes(), bundle.metaAttributes()));
+        List<XmlElement> usual = new ArrayList<>(sets.instanceAndMeta(bundle.name(), bundle.instanceAttributes(), bundle.metaAttributes()));
         Building.Attributes container = building.attributes();
         container.with(bundle.container().options());
         usual.add(new XmlElement(bundle.container().engine(), container.map(), List.of()));
@@ -142,7 +144,7 @@ final class ResourceOutline {
 
     private XmlElement operation(String resource, Operation operation) {
         String id = building.ids().of(operation.id(), CibIds.operation(resource, operation.name(), operation.interval()));
-        List<XmlElement> usual = new ArrayList<>(sets(id, operation.attributes(), operation.meta()));
+        List<XmlElement> usual = new ArrayList<>(sets.instanceAndMeta(id, operation.attributes(), operation.meta()));
         Building.Attributes attributes = building.attributes().with("name", operation.name())
                 .with("interval", Optional.of(operation.interval()).filter(text -> !text.isEmpty()));
         Foreign options = new Foreign(operation.options(), List.of());
@@ -159,7 +161,7 @@ final class ResourceOutline {
             }
             element.ifPresent(usual::add);
         }
-        usual.addAll(sets(group.name(), group.instanceAttributes(), group.metaAttributes()));
+        usual.addAll(sets.instanceAndMeta(group.name(), group.instanceAttributes(), group.metaAttributes()));
         return new XmlElement("group", building.attributes().with("id", group.name()).with("description", group.description()).with(group.foreign()).map(),
                 building.children(usual, group.foreign()));
     }
@@ -170,7 +172,8 @@ final class ResourceOutline {
             building.leaveOut(clone.id(), "Clone %s is omitted: the primitive or group %s does not exist or already has another parent.".formatted(clone.name(), clone.child()));
             return Optional.empty();
         }
-        List<XmlElement> usual = Stream.concat(child.stream(), sets(clone.name(), clone.instanceAttributes(), clone.metaAttributes()).stream()).toList();
+        List<XmlElement> usual = Stream.concat(child.stream(),
+                sets.instanceAndMeta(clone.name(), clone.instanceAttributes(), clone.metaAttributes()).stream()).toList();
         return Optional.of(new XmlElement(clone.master() ? "master" : "clone", building.attributes().with("id", clone.name()).with("description", clone.description())
                 .with(clone.foreign()).map(), building.children(usual, clone.foreign())));
     }
@@ -179,11 +182,5 @@ final class ResourceOutline {
     private Optional<XmlElement> taken(String name, Class<? extends Resource> kind) {
         return Optional.ofNullable(byName.get(name)).filter(kind::isInstance).filter(resource -> !written.contains(resource.id()))
                 .flatMap(this::resource);
-    }
-
-    private List<XmlElement> sets(String owner, List<NvSet> instanceAttributes, List<NvSet> metaAttributes) {
-        return Stream.concat(
-                sets.sets("instance_attributes", instanceAttributes, index -> CibIds.set(owner, "instance_attributes", index)).stream(),
-                sets.sets("meta_attributes", metaAttributes, index -> CibIds.set(owner, "meta_attributes", index)).stream()).toList();
     }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.quorate.cib.CibIds;
 import org.quorate.cib.XmlElement;
 import org.quorate.model.CibRule;
@@ -94,5 +95,11 @@ final class SetOutline {
 
     private Building.Attributes identified(Optional<String> id, String natural) {
         return building.attributes().with("id", building.ids().of(id, natural));
+    }
+
+    List<XmlElement> instanceAndMeta(String owner, List<NvSet> instanceAttributes, List<NvSet> metaAttributes) {
+        return Stream.concat(
+                sets("instance_attributes", instanceAttributes, index -> CibIds.set(owner, "instance_attributes", index)).stream(),
+                sets("meta_attributes", metaAttributes, index -> CibIds.set(owner, "meta_attributes", index)).stream()).toList();
     }
 }

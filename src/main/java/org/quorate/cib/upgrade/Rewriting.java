@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.cib.XmlElement;
+import org.quorate.text.Identifiers;
 
 /// A CIB's configuration on its way to other words: steps are applied one after the other, and it is remembered which
 /// element comes from which and what was changed.
@@ -139,11 +140,7 @@ final class Rewriting {
 
     /// An id that no element has.
     String newId(String wanted) {
-        String id = wanted;
-        for (int number = 1; !ids.add(id); number++) {
-            id = wanted + "-" + number;
-        }
-        return id;
+        return Identifiers.unique(wanted, 1, ids::add);
     }
 
     /// Says a change of an element, which counts for the object that the element belongs to.

@@ -17,6 +17,7 @@ import org.quorate.export.change.ObjectChange.Kind;
 import org.quorate.export.change.ValueChange;
 import org.quorate.finding.Severity;
 import org.quorate.model.ElementId;
+import org.quorate.text.Identifiers;
 
 /// What a comparison has found, for people and for programs.
 public final class DiffReport {
@@ -86,8 +87,8 @@ public final class DiffReport {
     private void change(JsonGenerator json, ObjectChange change) throws IOException {
         json.writeStringField("object", change.title());
         json.writeStringField("id", change.element().map(ElementId::value).orElse(null));
-        json.writeStringField("kind", word(change.kind()));
-        json.writeStringField("part", word(change.part()));
+        json.writeStringField("kind", Identifiers.of(change.kind()));
+        json.writeStringField("part", Identifiers.of(change.part()));
         list(json, "values", change.values(), (into, value) -> {
             into.writeStringField("name", value.name());
             into.writeStringField("before", value.before().orElse(null));
@@ -95,13 +96,9 @@ public final class DiffReport {
         });
     }
 
-    private static String word(Enum<?> constant) {
-        return constant.name().toLowerCase(java.util.Locale.ROOT).replace('_', '-');
-    }
-
     private static void move(JsonGenerator json, ResourceMove move) throws IOException {
         json.writeStringField("resource", move.resource());
-        json.writeStringField("action", word(move.kind()));
+        json.writeStringField("action", Identifiers.of(move.kind()));
         OutcomeJson.texts(json, "from", move.from());
         OutcomeJson.texts(json, "to", move.to());
         json.writeStringField("after", move.why().orElse(null));

@@ -10,6 +10,7 @@ import org.quorate.simulate.explain.RootCause;
 import org.quorate.simulate.explain.ScoreRow;
 import org.quorate.simulate.schedule.NodeScore;
 import org.quorate.simulate.schedule.ScoreTerm;
+import org.quorate.text.Identifiers;
 
 /// Writes the field `why` of `simulate --why`.
 final class ExplanationJson {
@@ -38,7 +39,7 @@ final class ExplanationJson {
 
     private static void answer(JsonGenerator json, Answer answer) throws IOException {
         OutcomeJson.texts(json, "nodes", answer.nodes());
-        json.writeStringField("reason", OutcomeJson.word(answer.ground()));
+        json.writeStringField("reason", Identifiers.of(answer.ground()));
         json.writeStringField("text", answer.text());
         json.writeArrayFieldStart("scores");
         for (ScoreRow row : answer.table().rows()) {
@@ -51,7 +52,7 @@ final class ExplanationJson {
         json.writeStartObject();
         json.writeStringField("node", score.node());
         json.writeStringField("instance", score.instance());
-        json.writeStringField("state", OutcomeJson.word(score.availability()));
+        json.writeStringField("state", Identifiers.of(score.availability()));
         if (score.total().isPresent()) {
             json.writeNumberField("total", score.total().getAsInt());
         } else {
@@ -61,8 +62,8 @@ final class ExplanationJson {
         json.writeArrayFieldStart("terms");
         for (ScoreTerm term : score.terms()) {
             json.writeStartObject();
-            json.writeStringField("source", OutcomeJson.word(term.origin().source()));
-            json.writeStringField("origin", OutcomeJson.word(term.origin()));
+            json.writeStringField("source", Identifiers.of(term.origin().source()));
+            json.writeStringField("origin", Identifiers.of(term.origin()));
             json.writeNumberField("score", term.score());
             OutcomeJson.text(json, "constraint", term.constraint());
             OutcomeJson.text(json, "resource", term.resource());

@@ -12,6 +12,7 @@ import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Verdict;
 import org.quorate.model.FencingLevel;
 import org.quorate.text.Count;
+import org.quorate.text.Identifiers;
 import org.quorate.text.Names;
 import org.quorate.text.Ranges;
 
@@ -151,6 +152,6 @@ final class FencingReport {
     private static void verdict(JsonGenerator json, Verdict verdict) throws IOException {
         json.writeStringField("verdict", verdict.kind().term());
         OutcomeJson.texts(json, "reasons", verdict.reasons().stream().map(Verdict.Reason::text).toList());
-        OutcomeJson.texts(json, "causes", verdict.reasons().stream().map(reason -> OutcomeJson.word(reason.cause())).toList());
+        OutcomeJson.texts(json, "causes", verdict.reasons().stream().map(reason -> Identifiers.of(reason.cause())).toList());
     }
 }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.Locale;
 import org.quorate.simulate.headroom.Headroom;
 import org.quorate.simulate.headroom.HeadroomText;
+import org.quorate.text.Identifiers;
 
 /// Prints how many more guests fit.
 record HeadroomReport(Headroom headroom) {
@@ -37,18 +38,14 @@ record HeadroomReport(Headroom headroom) {
             json.writeBooleanField("goal", row.goal());
             OutcomeJson.texts(json, "worst", row.worst().failed());
             json.writeNumberField("room", row.room());
-            json.writeStringField("accuracy", word(row.accuracy()));
+            json.writeStringField("accuracy", Identifiers.of(row.accuracy()));
             json.writeNumberField("needed", row.needed());
             json.writeNumberField("offered", row.offered());
             OutcomeJson.texts(json, "stopped", row.stopped());
-            json.writeStringField("obstacle", row.obstacle().map(HeadroomReport::word).orElse(null));
+            json.writeStringField("obstacle", row.obstacle().map(Identifiers::of).orElse(null));
             json.writeEndObject();
         }
         json.writeEndArray();
         json.writeEndObject();
-    }
-
-    private static String word(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

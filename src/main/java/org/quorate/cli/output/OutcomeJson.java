@@ -19,6 +19,7 @@ import org.quorate.simulate.whatif.placement.FateReason;
 import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
+import org.quorate.text.Identifiers;
 
 /// Outcomes for programs, in the documented form: that of the last step; with several steps all of them besides.
 public final class OutcomeJson {
@@ -105,7 +106,7 @@ public final class OutcomeJson {
             json.writeBooleanField("quorate", partition.quorate());
             json.writeBooleanField("acts", partition.acts());
             json.writeStringField("why", partition.reason().text());
-            json.writeStringField("reason", word(partition.reason().key()));
+            json.writeStringField("reason", Identifiers.of(partition.reason().key()));
             json.writeEndObject();
         }
         json.writeEndArray();
@@ -166,11 +167,6 @@ public final class OutcomeJson {
             json.writeEndObject();
         }
         json.writeEndArray();
-    }
-
-    /// The name that programs know a constant by: `last-man-standing`
-    public static String word(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     static void texts(JsonGenerator json, String name, Collection<String> texts) throws IOException {

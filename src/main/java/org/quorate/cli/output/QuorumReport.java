@@ -9,6 +9,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Votes;
 import org.quorate.simulate.quorum.QuorumTable;
 import org.quorate.text.Count;
+import org.quorate.text.Identifiers;
 import org.quorate.text.Titles;
 
 /// The quorum table, for people and for programs.
@@ -73,7 +74,7 @@ final class QuorumReport {
             json.writeNumberField("votes", row.left());
             json.writeBooleanField("quorate", row.quorate());
             json.writeStringField("why", row.reason());
-            json.writeStringField("reason", row.votes().map(partition -> OutcomeJson.word(partition.reason().key())).orElse("no-cluster-node"));
+            json.writeStringField("reason", row.votes().map(partition -> Identifiers.of(partition.reason().key())).orElse("no-cluster-node"));
             json.writeEndObject();
         }
         json.writeEndArray();

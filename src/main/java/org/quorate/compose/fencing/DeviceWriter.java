@@ -172,13 +172,12 @@ final class DeviceWriter {
         newTargets.forEach((name, added) -> draft.changeDevice(name, device -> {
             FenceTargets targets = targets(device);
             Map<String, List<String>> all = new LinkedHashMap<>();
-            targets.named().forEach(node -> all.put(node, List.of()));
             // A first list ends the query for targets, so it must have the nodes that the device found by their names.
             if (!targets.isClosed() && FencingMethod.of(existing.facts().agent(device)) != FencingMethod.PDU) {
                 existing.users(name).forEach(user -> all.put(user.name(), List.of()));
             }
             all.putAll(added);
-            return targets.set(all);
+            return targets.extend(all);
         }));
     }
 

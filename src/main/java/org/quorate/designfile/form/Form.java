@@ -1,6 +1,5 @@
 package org.quorate.designfile.form;
 
-import java.util.Map;
 import java.util.Optional;
 import org.quorate.designfile.yaml.Node;
 

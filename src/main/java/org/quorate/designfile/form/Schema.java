@@ -1,10 +1,10 @@
 package org.quorate.designfile.form;
 
 import java.util.Collection;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.quorate.model.Ordered;
 
 /// A JSON Schema: keywords in a fixed order.
 public record Schema(Map<String, Object> keywords) {
@@ -13,7 +13,7 @@ public record Schema(Map<String, Object> keywords) {
     public static final Schema TEXT = of("type", List.of("string", "number", "boolean"));
 
     public Schema {
-        keywords = Collections.unmodifiableMap(new LinkedHashMap<>(keywords));
+        keywords = Ordered.copyOf(keywords);
     }
 
     /// @param value text, number, flag, a list of these, or a schema

@@ -12,13 +12,12 @@ import org.quorate.export.ExportResult;
 import org.quorate.export.Exporter;
 import org.quorate.export.WatchdogNotice;
 import org.quorate.finding.LeftOut;
-import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.PhysicalElement;
-import org.quorate.model.Primitive;
 import org.quorate.model.Term;
+import org.quorate.model.edit.References;
 
 /// Writes the CIB, a section of it, or the objects that are wanted.
 ///
@@ -50,21 +49,13 @@ public final class CibExporter implements Exporter {
                 .ifPresent(id -> origins.add(new ExportResult.Origin(first, last, List.of(id)))));
         origins.sort(Comparator.comparingInt(ExportResult.Origin::firstLine).thenComparing(origin -> -origin.lastLine()));
         Set<ElementId> written = origins.stream().flatMap(origin -> origin.elements().stream()).collect(Collectors.toSet());
-        Set<ElementId> machines = written.stream().flatMap(id -> design.topology().find(id).flatMap(CibExporter::machine).stream())
+        // A node stands for its host or VM, which mostly has the same name.
+        Set<ElementId> machines = written.stream().flatMap(id -> design.topology().find(id).flatMap(References::machine).stream())
                 .collect(Collectors.toSet());
         options.select().stream().filter(id -> !written.contains(id) && !machines.contains(id))
                 .forEach(id -> leftOut.add(notWritten(design, id)));
         return new ExportResult(text, leftOut, origins)
                 .withHeader(WatchdogNotice.unchecked(design.topology(), options).stream().map(XmlText::comment).toList());
-    }
-
-    /// A node stands for its host or VM, which mostly has the same name.
-    private static Optional<ElementId> machine(Element element) {
-        return switch (element) {
-            case ClusterNode node -> node.machine();
-            case Primitive primitive -> primitive.machine();
-            default -> Optional.empty();
-        };
     }
 
     private static LeftOut notWritten(Design design, ElementId id) {

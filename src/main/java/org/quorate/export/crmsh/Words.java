@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.cib.XmlElement;
+import org.quorate.model.Ordered;
 
 /// The statements for an object of the CIB; XML where crmsh has no words for it.
 ///
@@ -16,21 +17,13 @@ import org.quorate.cib.XmlElement;
 final class Words {
 
     private static final Map<String, String> RESOURCE_SETS =
-            sets("instance_attributes", "params", "meta_attributes", "meta", "utilization", "utilization");
-    private static final Map<String, String> NODE_SETS = sets("instance_attributes", "attributes", "utilization", "utilization");
+            Ordered.of("instance_attributes", "params", "meta_attributes", "meta", "utilization", "utilization");
+    private static final Map<String, String> NODE_SETS = Ordered.of("instance_attributes", "attributes", "utilization", "utilization");
     private static final Map<String, String> META = Map.of("meta_attributes", "meta");
     private static final Set<String> ROLES = Set.of("Started", "Stopped", "Promoted", "Unpromoted");
     private static final Set<String> ACTIONS = Set.of("start", "stop", "promote", "demote");
 
     private Words() {
-    }
-
-    private static Map<String, String> sets(String... pairs) {
-        Map<String, String> sets = new LinkedHashMap<>();
-        for (int i = 0; i < pairs.length; i += 2) {
-            sets.put(pairs[i], pairs[i + 1]);
-        }
-        return sets;
     }
 
     /// @return one statement for each resource within it, the innermost first

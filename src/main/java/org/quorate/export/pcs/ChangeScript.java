@@ -35,7 +35,6 @@ import org.quorate.export.pcs.command.PcsPlan.Part;
 import org.quorate.export.pcs.command.PcsPlan.Setup;
 import org.quorate.export.pcs.command.PcsPlanner;
 import org.quorate.export.pcs.command.PcsVersion;
-import org.quorate.export.pcs.command.PropertySteps;
 import org.quorate.export.pcs.command.Roles;
 import org.quorate.export.pcs.command.RunTime;
 import org.quorate.export.pcs.command.ScriptText;
@@ -187,18 +186,14 @@ public final class ChangeScript {
     ///
     /// Source: pcs 0.11.5 lib/commands/sbd.py (`enable_sbd`), lib/sbd.py (`validate_stonith_watchdog_timeout`)
     private String restoreWait(Side old) {
-        Optional<String> wait = watchdogWait(after.topology());
-        if (wait.isEmpty() || watchdogWait(old.topology()).isEmpty()) {
+        SbdFacts sbd = Facts.of(after.topology()).sbd();
+        Optional<String> wait = sbd.wanted().filter(value -> sbd.waits() && !value.isBlank());
+        if (wait.isEmpty() || !Facts.of(old.topology()).sbd().waits()) {
             return "";
         }
-        SbdFacts sbd = Facts.of(after.topology()).sbd();
         boolean needsForce = !sbd.isWithoutDisks() || !wait.get().matches("\\d+");
         return "; then pcs property set %s%s (pcs removes this property, and watchdog fencing is off without it)"
                 .formatted(ShellQuoting.word(sbd.option() + "=" + wait.get()), needsForce ? " --force" : "");
-    }
-
-    private static Optional<String> watchdogWait(Topology topology) {
-        return topology.cluster().property(PropertySteps.WATCHDOG_TIMEOUT).filter(value -> !value.matches("0*[a-z]*"));
     }
 
     /// sbd takes no disk without a header. Where the earlier disks are not known, any may be in use.

@@ -13,6 +13,7 @@ import org.quorate.export.change.ConfigurationValues;
 import org.quorate.export.change.ObjectKey;
 import org.quorate.export.change.ValueKey;
 import org.quorate.export.pcs.Side.Item;
+import org.quorate.export.pcs.command.LevelSteps;
 import org.quorate.export.pcs.command.PcsPlan.Part;
 import org.quorate.export.pcs.command.PcsVersion;
 import org.quorate.export.pcs.command.Step;
@@ -24,9 +25,6 @@ import org.quorate.model.ClusterElement;
 import org.quorate.model.Constraint;
 import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
-import org.quorate.model.FencingLevel.AttributeTarget;
-import org.quorate.model.FencingLevel.NodeTarget;
-import org.quorate.model.FencingLevel.PatternTarget;
 import org.quorate.model.Tag;
 
 /// Constraints, fencing levels, tags, rights, alerts: what changes, or loses what it refers to for a moment, is removed first and made anew
@@ -107,7 +105,7 @@ final class ObjectChanges {
             }
             steps.add(switch (element) {
                 case FencingLevel level when isSole(level) ->
-                        say(item, version.removeLevel(level.index(), target(level.target())).toArray(String[]::new));
+                        say(item, version.removeLevel(level.index(), LevelSteps.target(level.target())).toArray(String[]::new));
                 case Tag tag when namesResources(tag) -> say(item, "tag", "remove", tag.name());
                 case AclTarget user -> say(item, "acl", "user", "remove", user.name());
                 case AclGroup group -> say(item, "acl", "group", "remove", group.name());
@@ -143,14 +141,6 @@ final class ObjectChanges {
 
     private boolean namesResources(Tag tag) {
         return tag.references().stream().noneMatch(name -> before.topology().named(Constraint.class, name).isPresent());
-    }
-
-    private static String target(FencingLevel.Target target) {
-        return switch (target) {
-            case NodeTarget(String node) -> node;
-            case PatternTarget(String regex) -> "regexp%" + regex;
-            case AttributeTarget(String attribute, String value) -> "attrib%" + attribute + "=" + value;
-        };
     }
 
     /// What is new, or there again, in the parts of the whole script.

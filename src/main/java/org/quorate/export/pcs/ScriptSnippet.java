@@ -1,13 +1,9 @@
 package org.quorate.export.pcs;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import org.quorate.export.pcs.command.ScriptText;
+import org.quorate.text.DataFile;
 
 /// Copies files from the resource folder `export` into a script.
 final class ScriptSnippet {
@@ -44,10 +40,6 @@ final class ScriptSnippet {
     /// @param file relative to the folder `export`, unless it starts with a slash
     static String read(String file) {
         String path = file.startsWith("/") ? file : "/export/" + file;
-        try (InputStream stream = Objects.requireNonNull(ScriptSnippet.class.getResourceAsStream(path), file)) {
-            return new String(stream.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
+        return DataFile.text(ScriptSnippet.class, path).replace("\r\n", "\n");
     }
 }

@@ -1,16 +1,12 @@
 package org.quorate.importing.crmsh;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.model.ClusterPart;
+import org.quorate.text.DataFile;
 
 /// The commands of crmsh's levels, from `crm-commands.txt`.
 final class CommandTable {
@@ -58,12 +54,8 @@ final class CommandTable {
     }
 
     private static List<Command> load() {
-        try (InputStream table = Objects.requireNonNull(CommandTable.class.getResourceAsStream("/importing/crm-commands.txt"))) {
-            return new String(table.readAllBytes(), StandardCharsets.UTF_8).lines().filter(line -> !line.isBlank() && !line.startsWith("#"))
-                    .map(line -> command(List.of(line.split(" +")))).toList();
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
+        return DataFile.lines(CommandTable.class, "/importing/crm-commands.txt")
+                .map(line -> command(List.of(line.split(" +")))).toList();
     }
 
     private static Command command(List<String> columns) {

@@ -18,6 +18,7 @@ import org.quorate.finding.Severity;
 import org.quorate.finding.SourceEntry;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Sbd;
+import org.quorate.text.Identifiers;
 
 /// A CIB that is put together section by section, with what could not be understood and what the text cannot say.
 public final class CibDraft {
@@ -219,10 +220,7 @@ public final class CibDraft {
                 String wanted = Stream.concat(Stream.of(part.name().equals("fencing-level") ? "fl" : part.name().replace("rsc_", "")),
                         NAMING.stream().flatMap(attribute -> part.get(attribute).stream())).collect(Collectors.joining("-"))
                         .replaceAll("[^A-Za-z0-9._-]", "");
-                String id = wanted;
-                for (int number = 1; !used.add(id); number++) {
-                    id = wanted + "-" + number;
-                }
+                String id = Identifiers.unique(wanted, 1, used::add);
                 part.set("id", id);
             }
         }

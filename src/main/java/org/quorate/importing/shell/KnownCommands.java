@@ -1,15 +1,11 @@
 package org.quorate.importing.shell;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Set;
+import org.quorate.text.DataFile;
 
 /// The lists of commands in the resource `commands.txt`.
 public enum KnownCommands {
@@ -80,12 +76,8 @@ public enum KnownCommands {
     }
 
     private static List<List<Set<String>>> section(String heading) {
-        try (InputStream in = Objects.requireNonNull(KnownCommands.class.getResourceAsStream("commands.txt"))) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().dropWhile(line -> !line.equals(heading)).skip(1)
-                    .takeWhile(line -> !line.startsWith("[")).filter(line -> !line.isBlank() && !line.startsWith("#"))
-                    .map(line -> Arrays.stream(line.split(" ")).map(word -> Set.of(word.split("\\|"))).toList()).toList();
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
+        return DataFile.lines(KnownCommands.class, "commands.txt").dropWhile(line -> !line.equals(heading)).skip(1)
+                .takeWhile(line -> !line.startsWith("["))
+                .map(line -> Arrays.stream(line.split(" ")).map(word -> Set.of(word.split("\\|"))).toList()).toList();
     }
 }

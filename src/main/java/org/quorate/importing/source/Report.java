@@ -1,5 +1,6 @@
 package org.quorate.importing.source;
 
+import com.google.common.collect.Comparators;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -73,7 +74,7 @@ final class Report {
     private static final Pattern CIB = Pattern.compile("<cib\\b[^>]*>");
     private static final Pattern NUMBER = Pattern.compile("\\b(admin_epoch|epoch|num_updates)=[\"'](\\d{1,9})[\"']");
     private static final Pattern CONFIG_VERSION = Pattern.compile("(?m)^\\s*config_version\\s*:\\s*(\\d{1,18})");
-    private static final Comparator<List<Long>> NUMBERS = Report::compare;
+    private static final Comparator<Iterable<Long>> NUMBERS = Comparators.lexicographical(Long::compare);
     private static final int GLANCE = 4096;
     private static final int MOST_NAMED = 5;
 
@@ -82,7 +83,7 @@ final class Report {
     private record Candidate(NamedText file, String node, Form form, int rank, List<Long> version) {
 
         boolean isLaterThan(Candidate other) {
-            return rank != other.rank ? rank < other.rank : compare(version, other.version) > 0;
+            return rank != other.rank ? rank < other.rank : NUMBERS.compare(version, other.version) > 0;
         }
 
         boolean isEqualTo(Candidate other) {
@@ -328,16 +329,6 @@ final class Report {
             NUMBER.matcher(cib.group()).results().forEach(number -> numbers.put(number.group(1), Long.valueOf(number.group(2))));
         }
         return Stream.of("admin_epoch", "epoch", "num_updates").map(each -> numbers.getOrDefault(each, 0L)).toList();
-    }
-
-    private static int compare(List<Long> one, List<Long> other) {
-        for (int i = 0; i < one.size(); i++) {
-            int order = Long.compare(one.get(i), other.get(i));
-            if (order != 0) {
-                return order;
-            }
-        }
-        return 0;
     }
 
     /// the DC before another running node, and that before a stopped one

@@ -10,7 +10,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.XmlText;
-import org.quorate.finding.UnusableFileException;
 
 /// libvirt's definition of a virtual machine.
 ///
@@ -49,7 +48,7 @@ public record Domain(String text) {
     /// The paths of its image files and block devices, including backing files and CD images. A network disk and a volume of a storage pool
     /// have no path. Empty if the definition has no well-formed disk element.
     public Optional<List<String>> disks() {
-        List<XmlElement> elements = diskElements().flatMap(element -> parsed(element).stream()).toList();
+        List<XmlElement> elements = diskElements().flatMap(element -> XmlText.tryParse(element).stream()).toList();
         return elements.isEmpty() ? Optional.empty() : Optional.of(elements.stream().flatMap(Domain::paths).distinct().toList());
     }
 
@@ -60,14 +59,6 @@ public record Domain(String text) {
 
     private Stream<String> diskElements() {
         return DISK.matcher(COMMENT.matcher(text).replaceAll("")).results().map(MatchResult::group);
-    }
-
-    private static Optional<XmlElement> parsed(String element) {
-        try {
-            return Optional.of(XmlText.parse(element));
-        } catch (UnusableFileException malformed) {
-            return Optional.empty();
-        }
     }
 
     private static Stream<String> paths(XmlElement disk) {

@@ -47,8 +47,8 @@ import org.quorate.model.Template;
 import org.quorate.model.Unmodelled;
 import org.quorate.model.VirtualMachine;
 
-/// The references of a design to elements that are about to go: by id, by resource name, by node name.
-final class References {
+/// The references of a design to its elements, mainly to those that are about to go: by id, by resource name, by node name.
+public final class References {
 
     private final Predicate<ElementId> lost;
     private final Set<String> resources = new HashSet<>();
@@ -228,5 +228,14 @@ final class References {
         List<Port> kept = new ArrayList<>();
         ports.forEach(port -> keptPort(Optional.of(port)).ifPresent(kept::add));
         return kept;
+    }
+
+    /// The host or VM that a cluster node or a resource refers to.
+    public static Optional<ElementId> machine(Element element) {
+        return switch (element) {
+            case ClusterNode node -> node.machine();
+            case Primitive primitive -> primitive.machine();
+            default -> Optional.empty();
+        };
     }
 }

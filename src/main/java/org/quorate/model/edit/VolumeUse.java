@@ -13,6 +13,7 @@ import org.quorate.model.SharedStorage;
 import org.quorate.model.SharedStorage.Lun;
 import org.quorate.model.Value;
 import org.quorate.model.VirtualMachine;
+import org.quorate.text.Identifiers;
 import org.quorate.text.Names;
 
 /// Links file systems and virtual machines to shared storage. A file system is on the volume that has its device path.
@@ -54,11 +55,7 @@ public final class VolumeUse {
 
     private static String freeName(List<Lun> luns, String wanted) {
         List<String> taken = luns.stream().map(Lun::name).toList();
-        String name = wanted;
-        for (int number = 2; taken.contains(name); number++) {
-            name = wanted + "-" + number;
-        }
-        return name;
+        return Identifiers.unique(wanted, 2, each -> !taken.contains(each));
     }
 
     /// Links a resource to a volume: the resource gets the volume's device path, or a volume without a path gets that of the resource.

@@ -20,14 +20,11 @@ import org.quorate.finding.Severity;
 import org.quorate.finding.Similar;
 import org.quorate.finding.Trait;
 import org.quorate.model.AgentName;
-import org.quorate.model.Bundle;
-import org.quorate.model.Clone;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Constraint;
 import org.quorate.model.Corosync;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
-import org.quorate.model.Group;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
@@ -220,12 +217,7 @@ final class Ops11KnownWords implements Rule {
     }
 
     private static Stream<Problem> attributes(Resource resource) {
-        OptionCatalogue catalogue = switch (resource) {
-            case Clone _ -> OptionCatalogue.CLONE_META;
-            case Group _ -> OptionCatalogue.GROUP_META;
-            case Bundle _ -> OptionCatalogue.BUNDLE_META;
-            case Primitive _ -> OptionCatalogue.PRIMITIVE_META;
-        };
+        OptionCatalogue catalogue = OptionCatalogue.metaOf(resource);
         List<String> unknown = resource.metaAttributes().stream().flatMap(set -> set.pairs().stream()).map(Nv::name)
                 .filter(name -> catalogue.find(name).isEmpty() && OptionCatalogue.PRIMITIVE_META.find(name).isEmpty()).distinct().toList();
         if (unknown.isEmpty()) {

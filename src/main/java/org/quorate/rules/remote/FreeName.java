@@ -5,6 +5,7 @@ import org.quorate.analysis.Node;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Renaming;
 import org.quorate.rules.Problem;
+import org.quorate.text.Identifiers;
 
 /// Names that no node and no resource has.
 public final class FreeName {
@@ -14,11 +15,7 @@ public final class FreeName {
 
     /// @return the wanted name, numbered as far as necessary
     public static String of(Facts facts, String wanted) {
-        String name = wanted;
-        for (int number = 2; isTaken(facts, name); number++) {
-            name = wanted + "-" + number;
-        }
-        return name;
+        return Identifiers.unique(wanted, 2, each -> !isTaken(facts, each));
     }
 
     /// Offers to give a guest node another name. A VM that may run on no cluster node would stop as soon as it made a guest node.

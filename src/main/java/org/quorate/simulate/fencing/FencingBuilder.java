@@ -125,10 +125,7 @@ public final class FencingBuilder {
         if (outlets.entrySet().stream().anyMatch(node -> targets.add(node.getKey(), node.getValue()).isEmpty())) {
             return Optional.empty();
         }
-        Map<String, List<String>> all = new LinkedHashMap<>();
-        targets.named().forEach(node -> all.put(node, List.of()));
-        all.putAll(outlets);
-        return Optional.of(targets.set(all));
+        return Optional.of(targets.extend(outlets));
     }
 
     private Primitive newPduDevice(Pdu pdu, Map<String, List<String>> outlets) {

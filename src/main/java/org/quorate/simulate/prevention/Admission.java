@@ -20,6 +20,7 @@ import org.quorate.model.Resource;
 import org.quorate.model.Score;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
+import org.quorate.text.Identifiers;
 import org.quorate.text.Names;
 
 /// Creates the edits that make nodes eligible for an outermost resource. They change no constraint that other resources share.
@@ -99,10 +100,7 @@ public record Admission(Facts facts, Resource resource) {
 
     private LocationConstraint row(Design design, Node node, Optional<String> discovery) {
         String wanted = ConstraintNames.location(resource.name(), node.name());
-        String name = wanted;
-        for (int number = 2; design.topology().named(Element.class, name).isPresent(); number++) {
-            name = wanted + "-" + number;
-        }
+        String name = Identifiers.unique(wanted, 2, each -> design.topology().named(Element.class, each).isEmpty());
         return new LocationConstraint(NaturalId.free(design.topology().elements(), LocationConstraint.class, name), name,
                 new Named(resource.name()), Optional.empty(), new OnNode(node.name(), Score.of(0)), discovery, Foreign.NONE);
     }

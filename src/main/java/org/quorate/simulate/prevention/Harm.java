@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.quorate.analysis.Facts;
-import org.quorate.model.Design;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
@@ -55,7 +54,7 @@ public record Harm(List<Hurt> hurts) {
         hurts = List.copyOf(hurts);
     }
 
-    static Harm of(Design design, WhatIf whatIf, List<Outcome> outcomes) {
+    static Harm of(WhatIf whatIf, List<Outcome> outcomes) {
         Facts facts = whatIf.facts();
         boolean together = facts.fencing().isConcurrent();
         Set<Hurt> hurts = new LinkedHashSet<>();

@@ -27,7 +27,7 @@ record Trouble(Design design, Facts facts, List<List<Event>> instants, List<Outc
         Facts facts = whatIf.facts();
         Set<Part> failed = new LinkedHashSet<>();
         outcomes.forEach(outcome -> failed.addAll(outcome.after().failed()));
-        return new Trouble(design, facts, instants, outcomes, Harm.of(design, whatIf, outcomes), facts.faultTree().outage(failed));
+        return new Trouble(design, facts, instants, outcomes, Harm.of(whatIf, outcomes), facts.faultTree().outage(failed));
     }
 
     /// As it is written; [#facts] have it as it is in force.

@@ -1,10 +1,9 @@
 package org.quorate.simulate.sweep;
 
 import java.util.BitSet;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.quorate.model.Ordered;
 
 /// What a set of failures comes to.
 ///
@@ -17,6 +16,6 @@ public record Effect(boolean quorate, BitSet unfenceable, List<String> stuck, Bi
 
     public Effect {
         stuck = List.copyOf(stuck);
-        spare = Collections.unmodifiableMap(new LinkedHashMap<>(spare));
+        spare = Ordered.copyOf(spare);
     }
 }

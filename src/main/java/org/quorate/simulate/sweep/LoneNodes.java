@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.Preferences;
 import org.quorate.analysis.Remote;
 import org.quorate.model.Bundle;
 import org.quorate.model.Constraint;
@@ -134,14 +135,15 @@ final class LoneNodes {
         services.forEach(name -> numbers.put(name, numbers.size()));
         Set<String> shared = new HashSet<>();
         Map<String, BitSet> confined = new HashMap<>();
-        facts.resources().topLevel().filter(each -> !(each instanceof Primitive primitive && isOfClusterNodes(primitive))).forEach(each -> {
-            List<Node> allowed = facts.locations().allowed(each);
-            if (dependent.contains(each) || allowed.size() > 1 && (hasAttributes || !(each instanceof Primitive))) {
-                allowed.forEach(node -> shared.add(node.name()));
-            } else if (allowed.size() == 1 && numbers.containsKey(each.name())) {
-                confined.computeIfAbsent(allowed.getFirst().name(), _ -> new BitSet()).set(numbers.get(each.name()));
-            }
-        });
+        facts.resources().topLevel()
+                .filter(each -> !(each instanceof Primitive primitive && Preferences.runsOnClusterNodesOnly(primitive))).forEach(each -> {
+                    List<Node> allowed = facts.locations().allowed(each);
+                    if (dependent.contains(each) || allowed.size() > 1 && (hasAttributes || !(each instanceof Primitive))) {
+                        allowed.forEach(node -> shared.add(node.name()));
+                    } else if (allowed.size() == 1 && numbers.containsKey(each.name())) {
+                        confined.computeIfAbsent(allowed.getFirst().name(), _ -> new BitSet()).set(numbers.get(each.name()));
+                    }
+                });
         Map<String, Lone> lone = new LinkedHashMap<>();
         for (Remote remote : facts.remotes()) {
             String resource = remote.resource().name();
@@ -154,9 +156,5 @@ final class LoneNodes {
             }
         }
         return lone;
-    }
-
-    private static boolean isOfClusterNodes(Primitive primitive) {
-        return primitive.isFenceDevice() || primitive.isRemoteConnection() || primitive.guestNode().isPresent();
     }
 }

@@ -1,10 +1,9 @@
 package org.quorate.simulate.sweep;
 
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.quorate.analysis.Part;
+import org.quorate.model.Ordered;
 
 /// What a sweep has found.
 ///
@@ -20,8 +19,8 @@ public record SweepResult(List<Failure> failures, int tried, int distinct, List<
     public SweepResult {
         failures = List.copyOf(failures);
         quorum = List.copyOf(quorum);
-        fencing = Collections.unmodifiableMap(new LinkedHashMap<>(fencing));
-        services = Collections.unmodifiableMap(new LinkedHashMap<>(services));
+        fencing = Ordered.copyOf(fencing);
+        services = Ordered.copyOf(services);
     }
 
     /// One set of parts that fail together.
@@ -36,7 +35,7 @@ public record SweepResult(List<Failure> failures, int tried, int distinct, List<
             failed = List.copyOf(failed);
             unfenceable = List.copyOf(unfenceable);
             lost = List.copyOf(lost);
-            spare = Collections.unmodifiableMap(new LinkedHashMap<>(spare));
+            spare = Ordered.copyOf(spare);
         }
 
         public boolean isHarmless() {

@@ -12,6 +12,7 @@ import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
 import org.quorate.drawing.Link;
+import org.quorate.drawing.LinkPoints;
 import org.quorate.drawing.Statement;
 import org.quorate.model.Diagram.Point;
 import org.quorate.model.ElementId;
@@ -53,7 +54,7 @@ class LinkAccentTest {
     }
 
     private static boolean isMarked(TestWindow window, Link link) {
-        Point middle = link.middle();
+        Point middle = LinkPoints.middle(link);
         double x = canvas(window).model().viewport().screenX(middle.x());
         double y = canvas(window).model().viewport().screenY(middle.y());
         return canvas(window).lookupAll("Marks > Rectangle").stream()

@@ -19,6 +19,7 @@ import org.quorate.app.action.Command;
 import org.quorate.model.Primitive;
 import org.quorate.model.Term;
 import org.quorate.rules.Rules;
+import org.quorate.text.Identifiers;
 
 /// Searches for Pacemaker's terms and their synonyms.
 @ExtendWith(WindowExtension.class)
@@ -57,8 +58,9 @@ class SynonymsTest {
     @Test
     void everyTargetInTheFileExists() {
         List<String> known = Stream.of(Stream.of(Command.values()).map(command -> "command " + command.id()),
-                Stream.of(InspectorField.values()).map(field -> "field " + Synonyms.id(field)),
-                Stream.of(Term.values()).map(term -> "object " + Synonyms.id(term)), Rules.standard().ids().stream().map("rule "::concat),
+                Stream.of(InspectorField.values()).map(field -> "field " + Identifiers.of(field)),
+                Stream.of(Term.values()).map(term -> "object " + Identifiers.of(term)),
+                Rules.standard().ids().stream().map("rule "::concat),
                 Stream.of("object promotable-clone", "lessons")).flatMap(each -> each).toList();
 
         assertThat(Synonyms.targets()).isNotEmpty().isSubsetOf(known);

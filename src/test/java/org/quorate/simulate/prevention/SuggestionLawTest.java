@@ -124,7 +124,7 @@ class SuggestionLawTest {
 
     private static void isGone(Harm before, Suggestion suggestion, Design changed, List<List<Event>> instants) {
         List<Outcome> outcomes = play(changed, instants);
-        Harm left = Harm.of(changed, Play.engine(changed), outcomes);
+        Harm left = Harm.of(Play.engine(changed), outcomes);
         assertThat(left.isWithin(before)).as("%s: %s", instants, suggestion.sentence()).isTrue();
         assertThat(suggestion.prevents()).as("%s: %s", instants, suggestion.sentence()).isNotEmpty().isEqualTo(Gains.of(before, left, outcomes));
         assertThat(suggestion.complete() && left.isGrave()).as("%s: %s", instants, suggestion.sentence()).isFalse();

@@ -184,7 +184,7 @@ class ReplicationTest {
 
     @Test
     void theReportStatesTheDataLoss() {
-        assertThat(ReportText.html(Review.of(Workloads.load("postgresql-paf"), "", new Checker(Rules.standard()))))
+        assertThat(ReportText.html(Review.of(Workloads.load("postgresql-paf"), "", Optional.empty(), new Checker(Rules.standard()))))
                 .contains(ReplicaRisk.COMMITS_MAY_BE_LOST.text("pgsqld", List.of("pg2")));
     }
 

@@ -100,13 +100,13 @@ public final class MoveGesture implements Gesture {
             guides = snapped.guides();
         }
         Set<BoxId> dragged = moved.stream().map(Placed::id).collect(Collectors.toSet());
-        Optional<Target> target = goal.filter(over -> isTaken(over, pointer)).map(over -> target(over, x, y));
+        Optional<Target> target = goal.filter(_ -> isTaken(pointer)).map(over -> target(over, x, y));
         model.give(Feedback.dragging(dragged, dx, dy, free ? room(pointer) : List.of(), guides, target));
     }
 
     /// Who has to make room, and where the elements come to stand when that is not under the pointer.
     private List<Rect> room(Pointer pointer) {
-        Optional<Goal> taken = goal.filter(over -> isTaken(over, pointer));
+        Optional<Goal> taken = goal.filter(_ -> isTaken(pointer));
         if (taken.isPresent() && !(taken.get().verdict instanceof Verdict.Offers && standsThere())) {
             return List.of();
         }
@@ -155,7 +155,7 @@ public final class MoveGesture implements Gesture {
         return verdicts.computeIfAbsent(over.flatMap(placed -> placed.id().element()), onto -> Relocation.of(picture.design(), picture.facts(), ids, onto));
     }
 
-    private boolean isTaken(Goal goal, Pointer pointer) {
+    private boolean isTaken(Pointer pointer) {
         double x = model.viewport().worldX(pointer.x());
         double y = model.viewport().worldY(pointer.y());
         boolean leavesHome = home.isPresent() && !home.get().bounds().contains(x, y);
@@ -170,7 +170,7 @@ public final class MoveGesture implements Gesture {
     public void finish(Pointer pointer) {
         drag(pointer);
         model.give(Feedback.NONE);
-        Optional<Goal> taken = goal.filter(over -> isTaken(over, pointer));
+        Optional<Goal> taken = goal.filter(_ -> isTaken(pointer));
         if (taken.isPresent()) {
             taken.get().verdict.choices().stream().findFirst().ifPresent(best -> drop(taken.get(), best, pointer));
         } else if (free) {

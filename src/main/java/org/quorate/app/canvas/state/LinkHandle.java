@@ -33,7 +33,7 @@ public record LinkHandle(Use use, int at, Point place) {
         List<LinkHandle> handles = new ArrayList<>();
         List<Point> route = link.route();
         int longest = IntStream.rangeClosed(1, Lanes.inner(link)).boxed()
-                .max(Comparator.comparingDouble(part -> length(route.get(part), route.get(part + 1)))).orElse(-1);
+                .max(Comparator.comparingDouble(part -> Link.length(route.get(part), route.get(part + 1)))).orElse(-1);
         for (int i = 0; i < route.size(); i++) {
             if (isHidden(route, i)) {
                 continue;
@@ -58,10 +58,6 @@ public record LinkHandle(Use use, int at, Point place) {
     private static boolean isHidden(List<Point> route, int corner) {
         return corner == 1 && route.size() > 2 && route.get(1).equals(route.get(2))
                 || corner > 2 && route.get(corner).equals(route.get(corner - 1));
-    }
-
-    private static double length(Point from, Point to) {
-        return Math.abs(to.x() - from.x()) + Math.abs(to.y() - from.y());
     }
 
     /// The lanes of the link once this has been moved.

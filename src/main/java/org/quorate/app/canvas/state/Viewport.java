@@ -41,10 +41,6 @@ public record Viewport(double zoom, double left, double top, double width, doubl
         return new Rect(screenX(world.x()), screenY(world.y()), world.width() * zoom, world.height() * zoom);
     }
 
-    public Rect world(Rect screen) {
-        return new Rect(worldX(screen.x()), worldY(screen.y()), screen.width() / zoom, screen.height() / zoom);
-    }
-
     /// The part of the world that is in view.
     public Rect visible() {
         return above(0);

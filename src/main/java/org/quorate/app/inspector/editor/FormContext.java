@@ -18,16 +18,6 @@ import org.quorate.model.Topology;
 public record FormContext(Supplier<Topology> topology, Consumer<ElementId> go, Supplier<AgentCatalogue> agents, Runnable feed,
         Supplier<Facts> facts) {
 
-    /// Knows the agents that come with the program.
-    public FormContext(Supplier<Topology> topology, Consumer<ElementId> go) {
-        this(topology, go, AgentCatalogue::bundled);
-    }
-
-    /// Makes nothing new.
-    public FormContext(Supplier<Topology> topology, Consumer<ElementId> go, Supplier<AgentCatalogue> agents) {
-        this(topology, go, agents, () -> { }, () -> Facts.of(topology.get()));
-    }
-
     /// The elements of some types, in the order of the design.
     public List<Element> candidates(List<Class<? extends Element>> types) {
         return topology.get().elements().stream().filter(element -> types.stream().anyMatch(type -> type.isInstance(element))).toList();

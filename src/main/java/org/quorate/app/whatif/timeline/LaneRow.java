@@ -14,6 +14,7 @@ import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.app.whatif.timeline.LaneChart.Bar;
 import org.quorate.drawing.StandingsReading;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
+import org.quorate.text.Identifiers;
 
 /// What is seen of a lane: its name, a bar for each step, and words in or beside them.
 final class LaneRow {
@@ -38,7 +39,7 @@ final class LaneRow {
         shortName = name(row.lane().shortTitle());
         for (Bar bar : row.bars()) {
             String style = "timeline-" + bar.step().kind().name().toLowerCase(Locale.ROOT);
-            String ending = "ending-" + bar.step().ending().name().toLowerCase(Locale.ROOT).replace('_', '-');
+            String ending = "ending-" + Identifiers.of(bar.step().ending());
             Region box = new Region();
             box.getStyleClass().setAll("timeline-bar", style, ending);
             Label word = new Label(word(bar));

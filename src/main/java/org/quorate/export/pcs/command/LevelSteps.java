@@ -16,7 +16,7 @@ import org.quorate.model.FencingLevel.PatternTarget;
 /// called what it would call them.
 ///
 /// Source: pcs/lib/cib/fencing_topology.py
-final class LevelSteps {
+public final class LevelSteps {
     private final Facts facts;
     private final CibPieces cib;
     private final PcsVersion version;
@@ -32,11 +32,7 @@ final class LevelSteps {
         if (limit.isPresent()) {
             return cib.insert("fencing-topology", level.name(), limit.get(), List.of(level.id()));
         }
-        List<String> words = new ArrayList<>(List.of("stonith", "level", "add", level.index(), switch (level.target()) {
-            case NodeTarget(String node) -> node;
-            case PatternTarget(String regex) -> "regexp%" + regex;
-            case AttributeTarget(String attribute, String value) -> "attrib%" + attribute + "=" + value;
-        }));
+        List<String> words = new ArrayList<>(List.of("stonith", "level", "add", level.index(), target(level.target())));
         words.addAll(level.devices());
         if (!level.name().equals(pcsName(level))) {
             words.add("id=" + level.name());
@@ -66,5 +62,14 @@ final class LevelSteps {
             case AttributeTarget(String attribute, String _) -> attribute;
         };
         return "fl-" + target.replaceAll("[^A-Za-z0-9_.-]", "") + "-" + level.index();
+    }
+
+    /// The target of a level as an argument of pcs.
+    public static String target(FencingLevel.Target target) {
+        return switch (target) {
+            case NodeTarget(String node) -> node;
+            case PatternTarget(String regex) -> "regexp%" + regex;
+            case AttributeTarget(String attribute, String value) -> "attrib%" + attribute + "=" + value;
+        };
     }
 }

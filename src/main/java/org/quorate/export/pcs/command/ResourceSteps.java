@@ -62,13 +62,7 @@ public final class ResourceSteps {
     }
 
     private List<Resource> children(Resource resource) {
-        Stream<String> names = switch (resource) {
-            case Primitive _ -> Stream.empty();
-            case Group group -> group.members().stream();
-            case Clone clone -> Stream.of(clone.child());
-            case Bundle bundle -> bundle.child().stream();
-        };
-        return names.flatMap(name -> topology.named(Resource.class, name).stream())
+        return Resources.children(resource).stream().flatMap(name -> topology.named(Resource.class, name).stream())
                 .filter(child -> resources.parent(child.name()).filter(parent -> parent.id().equals(resource.id())).isPresent()).toList();
     }
 

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.quorate.importing.draft.CibDraft;
 import org.quorate.importing.draft.Part;
+import org.quorate.text.Identifiers;
 
 /// The configuration section of a CIB under construction, with the ids that are in use.
 final class Cib {
@@ -102,11 +103,7 @@ final class Cib {
 
     private String freeId(String stem) {
         String base = sanitized(stem);
-        String id = base;
-        for (int number = 1; find(id).isPresent(); number++) {
-            id = base + "-" + number;
-        }
-        return id;
+        return Identifiers.unique(base, 1, each -> find(each).isEmpty());
     }
 
     static String sanitized(String id) {

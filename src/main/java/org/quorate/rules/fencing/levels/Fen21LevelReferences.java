@@ -52,15 +52,15 @@ final class Fen21LevelReferences implements Rule {
                 level.target() instanceof FencingLevel.NodeTarget(String node) ? level.index() + " of " + node : level.name());
         Problem problem = unexplained.because(impact);
         List<String> others = level.devices().stream().filter(device -> !device.equals(name)).toList();
-        Optional<String> meant = meant(facts, level, name, others, device -> fences(device, level));
+        Optional<String> meant = meant(facts, name, others, device -> fences(device, level));
         Problem corrected = meant.map(device -> problem.fix(instead(level, name, device)))
-                .or(() -> meant(facts, level, name, others, device -> isFor(device, level)).map(device -> unexplained
+                .or(() -> meant(facts, name, others, device -> isFor(device, level)).map(device -> unexplained
                         .because(impact + " Using " + device + " would also power off another node.").meant(instead(level, name, device))))
                 .orElse(problem);
         return FenceRemedy.offerRemoval(corrected, facts, level, name);
     }
 
-    private static Optional<String> meant(Facts facts, FencingLevel level, String name, List<String> others, Predicate<FenceDevice> fit) {
+    private static Optional<String> meant(Facts facts, String name, List<String> others, Predicate<FenceDevice> fit) {
         return NearestName.of(name, facts.fencing().devices().stream().filter(fit).map(FenceDevice::name).filter(device -> !others.contains(device)).toList());
     }
 

@@ -37,7 +37,7 @@ final class Rem25PortAndAddress implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         String usual = usualPort(facts.remotes());
-        return facts.remotes().stream().flatMap(remote -> Stream.concat(address(facts, remote), port(facts, remote, usual)));
+        return facts.remotes().stream().flatMap(remote -> Stream.concat(address(facts, remote), port(remote, usual)));
     }
 
     private static String usualPort(List<Remote> remotes) {
@@ -87,7 +87,7 @@ final class Rem25PortAndAddress implements Rule {
         return facts.topology().find(node.machine(), Machine.class).stream().flatMap(machine -> machine.ports().stream());
     }
 
-    private static Stream<Problem> port(Facts facts, Remote remote, String usual) {
+    private static Stream<Problem> port(Remote remote, String usual) {
         return remote.port().equals(usual) ? Stream.empty()
                 : Stream.of(Problem.of(capital(remote.node()) + " uses port " + remote.port()
                 + ", but the other nodes use " + usual + ".", remote.node().element())

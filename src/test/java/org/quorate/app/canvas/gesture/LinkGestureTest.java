@@ -15,6 +15,7 @@ import org.quorate.drawing.BundledFonts;
 import org.quorate.drawing.Drawing;
 import org.quorate.drawing.Link;
 import org.quorate.drawing.LinkKind;
+import org.quorate.drawing.LinkPoints;
 import org.quorate.drawing.LinkSet;
 import org.quorate.drawing.Scene;
 import org.quorate.finding.UnusableFileException;
@@ -56,7 +57,7 @@ class LinkGestureTest {
 
     @Test
     void a_link_is_hit_beside_its_line_and_not_where_a_machine_lies_over_it() {
-        Pointer middle = at(link().middle());
+        Pointer middle = at(LinkPoints.middle(link()));
         assertThat(LinkGesture.at(bench.model, Bench.moved(middle, 3, 0))).contains(link());
         assertThat(LinkGesture.at(bench.model, Bench.moved(middle, 40, 0))).isEmpty();
         assertThat(LinkGesture.at(bench.model, bench.on(bench.id(Host.class, "node1")))).isEmpty();
@@ -64,7 +65,7 @@ class LinkGestureTest {
 
     @Test
     void a_click_selects_what_the_link_says_and_removing_it_leaves_both_ends() {
-        click(at(link().middle()));
+        click(at(LinkPoints.middle(link())));
         assertThat(bench.model.selection().ids()).containsExactly(level);
         assertThat(bench.model.links().selected()).contains(link());
         Design before = bench.design();
@@ -75,7 +76,7 @@ class LinkGestureTest {
 
     @Test
     void an_end_is_dragged_to_another_device() {
-        click(at(link().middle()));
+        click(at(LinkPoints.middle(link())));
         Pointer end = at(link().route().getLast());
         Pointer other = bench.on(bench.id(Primitive.class, "fence-remote1"));
         LinkGesture drag = new LinkGesture(bench.model, link(), end);
@@ -95,9 +96,9 @@ class LinkGestureTest {
 
     @Test
     void the_middle_is_dragged_from_lane_to_lane_and_the_design_keeps_it() {
-        click(at(link().middle()));
+        click(at(LinkPoints.middle(link())));
         List<Point> before = link().route();
-        Pointer middle = at(link().middle());
+        Pointer middle = at(LinkPoints.middle(link()));
         LinkGesture drag = new LinkGesture(bench.model, link(), middle);
         drag.drag(Bench.moved(middle, 16, 60));
         assertThat(bench.model.links().shown().orElseThrow().route().get(1).x()).as("shown before it is let go")
@@ -120,7 +121,7 @@ class LinkGestureTest {
 
     @Test
     void a_bend_is_added_dragged_and_taken_away() throws UnusableFileException {
-        click(at(link().middle()));
+        click(at(LinkPoints.middle(link())));
         List<Point> before = link().route();
         Point place = new Point(before.get(1).x(), Math.floor(before.get(1).y() + (before.get(2).y() - before.get(1).y()) * 0.3));
         turn(place);
@@ -153,7 +154,7 @@ class LinkGestureTest {
 
     @Test
     void a_bend_is_added_at_the_middle_and_taken_away_by_keys() {
-        click(at(link().middle()));
+        click(at(LinkPoints.middle(link())));
         List<Point> before = link().route();
         Pointer corner = at(before.get(2));
         assertThat(bench.model.links().turn(corner.x(), corner.y())).as("a corner of its own stays").isEmpty();
@@ -171,7 +172,7 @@ class LinkGestureTest {
 
     @Test
     void a_bend_moves_both_parts_that_meet_there() {
-        click(at(link().middle()));
+        click(at(LinkPoints.middle(link())));
         List<Point> before = link().route();
         Pointer bend = at(before.get(2));
         LinkGesture drag = new LinkGesture(bench.model, link(), bend);

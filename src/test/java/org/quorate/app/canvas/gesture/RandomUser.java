@@ -58,7 +58,7 @@ final class RandomUser {
             case 0, 1, 2 -> drop(shown);
             case 3, 4, 5 -> move(shown);
             case 6 -> delete(some(shown));
-            case 7 -> took("duplicate", Copying.duplicate(bench.design(), some(shown)));
+            case 7 -> took("duplicate", Copying.duplicate(bench.design(), some(shown), Design.EMPTY));
             case 8 -> copyAndPaste(some(shown));
             case 9 -> took("rename", Naming.of(bench.design(), one(shown), "n" + random.nextInt(50)).choices().stream().findFirst());
             case 10 -> link(one(shown), one(shown));

@@ -22,7 +22,8 @@ class ViewportTest {
     @Test
     void screen_and_world_are_each_others_inverse() {
         assertThat(viewport.worldX(viewport.screenX(345))).isEqualTo(345);
-        assertThat(viewport.world(viewport.screen(new Rect(1, 2, 30, 40)))).isEqualTo(new Rect(1, 2, 30, 40));
+        assertThat(viewport.screen(new Rect(1, 2, 30, 40)))
+                .isEqualTo(new Rect(viewport.screenX(1), viewport.screenY(2), 30 * viewport.zoom(), 40 * viewport.zoom()));
     }
 
     @Test

@@ -30,7 +30,7 @@ class CompletionTest {
     @Start
     private void start(Stage stage) {
         Editor<String> editor = Editors.naming(Codec.TEXT, "", _ -> List.of("web", "web-ip", "db", "db-ip"))
-                .create(new FormContext(() -> Topology.EMPTY, _ -> {}), change -> changes.add(change.apply("")));
+                .create(FormContexts.of(() -> Topology.EMPTY), change -> changes.add(change.apply("")));
         editor.show("");
         Button above = new Button("Check");
         above.setOnAction(_ -> changes.add("checked"));

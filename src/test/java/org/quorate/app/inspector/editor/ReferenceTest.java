@@ -30,7 +30,7 @@ class ReferenceTest {
     @Start
     private void start(Stage stage) {
         Editor<Optional<ElementId>> editor = Controls.reference("none", Rack.class)
-                .create(new FormContext(() -> topology, _ -> {}), change -> changes.add(change.apply(Optional.empty())));
+                .create(FormContexts.of(() -> topology), change -> changes.add(change.apply(Optional.empty())));
         editor.show(rack("rack-a"));
         Stages.show(stage, new Scene(editor.node(), 260, 300));
     }

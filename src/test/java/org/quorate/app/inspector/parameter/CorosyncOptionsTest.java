@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.Frames;
 import org.quorate.app.Stages;
 import org.quorate.app.inspector.editor.Editor;
-import org.quorate.app.inspector.editor.FormContext;
+import org.quorate.app.inspector.editor.FormContexts;
 import org.quorate.model.Topology;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.ApplicationExtension;
@@ -30,7 +30,7 @@ class CorosyncOptionsTest {
 
     @Start
     private void start(Stage stage) {
-        editor = CorosyncOptions.of("totem").create(new FormContext(() -> Topology.EMPTY, _ -> { }), change -> options = change.apply(options));
+        editor = CorosyncOptions.of("totem").create(FormContexts.of(() -> Topology.EMPTY), change -> options = change.apply(options));
         editor.show(options);
         Stages.show(stage, new Scene(editor.node(), 300, 400));
     }

@@ -24,6 +24,7 @@ import org.quorate.app.inspector.editor.Field;
 import org.quorate.app.inspector.editor.FoldingSection;
 import org.quorate.app.inspector.editor.Form;
 import org.quorate.app.inspector.editor.FormContext;
+import org.quorate.app.inspector.editor.FormContexts;
 import org.quorate.app.inspector.editor.RecordEditor;
 import org.quorate.app.inspector.form.Forms;
 import org.quorate.model.Cluster;
@@ -103,7 +104,7 @@ class KnownOptionsTest {
 
     private <R extends Record> void edit(Form<R> form, R record) {
         Frames.after(() -> {
-            FormContext context = new FormContext(() -> Design.EMPTY.withInfo(info).topology(), id -> { });
+            FormContext context = FormContexts.of(() -> Design.EMPTY.withInfo(info).topology());
             List<R> shown = new ArrayList<>(List.of(record));
             List<Editor<R>> self = new ArrayList<>();
             self.add(RecordEditor.of(form).create(context, change -> {

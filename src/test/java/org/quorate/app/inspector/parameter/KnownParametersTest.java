@@ -25,6 +25,7 @@ import org.quorate.app.Stages;
 import org.quorate.app.inspector.editor.Editor;
 import org.quorate.app.inspector.editor.FoldingSection;
 import org.quorate.app.inspector.editor.FormContext;
+import org.quorate.app.inspector.editor.FormContexts;
 import org.quorate.app.inspector.editor.RecordEditor;
 import org.quorate.app.inspector.form.Forms;
 import org.quorate.model.AgentName;
@@ -51,7 +52,7 @@ class KnownParametersTest {
 
     @Start
     private void start(Stage stage) {
-        FormContext context = new FormContext(() -> Topology.EMPTY, id -> { }, () -> catalogue);
+        FormContext context = FormContexts.of(() -> Topology.EMPTY, () -> catalogue);
         editor = RecordEditor.of(new Forms().of(Primitive.class)).create(context, change -> {
             shown = change.apply(shown);
             changes.add(shown);
