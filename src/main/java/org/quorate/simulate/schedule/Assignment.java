@@ -4,7 +4,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Where every resource instance goes, named as `crm_simulate` names them.
@@ -42,12 +41,17 @@ public record Assignment(String engine, Map<String, Placed> places, List<String>
             boolean waits = known.reason().filter(Reason.CIRCLE::equals).isPresent();
             return stays || waits || isIdle(placed) && isIdle(known) ? known : placed;
         });
-        boolean loops = deadlocked || other.places.values().stream().anyMatch(placed -> placed.reason().equals(Optional.of(Reason.CIRCLE)));
+        boolean loops = deadlocked || other.has(Reason.CIRCLE);
         return new Assignment(engine, explained, fenced, loops);
     }
 
+    /// Whether an ordering loop prevents a stop.
     public boolean isDeadlocked() {
-        return places.values().stream().anyMatch(placed -> placed.reason().equals(Optional.of(Reason.DEADLOCK)));
+        return has(Reason.DEADLOCK) || (has(Reason.HELD) && has(Reason.CIRCLE));
+    }
+
+    private boolean has(Reason reason) {
+        return places.values().stream().anyMatch(placed -> placed.reason().orElse(null) == reason);
     }
 
     private static boolean isIdle(Placed placed) {

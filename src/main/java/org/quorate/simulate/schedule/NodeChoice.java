@@ -79,7 +79,11 @@ final class NodeChoice {
         int[] nodes = best >= 0 && effective(table, best) > -Scores.INFINITY ? table.open() : IntStream.range(0, work.nodes).toArray();
         best = nodes == table.open() ? best : best(table, nodes, current);
         for (int i = 0; i < nodes.length && nodes[i] < best && work.options.strategy() == ClusterOptions.Strategy.BALANCED; i++) {
-            work.uncertain |= table.at(nodes[i]) != Scores.ABSENT && compare(table, nodes[i], best, current) < 0;
+            if (table.at(nodes[i]) != Scores.ABSENT && compare(table, nodes[i], best, current) < 0) {
+                work.uncertain = true;
+                List<Integer> listed = HashOrder.of(work.problem, table).reversed();
+                return MergeSort.sorted(listed, (first, second) -> compare(table, first, second, current)).getFirst();
+            }
         }
         return best;
     }

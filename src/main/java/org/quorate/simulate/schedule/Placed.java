@@ -47,7 +47,7 @@ public record Placed(Optional<String> node, Role role, List<String> before, Opti
 
     /// Combines this plan with the previous one. An instance keeps the first cause of its stop.
     Placed after(Placed earlier) {
-        if (!runs() && !earlier.runs() && !earlier.isUndone()) {
+        if (stuck || (!runs() && !earlier.runs() && !earlier.isUndone())) {
             return earlier;
         }
         Obstacle cause = runs() && earlier.restartsAfter().isPresent() ? earlier.obstacle : obstacle;

@@ -39,8 +39,13 @@ final class Settling {
         Assignment plan = plan(start, now, rules);
         Map<String, Placed> places = plan.places();
         for (int transition = 1; transition < MOST_TRANSITIONS; transition++) {
-            now = next(start, now, plan);
-            plan = plan(start, now, rules);
+            ClusterState reached = next(start, now, plan);
+            Assignment following = plan(start, reached, rules);
+            if (following.isDeadlocked()) {
+                break;
+            }
+            now = reached;
+            plan = following;
             Map<String, Placed> next = CloneNumbers.kept(plan.places(), nodes(places));
             boolean rests = isSame(places, next);
             places = next;

@@ -205,7 +205,7 @@ public final class StatusWriting {
                     .filter(isBanned.negate()).map(item -> state.activity(item).nodes()).toList();
             // A constraint on a cloned primitive reaches its clone only while an instance is active.
             Item first = problem.item(problem.instances(resource).getFirst()).orElseThrow();
-            String target = first.parent != null && first.parent.variant == Variant.CLONE && !first.isBundled() ? first.parent.id : resource;
+            String target = first.top().variant == Variant.CLONE && !first.isBundled() ? first.top().id : resource;
             if (!kept.contains(List.of())) {
                 problem.nodes.stream().filter(node -> kept.stream().noneMatch(nodes -> nodes.contains(node.index()))).forEach(node -> bans
                         .add(element("rsc_location", "id", "nowhere-" + bans.size(), "rsc", target, "node", node.name(), "score", "-INFINITY")));

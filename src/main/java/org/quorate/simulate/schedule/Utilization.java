@@ -2,6 +2,7 @@ package org.quorate.simulate.schedule;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Whether a resource, and what has to be with it, fits on nodes.
@@ -31,22 +32,20 @@ final class Utilization {
         int[] needs = new int[work.standing.free[0].length];
         together.forEach(each -> add(each, together, needs));
         boolean any = false;
-        int most = -1;
         for (int node : rsc.table.open()) {
-            if (work.available(rsc.table, node)) {
-                any |= Capacity.fits(work.standing.free[node], needs);
-                if (most < 0 || Capacity.compare(work.standing.free[node], work.standing.free[most]) < 0) {
-                    most = node;
-                }
-            }
+            any |= work.available(rsc.table, node) && Capacity.fits(work.standing.free[node], needs);
         }
+        boolean hasChoice = !any && IntStream.of(rsc.table.open())
+                .anyMatch(node -> work.available(rsc.table, node) && Capacity.fits(work.standing.free[node], rsc.item.needs));
+        int most = !hasChoice ? -1 : HashOrder.of(work.problem, rsc.table).stream().filter(node -> work.available(rsc.table, node))
+                .reduce((best, node) -> Capacity.compare(work.standing.free[node], work.standing.free[best]) < 0 ? node : best).orElse(-1);
         int[] wanted = any ? needs : rsc.item.needs;
         for (int node : rsc.table.open()) {
             if (work.available(rsc.table, node) && !Capacity.fits(work.standing.free[node], wanted)) {
                 rsc.table.set(node, -Scores.INFINITY);
             }
         }
-        if (any) {
+        if (!hasChoice) {
             return -1;
         }
         for (int node : rsc.table.open()) {

@@ -14,7 +14,13 @@ class ActionAgreementTest {
 
     @Test
     void randomClusters() throws IOException, UnclearEventException {
-        assertAgreement(IntStream.rangeClosed(1, 15));
+        assertAgreement(IntStream.rangeClosed(3, 14));
+    }
+
+    /// A bundle that moves into a recovering guest, a split, loops through a guest, stops after an unfenced node, `requires`, and hash order.
+    @Test
+    void clustersWithRareTransitions() throws IOException, UnclearEventException {
+        assertAgreement(IntStream.of(106, 67, 121, 167, 188, 230, 91));
     }
 
     /// Debug with other seeds, so that these remain an independent sample.

@@ -126,7 +126,7 @@ final class RecoverySteps {
 
     private static Awaits startAwaits(Fate fate, Course course) {
         SchedulingProblem problem = course.decision().problem();
-        if (!problem.startAwaitsFencing(fate.instance(), node -> isFenced(node, course))) {
+        if (!problem.startAwaitsFencing(fate.instance(), node -> isFenced(node, course) && !fate.from().equals(Optional.of(node)))) {
             return course.decision().startsLater(fate.resource(), fate.to()) ? Awaits.FENCING : Awaits.PLAN;
         }
         return problem.isConnection(fate.instance()) && !problem.requiresFencing(fate.instance()) ? Awaits.REMOTE_FENCING : Awaits.FENCING;
