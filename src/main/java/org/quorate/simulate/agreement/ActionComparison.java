@@ -53,7 +53,9 @@ public record ActionComparison(int actions, List<Difference> differences) {
         Set<Action> all = new LinkedHashSet<>(predicted.keySet());
         all.addAll(scheduled.keySet());
         return new ActionComparison(all.size(), all.stream()
-                .flatMap(action -> difference(predicted.get(action), scheduled.get(action)).map(kind -> new Difference(action, kind)).stream()).toList());
+                .flatMap(action -> difference(predicted.get(action), scheduled.get(action)).map(kind -> new Difference(action, kind))
+                        .stream())
+                .toList());
     }
 
     private static Map<Action, Wait> scheduled(Function<Engine, WhatIf> whatIf, List<Outcome> outcomes, CrmSimulate tool) {

@@ -45,9 +45,9 @@ final class CrmActions implements Engine {
             current = situation;
         }
         CrmSimulate.Transition transition = transition(state);
-            dropAbortedStarts(state);
-            add(transition.graph(), state.problem(), situation);
-            return transition.graph().achieved(transition.assignment());
+        dropAbortedStarts(state);
+        add(transition.graph(), state.problem(), situation);
+        return transition.graph().achieved(transition.assignment());
     }
 
     /// Adds what a partition without quorum stops on the remote nodes that it holds. The others start those resources again.

@@ -27,8 +27,9 @@ public final class GuestFencingLoop {
                     // Its stop waits for the connection to the guest.
                     return placed.unpromotedOn(source.get());
                 }
-                boolean waits = problem.startAwaitsFencing(instance, node -> problem.replicaOf(node).isPresent() && state.node(node).reset())
-                        || isInStartingGuest(placed, problem, plan) || problem.container(instance).isPresent();
+                boolean waits =
+                        problem.startAwaitsFencing(instance, node -> problem.replicaOf(node).isPresent() && state.node(node).reset())
+                                || isInStartingGuest(placed, problem, plan) || problem.container(instance).isPresent();
                 return waits ? placed.undone() : placed;
             }
             return placed.runsOn().filter(node -> !state.isPromoted(instance, node)).map(placed::unpromotedOn).orElse(placed);

@@ -49,7 +49,8 @@ final class StalledActions {
     /// Anti-colocation orders one resource's stop before the other's start. Between primitives, that applies only on the same node.
     private static boolean ordersOnAllNodes(Colocation colocation) {
         return colocation.score() <= -Scores.INFINITY && colocation.primaryRole() != Role.PROMOTED
-                && colocation.dependentRole() != Role.PROMOTED && !(colocation.dependent().isPrimitive() && colocation.primary().isPrimitive());
+                && colocation.dependentRole() != Role.PROMOTED
+                && !(colocation.dependent().isPrimitive() && colocation.primary().isPrimitive());
     }
 
     void block() {

@@ -86,7 +86,8 @@ public final class TransitionGraph {
     private record Progress(Set<Action> done, List<Action> stalled, boolean isTemporary) {
 
         Placed applyTo(String resource, Placed placed) {
-            Optional<String> kept = placed.before().stream().filter(node -> stalled.contains(new Action(Task.STOP, resource, node))).findFirst();
+            Optional<String> kept =
+                    placed.before().stream().filter(node -> stalled.contains(new Action(Task.STOP, resource, node))).findFirst();
             if (kept.isPresent()) {
                 return isTemporary ? placed.unpromotedOn(kept.get()) : placed.blocked(Reason.DEADLOCK);
             }

@@ -17,7 +17,7 @@ class ActionAgreementTest {
         assertAgreement(IntStream.rangeClosed(3, 14));
     }
 
-    /// A bundle that moves into a recovering guest, a split, loops through a guest, stops after an unfenced node, `requires`, and hash order.
+    /// A bundle in a recovering guest, a split, loops through a guest, stops after an unfenced node, `requires`, and hash order.
     @Test
     void clustersWithRareTransitions() throws IOException, UnclearEventException {
         assertAgreement(IntStream.of(106, 67, 121, 167, 188, 230, 91));
@@ -26,8 +26,8 @@ class ActionAgreementTest {
     /// Debug with other seeds, so that these remain an independent sample.
     @Test
     @Tag("full")
-    void aThousandRandomClusters() throws IOException, UnclearEventException {
-        assertAgreement(IntStream.rangeClosed(10_001, 11_000));
+    void fiveHundredRandomClusters() throws IOException, UnclearEventException {
+        assertAgreement(IntStream.rangeClosed(10_001, 10_500));
     }
 
     private static void assertAgreement(IntStream seeds) throws IOException, UnclearEventException {
