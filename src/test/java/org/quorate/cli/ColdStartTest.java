@@ -35,6 +35,7 @@ class ColdStartTest {
 
     @Test
     void anAbsentNodeWithoutFenceDeviceIsAnError() {
-        assertThat(CheckAnswer.to(CASES + "/node-only-in-cib.crm", CASES + "/corosync.conf").errors()).containsExactly("NOD-14 node:retired");
+        assertThat(CheckAnswer.to(CASES + "/node-only-in-cib.crm", CASES + "/corosync.conf").errors())
+                .containsExactly("NOD-14 node:retired");
     }
 }

@@ -57,7 +57,8 @@ class OneFigureLawTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ensa2", "gfs2-kvm-guests", "hana-scale-out", "hana-scale-up", "lustre-remotes", "nfs-drbd", "openstack-compute", "postgresql-paf", "sqlserver-ag"})
+    @ValueSource(strings = {"ensa2", "gfs2-kvm-guests", "hana-scale-out", "hana-scale-up", "lustre-remotes", "nfs-drbd",
+            "openstack-compute", "postgresql-paf", "sqlserver-ag"})
     void thatAlsoHoldsForReplicasAndClusterStorage(String workload) {
         assertSameLosses(Workloads.load(workload), new Random(1));
     }
@@ -70,7 +71,8 @@ class OneFigureLawTest {
             for (List<Part> failed : List.of(List.of(part), List.of(part, parts.get(random.nextInt(parts.size()))))) {
                 Outcome outcome = whatIf.next(whatIf.running(), failed.stream().<Event>map(Event.Fail::new).toList());
                 assertThat(trials.failure(failed).lost()).as("%s", failed)
-                        .isEqualTo(ImpactStage.after(whatIf, outcome).stream().filter(ServiceResult::isDown).map(ServiceResult::name).toList());
+                        .isEqualTo(ImpactStage.after(whatIf, outcome).stream().filter(ServiceResult::isDown).map(ServiceResult::name)
+                                .toList());
             }
         }
     }
@@ -140,7 +142,8 @@ class OneFigureLawTest {
         }
         for (int i = random.nextInt(4); i > 0; i--) {
             String node = "extra" + i;
-            designs = random.nextBoolean() ? designs.guest("vm" + i, node) : designs.remote(node).fenceAt("fence-" + node, "fence_ipmilan", node);
+            designs = random.nextBoolean() ? designs.guest("vm" + i, node)
+                    : designs.remote(node).fenceAt("fence-" + node, "fence_ipmilan", node);
             nodes.add(node);
         }
         for (int i = 0; i < 5; i++) {

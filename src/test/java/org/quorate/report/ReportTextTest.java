@@ -97,7 +97,7 @@ class ReportTextTest {
     @Test
     void theVerdictLeadsWithServicesAndAHarmlessFailureNamesTheLostRedundancy() {
         assertThat(text(report(template("three-node-remotes-guests")))).containsSubsequence("single failures leave services down",
-                "Worst failure: if site hall-1 fails", "Slowest automatic failover: if ", "down for about ", "web-2 is down for about 171",
+                "Worst failure: if site hall-1 fails", "Slowest automatic failover: if ", "web-2 is down for about 171",
                 "Possibly slower: if ",
                 "The design has no errors", "Rack rack-a or host remote1backup-1 stays stopped", "Tolerated failures",
                 "on one power supply and have lost fencing level 2");

@@ -44,7 +44,8 @@ record OutcomeTables(WhatIf whatIf, Outcome outcome, ServiceImpact impact, TextO
         List<Fate> changes = outcome.fates().stream().filter(fate -> fate.isListed() && (out.isVerbose() || whatIf.isTabulated(fate)))
                 .filter(fate -> fate.turn() == Turn.IDLE ? down.contains(fate.resource()) : fate.turn() != Turn.KEPT)
                 .sorted(Comparator.comparing((Fate fate) -> !whatIf.isTabulated(fate)).thenComparing(isOutage.negate()::test)
-                        .thenComparing(this::isGuestVm).thenComparingLong(fate -> -outcome.downtime(fate).map(Downtime::typical).orElse(0L)))
+                        .thenComparing(this::isGuestVm)
+                        .thenComparingLong(fate -> -outcome.downtime(fate).map(Downtime::typical).orElse(0L)))
                 .toList();
         for (Fate fate : changes) {
             Optional<Downtime> time = outcome.downtime(fate).filter(_ -> whatIf.isTabulated(fate));

@@ -164,6 +164,7 @@ public final class PredictionCaveats {
                 .flatMap(each -> each.devices().stream().flatMap(name -> facts.fencing().device(name).stream())
                         .filter(device -> device.asksForNameOf(each.node()))
                         .map(device -> new Gap("the name of %s's virtual machine for %s".formatted(each.node(), device.name()), each.node(),
-                                "The VM name of %1$s is unknown: assuming that %2$s finds it as %1$s".formatted(each.node(), device.name()))));
+                                "The VM name of %1$s is unknown: assuming that %2$s finds it as %1$s".formatted(each.node(),
+                                        device.name()))));
     }
 }

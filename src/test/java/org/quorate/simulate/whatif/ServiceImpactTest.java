@@ -31,7 +31,8 @@ class ServiceImpactTest {
         ServiceImpact impact = after(web().resource("db").confine("db", "node1").resource("mail").confine("mail", "node2"), "host1");
 
         assertThat(impact.verdict(List.of())).isEqualTo("If host1 fails, db stays stopped and web is down for about 23 s.");
-        assertThat(impact.services(ServiceResult.State.INTERRUPTED)).extracting(ServiceResult::name).as("without fence devices").containsExactly("web");
+        assertThat(impact.services(ServiceResult.State.INTERRUPTED)).extracting(ServiceResult::name).as("without fence devices")
+                .containsExactly("web");
         assertThat(impact.services(ServiceResult.State.UNAFFECTED)).extracting(ServiceResult::name).containsExactly("mail");
         assertThat(impact.longest().orElseThrow().worstSeconds()).isGreaterThan(100);
     }

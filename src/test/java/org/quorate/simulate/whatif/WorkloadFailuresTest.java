@@ -127,7 +127,8 @@ class WorkloadFailuresTest {
         Design design = Workloads.load("lustre-remotes");
         Outcome outcome = play(design, "mgmt1");
         assertThat(outcome.fenced()).map(FencingOutcome::node).containsExactly("mgmt1");
-        assertThat(ServiceImpact.of(Play.engine(design), outcome).results()).allMatch(each -> each.state() == ServiceResult.State.UNAFFECTED);
+        assertThat(ServiceImpact.of(Play.engine(design), outcome).results())
+                .allMatch(each -> each.state() == ServiceResult.State.UNAFFECTED);
         assertThat(outcome.fates()).filteredOn(fate -> fate.from().equals(Optional.of("mgmt1"))).isNotEmpty()
                 .allMatch(fate -> fate.to().isPresent() && !fate.to().equals(fate.from()));
     }

@@ -11,7 +11,8 @@ import org.quorate.model.ElementId;
 /// @param level    the fencing level that works; empty: without levels, or none works
 /// @param devices  what does it
 /// @param possible whether it can be fenced at all
-public record FencingOutcome(String node, ElementId element, Optional<String> by, Optional<Integer> level, List<String> devices, boolean possible, FencingReason reason) {
+public record FencingOutcome(String node, ElementId element, Optional<String> by, Optional<Integer> level, List<String> devices,
+        boolean possible, FencingReason reason) {
 
     public FencingOutcome {
         devices = List.copyOf(devices);

@@ -43,7 +43,8 @@ public final class MembershipStage {
     private Counted count(VoteState before, List<BitSet> partitions, BitSet toQnetd, Set<String> left) {
         return counted.computeIfAbsent(new VoteKey(before, partitions, toQnetd, left), _ -> {
             VoteState state = before.next(Partitioning.of(members, partitions, toQnetd).afterLeaving(left));
-            return new Counted(state, partitions.stream().map(group -> state.partition(members.node(group.nextSetBit(0)).name()).orElseThrow()).toList());
+            return new Counted(state,
+                    partitions.stream().map(group -> state.partition(members.node(group.nextSetBit(0)).name()).orElseThrow()).toList());
         });
     }
 }

@@ -11,7 +11,7 @@ import org.quorate.simulate.schedule.BundleReplica;
 /// @param role   whether it is promoted
 /// @param replica the bundle replica that it is a part of, if that is lost as a whole
 public record Fate(String instance, Optional<String> from, Optional<String> to, Turn turn, Optional<FateReason> reason, Promotion role,
-                   Optional<BundleReplica> replica) {
+        Optional<BundleReplica> replica) {
 
     Fate(String instance, Optional<String> from, Optional<String> to, Turn turn, Optional<FateReason> reason) {
         this(instance, from, to, turn, reason, Promotion.NEVER, Optional.empty());

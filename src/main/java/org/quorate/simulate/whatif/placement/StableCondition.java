@@ -28,7 +28,8 @@ public final class StableCondition {
         List<Fate> fates = course.allFates();
         Set<String> down = new LinkedHashSet<>(changed.down());
         down.addAll(course.left());
-        plan.duties().stream().filter(duty -> duty.isPossible() && duty.target().isClusterNode()).forEach(duty -> down.add(duty.target().name()));
+        plan.duties().stream().filter(duty -> duty.isPossible() && duty.target().isClusterNode())
+                .forEach(duty -> down.add(duty.target().name()));
         ClusterState settled = plan.situation().in(changed);
         Map<String, String> placement = new LinkedHashMap<>();
         fates.forEach(fate -> fate.to().ifPresent(node -> placement.put(fate.instance(), node)));
@@ -50,7 +51,8 @@ public final class StableCondition {
         replacedPrimaries(facts, fates).filter(each -> replication.known(each.resource()).isEmpty()).forEach(former::add);
         // fenced nodes leave the votes at the next event
         return new ClusterCondition(changed.failed(), down, changed.standby(), changed.maintenance(), changed.tickets(), changed.split(),
-                plan.situation().stuck(), up, plan.membership().state(), replication.scored(stable), placement, silent, owed, former, replication);
+                plan.situation().stuck(), up, plan.membership().state(), replication.scored(stable), placement, silent, owed, former,
+                replication);
     }
 
     /// A plan without what does not come about, since it waits for a fencing that fails. The built-in engine does not plan it.
@@ -59,7 +61,8 @@ public final class StableCondition {
             return planned;
         }
         Map<String, Placed> places = new LinkedHashMap<>(planned.places());
-        fates.stream().filter(fate -> fate.turn() == Turn.BLOCKED || fate.turn() == Turn.IDLE).forEach(fate -> places.computeIfPresent(fate.instance(), (_, placed) -> placed.runs() ? placed.undone() : placed));
+        fates.stream().filter(fate -> fate.turn() == Turn.BLOCKED || fate.turn() == Turn.IDLE)
+                .forEach(fate -> places.computeIfPresent(fate.instance(), (_, placed) -> placed.runs() ? placed.undone() : placed));
         return new Assignment(planned.engine(), places, planned.fenced());
     }
 
