@@ -135,7 +135,7 @@ final class SimulateCommand implements Callable<Integer> {
             if (format == Format.json) {
                 report.json(streams.out());
             } else {
-                report.text(streams.text());
+                report.text(whatIf, streams.text());
             }
             return update.isHarmless() ? ExitCode.FINE : ExitCode.FOUND;
         }

@@ -59,8 +59,10 @@ public final class Comparison {
     private Comparison(Design before, Design after, Optional<Observed> status, Checker checker) {
         this.before = before;
         this.after = after;
-        this.status = Status.ifHealthy(status);
         this.checker = checker.forCluster();
+        // the earlier design decides, so that both sides begin in the same state
+        this.status = status.filter(_ -> StartState.of(Facts.of(checker.described(before).topology(), Status.ifHealthy(status))).isImported())
+                .or(() -> Status.ifHealthy(status));
         deployed = after.withTopology(
                 RuntimeValues.withNamedStateOf(RuntimeValues.withUnchangedState(after.topology(), before.topology()), before.topology()));
         changes = Differences.between(before, deployed);
@@ -78,7 +80,7 @@ public final class Comparison {
 
     /// How the cluster of the earlier design stands, if its CIB says so.
     public Optional<Observed> status() {
-        return status;
+        return Status.ifHealthy(status);
     }
 
     private Judged judge() {

@@ -110,6 +110,7 @@ final class FrontPage {
         }
         List<String> open = Stream.of(review.isAheadOfCluster() ? "the changes are applied" : "",
                 review.changes().filter(changes -> !changes.found().refuted().isEmpty()).isEmpty() ? "" : "the hosts are reconfigured",
+                StartState.of(review.facts()).replaced().isEmpty() ? "" : "the cluster status is reviewed",
                 review.uncompared().isEmpty() ? "" : "all cluster files are compared",
                 review.facts().origins().corosync() ? "" : "corosync.conf is reviewed",
                 corrections.isEmpty() ? "" : Count.of(corrections.size(), "warning is", "warnings are") + " resolved",
@@ -125,7 +126,8 @@ final class FrontPage {
     private Html verdict(Sign sign, String headline, String... paragraphs) {
         StartState start = StartState.of(review.facts());
         Optional<String> degraded = start.description().filter(_ -> start.isDegraded())
-                .map("The predictions are for a degraded cluster, with %s."::formatted);
+                .map("The predictions are for a degraded cluster, with %s."::formatted)
+                .or(() -> start.replaced().map(_ -> start.notice()));
         return Html.of("section", Html.of("h2", sign.html(), headline), degraded.map(text -> Html.of("p", text)).stream().toList(),
                 Stream.of(paragraphs).filter(each -> !each.isEmpty()).map(each -> Html.of("p", each)).toList())
                 .styled("verdict " + sign.name().toLowerCase(java.util.Locale.ROOT));

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.export.ExportOptions;
@@ -60,5 +61,22 @@ class StartStateTest {
         assertThat(ReportText.bytes(review, Path.of("report.html"))).asString().contains("degraded", "n3 down");
         assertThat(review.result().findings()).extracting(Finding::id)
                 .isEqualTo(checker.check(design).findings().stream().map(Finding::id).toList());
+    }
+
+    @Test
+    void bothSidesOfAComparisonBeginWithTheStatus(@TempDir Path folder) throws IOException {
+        Answer answer = Answer.to("diff", RUNNING, unmanaged(folder));
+        assertThat(answer.out()).contains("web stays stopped");
+    }
+
+    private static String unmanaged(Path folder) throws IOException {
+        String meta = "<meta_attributes id='m'><nvpair id='m1' name='is-managed' value='false'/></meta_attributes>";
+        String cib = Files.readString(Path.of(RUNNING)).replaceFirst("<primitive[^>]* id=\"web\"[^>]*>", "$0" + meta);
+        return Files.writeString(folder.resolve("unmanaged.xml"), cib).toString();
+    }
+
+    @Test
+    void theReportNamesAFreshStartThatReplacesTheStatus(@TempDir Path folder) throws IOException {
+        assertThat(Answer.to("export", unmanaged(folder), "--format", "report").out()).contains("begin with a fresh start");
     }
 }

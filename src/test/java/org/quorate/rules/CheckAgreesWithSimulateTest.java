@@ -25,6 +25,7 @@ import org.quorate.model.Resource;
 import org.quorate.model.Topology;
 import org.quorate.simulate.Idle;
 import org.quorate.simulate.Placement;
+import org.quorate.simulate.headroom.CapacityShortage;
 import org.quorate.simulate.schedule.Reason;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.Play;
@@ -80,7 +81,8 @@ class CheckAgreesWithSimulateTest {
             facts.nodes().all().forEach(this::fencing);
             facts.resources().topLevel().forEach(this::eligibleNodes);
             agree("QUO-02", "", reports("QUO-02"), members.stream().map(this::after).anyMatch(outcome -> !hasQuorum(outcome)));
-            agree("CAP-01", "", reports("CAP-01"), members.stream().map(this::after).anyMatch(outcome -> lacksCapacity(outcome)));
+            agree("CAP-01", "", reports("CAP-01"), CapacityShortage.of(facts).nodesToFail().stream()
+                    .map(this::after).anyMatch(outcome -> lacksCapacity(outcome)));
             if (members.size() == 2 && !reports("FEN-15") && !reports("FEN-42")) {
                 Outcome split = Play.on(Design.of(facts.topology())).then("split:node1/node2");
                 Outcome atLevelTwo = Play.on(Design.of(facts.topology())).then("fence-node1", "fence-node2", "split:node1/node2");

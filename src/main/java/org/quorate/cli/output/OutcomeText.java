@@ -108,7 +108,9 @@ public final class OutcomeText {
             return;
         }
         ServiceImpact impact = ServiceImpact.of(whatIf, outcome);
-        out.line(!impact.isRecovered() ? Style.BAD : impact.needsAttention() ? Style.WARNING : Style.GOOD, prefix + impact.verdict(past));
+        Style recovered = impact.needsAttention() || impact.neverRunning().isPresent() ? Style.WARNING : Style.GOOD;
+        out.line(impact.isRecovered() ? recovered : Style.BAD, prefix + impact.verdict(past));
+        impact.neverRunning().filter(_ -> past.isEmpty()).ifPresent(text -> Caveats.warn(out, text));
         warnings.run();
         if (impact.isRecovered() || out.isVerbose()) {
             impact.lostRedundancy().forEach(out::line);

@@ -10,6 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.simulate.maintenance.RollingUpdate;
 import org.quorate.simulate.maintenance.RollingUpdate.Step;
+import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.text.Count;
@@ -28,13 +30,14 @@ public final class RollingReport {
         this.caveats = caveats;
     }
 
-    public void text(TextOutput out) {
+    public void text(WhatIf whatIf, TextOutput out) {
         if (caveats.printRefusal(out)) {
             return;
         }
         out.line(update.isHarmless() ? Style.GOOD : Style.BAD, verdict());
         update.steps().stream().filter(step -> !step.unfenceable().isEmpty()).forEach(step -> Caveats.warn(out,
                 "While %s is out of service, %s cannot be fenced.".formatted(step.node().name(), Names.listed(step.unfenceable(), NAMED))));
+        Services.of(whatIf.facts()).neverRunning(whatIf.running()).ifPresent(text -> Caveats.warn(out, text));
         caveats.printWarnings(out);
         TextTable table = new TextTable("STEP", "NODE", "QUORUM", "RESOURCES").firstColumnRight();
         int number = 1;

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.simulate.Placement;
 import org.quorate.simulate.sweep.NodeReturn;
 import org.quorate.simulate.sweep.Pinged;
 import org.quorate.simulate.sweep.SingleFailure;
@@ -147,10 +146,7 @@ final class SweepText {
                 warnings.add("Failover misses the goal of %d s after the failure of: %s.".formatted(goal, some(slow)));
             }
         });
-        List<String> idle = Placement.estimate(facts).idle().stream().map(each -> each.resource()).toList();
-        if (!idle.isEmpty()) {
-            warnings.add("Stopped even without a failure, and therefore not counted: %s.".formatted(some(idle)));
-        }
+        Services.of(facts).neverRunning(whatIf.running()).ifPresent(warnings::add);
         return warnings;
     }
 

@@ -45,7 +45,7 @@ final class Cap01RoomAfterLoss implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        List<Node> nodes = facts.nodes().clusterNodes();
+        List<Node> nodes = CapacityShortage.of(facts).nodesToFail();
         Map<Node, List<? extends Resource>> homeless = new LinkedHashMap<>();
         nodes.forEach(lost -> {
             List<? extends Resource> without =

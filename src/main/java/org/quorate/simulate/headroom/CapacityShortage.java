@@ -1,14 +1,17 @@
 package org.quorate.simulate.headroom;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.model.Design;
+import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.edit.Changes;
 import org.quorate.simulate.schedule.Reason;
@@ -51,6 +54,17 @@ public final class CapacityShortage {
         return isEnforced() || facts.capacity().isKnown() ? facts.capacity().unsizedText()
                 : Optional
                         .of("The design does not specify the capacity of every cluster node and the utilization of the virtual machines.");
+    }
+
+    /// Returns the cluster nodes, and the remote nodes whose loss sends utilization to other nodes. Clone instances do not count.
+    public List<Node> nodesToFail() {
+        Set<String> loaded = new HashSet<>();
+        if (isEnforced()) {
+            whatIf.get().running().placement().forEach((instance, node) -> facts.topology().named(Primitive.class, instance)
+                    .filter(each -> !facts.capacity().demand(each).isEmpty()).ifPresent(_ -> loaded.add(node)));
+        }
+        return facts.nodes().all().stream()
+                .filter(node -> node.isClusterNode() || (node.kind() == Node.Kind.REMOTE && loaded.contains(node.name()))).toList();
     }
 
     public String consequence() {

@@ -58,7 +58,7 @@ final class Effects {
     private final Map<Situation, BitSet> placed = new ConcurrentHashMap<>();
     private final LoneNodes lone;
 
-    /// @param findsUnfenceable whether an effect says which nodes could not be fenced next
+    /// @param findsUnfenceable whether an effect says which nodes could not be fenced next, and what capacity is left
     Effects(Facts facts, WhatIf whatIf, boolean findsUnfenceable) {
         this.findsUnfenceable = findsUnfenceable;
         this.facts = facts;
@@ -130,7 +130,8 @@ final class Effects {
         BitSet lost = needsOutcome || mayHang ? lost(whatIf.next(start, plan.failures().outage().failed().stream().<Event>map(Event.Fail::new).toList()))
                 : lost(plan.situation());
         List<Node> nodes = plan.winner().stream().mapToObj(winner -> whatIf.fencingStage().nodes(plan.membership().partitions().get(winner))).flatMap(List::stream).toList();
-        return new Effect(plan.isQuorate(), unfenceable, stuck, lost, nodes.isEmpty() ? Map.of() : capacity.of(nodes, lost));
+        return new Effect(plan.isQuorate(), unfenceable, stuck, lost,
+                nodes.isEmpty() || !findsUnfenceable ? Map.of() : capacity.of(nodes, lost, () -> whatIf.place(start, plan.situation())));
     }
 
     /// Who takes the quorum along cannot be fenced either, but that is another question.

@@ -11,6 +11,7 @@ import org.quorate.Designs;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Gap;
 import org.quorate.model.SharedStorage;
+import org.quorate.simulate.schedule.FreshStart;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.UnclearEventException;
 
@@ -66,6 +67,7 @@ class UnknownFactsTest {
     }
 
     private static Map<String, Integer> spare(Facts facts) {
-        return new SpareCapacity(facts, facts.resources().topLevel().toList()).of(facts.nodes().clusterNodes(), new BitSet());
+        return new SpareCapacity(facts, facts.resources().topLevel().toList()).of(facts.nodes().clusterNodes(), new BitSet(),
+                () -> FreshStart.of(facts).startup().assignment());
     }
 }

@@ -120,4 +120,11 @@ class ServiceImpactTest {
         assertThat(after(designs, "vm").stopsServices()).isFalse();
         assertThat(after(designs, "vm").down()).extracting(ServiceResult::name).containsExactly("vm");
     }
+
+    @Test
+    void aMemberThatNeverRunsIsNamed() {
+        Designs shop = web().resource("app").group("shop", "web", "app");
+        assertThat(after(shop, "host1").neverRunning()).isEmpty();
+        assertThat(after(shop.meta("app", "target-role", "Stopped"), "host1").neverRunning().orElseThrow()).endsWith("app.");
+    }
 }

@@ -19,7 +19,9 @@ public record ImpactSummary(String verdict, List<String> details, boolean isReco
         ServiceImpact impact = ServiceImpact.of(whatIf, outcome);
         List<String> redundancy = impact.isRecovered() ? impact.lostRedundancy() : List.of();
         List<String> details = Stream.of(impact.longest().map(time -> "Worst-case downtime: %d s.".formatted(time.worstSeconds())).stream(),
+                impact.neverRunning().stream(),
                 impact.goals().stream().map(ServiceImpact.Goal::text), redundancy.stream()).flatMap(each -> each).toList();
-        return new ImpactSummary(impact.verdict(past), details, impact.isRecovered(), impact.needsAttention());
+        return new ImpactSummary(impact.verdict(past), details, impact.isRecovered(),
+                impact.needsAttention() || impact.neverRunning().isPresent());
     }
 }

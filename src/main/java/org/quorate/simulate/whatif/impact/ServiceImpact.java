@@ -102,6 +102,11 @@ public final class ServiceImpact {
                 || isUnknown() || outcome.fenced().stream().anyMatch(each -> !each.possible());
     }
 
+    /// See [Services#neverRunning].
+    public Optional<String> neverRunning() {
+        return Services.of(facts).neverRunning(whatIf.running(), outcome.after());
+    }
+
     private boolean isUnknown() {
         return PredictionCaveats.ofStorage(facts, outcome::isDown).isPresent();
     }

@@ -2,14 +2,19 @@ package org.quorate.simulate.whatif.impact;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Bundle;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.simulate.whatif.event.Prose;
+import org.quorate.simulate.whatif.state.ClusterCondition;
+import org.quorate.text.Names;
 
 /// Defines what a service is: a top-level primitive, group, clone or bundle that users see, however many members and instances it has.
 public final class Services {
@@ -57,6 +62,15 @@ public final class Services {
     /// Returns the names of the services alone.
     public Set<String> names() {
         return names;
+    }
+
+    /// Returns a warning about the members that run in none of these states. A failure cannot stop them, so no impact includes them.
+    public Optional<String> neverRunning(ClusterCondition... states) {
+        List<ActiveMembers> active = Stream.of(states).map(ActiveMembers::in).toList();
+        List<String> idle = units.stream().flatMap(unit -> unit.members().stream())
+                .filter(member -> active.stream().noneMatch(each -> each.runs(member))).toList();
+        return idle.isEmpty() ? Optional.empty()
+                : Optional.of("Stopped even without a failure, and therefore not counted: %s.".formatted(Names.first(idle, Prose.MOST)));
     }
 
     private static Unit unit(Facts facts, Resource resource) {

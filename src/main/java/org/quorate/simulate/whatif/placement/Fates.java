@@ -157,7 +157,7 @@ final class Fates {
         }
         boolean starts = places.get(instance).starts();
         if (from.equals(to)) {
-            return starts || interrupted.containsKey(instance) ? Turn.RESTARTED : Turn.KEPT;
+            return starts || interrupted.containsKey(instance) || losesNamesakeVm(instance, from.get()) ? Turn.RESTARTED : Turn.KEPT;
         }
         boolean isLost = plan.situation().gone().contains(from.get()) && !plan.situation().left().contains(from.get());
         return starts || isLost ? Turn.MOVED : Turn.MIGRATED;
@@ -239,5 +239,11 @@ final class Fates {
                     .orElseGet(() -> well.isPresent() && problem.isTriedForEver(instance) ? new FateReason.StartedInVain(before.get(instance)) : new FateReason.Failed());
         }
         return placed.reason().<FateReason>map(FateReason.Unplaced::new).orElseGet(FateReason.NowhereLeft::new);
+    }
+
+    /// The scheduler knows no container for a guest node that has the name of its VM resource.
+    private boolean losesNamesakeVm(String instance, String node) {
+        return !instance.equals(node) && places.containsKey(node) && places.get(node).starts()
+                && facts.nodes().find(node).filter(each -> each.kind() == Node.Kind.GUEST).isPresent();
     }
 }
