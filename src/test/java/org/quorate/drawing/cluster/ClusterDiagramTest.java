@@ -102,7 +102,7 @@ class ClusterDiagramTest {
     @Test
     void shieldsMarkBrokenLevelsAndNodesWithoutFencing() {
         ClusterDiagram diagram = diagram(
-                Designs.cluster().hosts(3).fence("f", "fence_apc", "node1", "node2").level("node1", 1, "missing").level("node1", 2, "f"));
+                Designs.cluster().hosts(3).fenceAt("f", "fence_apc", "node1", "node2").level("node1", 1, "missing").level("node1", 2, "f"));
         Shield first = diagram.shield(node(diagram, "node1"));
         ClusterDiagram single = diagram(ClusterDesigns.of(1, 1));
 
