@@ -108,6 +108,13 @@ class OneFigureLawTest {
                 .contains("has no quorum", "Quorum: LOST");
     }
 
+    @Test
+    void aRollingUpgradeIsNotHarmlessIfAServiceHangs() {
+        String design = "src/test/resources/cases/synchronous-pair.yaml";
+        assertThat(SimulateAnswer.to(design, "--do", "standby:node2").warnings()).contains("commits-wait");
+        assertThat(Answer.to("simulate", design, "--rolling").code()).isEqualTo(1);
+    }
+
     private static void assertSummaries(String file, int slowest) {
         String sweep = Answer.to("sweep", file).out();
         String report = Answer.to("export", file, "--format", "report").out().replaceAll("<[^>]*>", "");

@@ -63,10 +63,12 @@ public final class RollingReport {
         List<String> noQuorum = update.steps().stream().filter(step -> !step.out().isQuorate()).map(step -> step.node().name()).toList();
         long restarted = update.steps().stream().flatMap(step -> Stream.concat(step.moved().stream(), step.movedBack().stream()))
                 .filter(fate -> fate.turn() != Turn.MIGRATED).map(Fate::resource).distinct().count();
-        return "A rolling upgrade of %s %s and %s.%s".formatted(Count.of(update.steps().size(), "node"),
+        List<String> unusable = update.steps().stream().flatMap(step -> step.unusable().stream()).distinct().toList();
+        return "A rolling upgrade of %s %s and %s%s.%s".formatted(Count.of(update.steps().size(), "node"),
                 noQuorum.isEmpty() ? "keeps quorum" : "loses quorum (without %s)".formatted(Names.listed(noQuorum, NAMED)),
                 stopped.isEmpty() ? "leaves no resource stopped"
                         : "leaves %s stopped for a whole step".formatted(Names.listed(stopped, NAMED)),
+                unusable.isEmpty() ? "" : ", but %s cannot serve clients for a whole step".formatted(Names.listed(unusable, NAMED)),
                 restarted == 0 ? "" : " %s briefly to move.".formatted(Count.of(restarted, "resource stops", "resources stop")));
     }
 
@@ -76,7 +78,8 @@ public final class RollingReport {
                 line("Promoted", step.promoted()), line("Moved when the node returns", step.movedBack())).flatMap(Optional::stream)
                 .toList();
         return Stream.concat(lines.isEmpty() ? Stream.of("No change") : lines.stream(),
-                Stream.of("While this node is upgraded, %s.".formatted(step.meanwhile())).filter(_ -> isVerbose)).toList();
+                Stream.of("While this node is upgraded, %s.".formatted(step.meanwhile()))
+                        .filter(_ -> isVerbose || !step.unusable().isEmpty())).toList();
     }
 
     private static Optional<String> line(String label, List<Fate> fates) {

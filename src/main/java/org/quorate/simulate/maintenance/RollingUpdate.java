@@ -18,6 +18,8 @@ import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
+import org.quorate.simulate.whatif.impact.ImpactStage;
+import org.quorate.simulate.whatif.impact.ServiceResult;
 import org.quorate.simulate.whatif.membership.PartitionOutcome;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
@@ -54,9 +56,10 @@ public record RollingUpdate(List<Step> steps, List<String> cautions) {
     /// @param movedBack   what moves once more when it returns
     /// @param endsQuorum  nodes whose failure in the meantime costs the quorum
     /// @param unfenceable nodes that could not be fenced in the meantime, should they fail
+    /// @param unusable    services that run in the meantime, but hang or have no promoted instance
     public record Step(Node node, Outcome out, Outcome back, List<Fate> moved, List<Fate> promoted, List<Fate> stopped,
             List<Fate> movedBack,
-            List<String> endsQuorum, List<String> unfenceable) {
+            List<String> endsQuorum, List<String> unfenceable, List<String> unusable) {
 
         public Step {
             moved = List.copyOf(moved);
@@ -73,12 +76,13 @@ public record RollingUpdate(List<Step> steps, List<String> cautions) {
                     : endsQuorum.isEmpty() ? "quorum is kept, even if another node fails"
                     : "quorum is kept unless %s also fails"
                             .formatted(endsQuorum.size() == 1 ? endsQuorum.getFirst() : "one of " + Ranges.of(endsQuorum));
-            return quorum + (unfenceable.isEmpty() ? "" : "; %s cannot be fenced".formatted(Ranges.of(unfenceable)));
+            return quorum + (unfenceable.isEmpty() ? "" : "; %s cannot be fenced".formatted(Ranges.of(unfenceable)))
+                    + (unusable.isEmpty() ? "" : "; %s cannot serve clients".formatted(Ranges.of(unusable)));
         }
 
         /// Whether everything goes on.
         public boolean isHarmless() {
-            return goesOn() && stopped.isEmpty();
+            return goesOn() && stopped.isEmpty() && unusable.isEmpty();
         }
 
         private boolean goesOn() {
@@ -154,9 +158,12 @@ public record RollingUpdate(List<Step> steps, List<String> cautions) {
                 }
             }
         }
+        List<String> unusable = ImpactStage.after(whatIf, out).stream()
+                .filter(each -> each.state() == ServiceResult.State.HANGING || each.state() == ServiceResult.State.UNPROMOTED)
+                .map(ServiceResult::name).toList();
         return new Step(node, out, back, changed(out, devices), out.fates(Turn.PROMOTED).toList(),
                 stopped(whatIf, node, before, out).filter(fate -> !devices.contains(fate.resource())).toList(),
-                changed(back, devices), endsQuorum, unfenceable);
+                changed(back, devices), endsQuorum, unfenceable, unusable);
     }
 
     /// A shutdown is planned as if the node were gone. What cannot stop on it shows in a standby, which has the same stops.
