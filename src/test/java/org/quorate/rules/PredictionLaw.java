@@ -37,7 +37,7 @@ final class PredictionLaw {
         WhatIf whatIf = WhatIf.of(facts);
         // a single node has nobody to be fenced by, or to be parted from
         return whatIf.refusal().isPresent() || facts.nodes().all().size() < 2
-                || switch (RULES.check(error.rule()).orElseThrow().coverage()) {
+                || switch (RULES.check(error.rule()).orElseThrow().coverage(facts)) {
                     case FENCING -> failures(facts, whatIf).stream().anyMatch(failure -> !failure.unfenceable().isEmpty());
                     case QUORUM -> failures(facts, whatIf).stream().anyMatch(failure -> !failure.quorate());
                     case DANGER -> facts.nodes().clusterNodes().stream().anyMatch(node ->

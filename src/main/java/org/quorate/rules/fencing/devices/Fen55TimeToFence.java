@@ -55,7 +55,7 @@ final class Fen55TimeToFence implements Rule {
         Map<Optional<Primitive>, WatchdogWait.ShortTimeout> timeouts = new LinkedHashMap<>();
         for (FenceDevice device : facts.fencing().devices()) {
             List<String> alone = List.of(device.name());
-            if (device.enabled() && times.timesOutBeforeMembership(alone)
+            if (facts.fencing().isEnabled() && device.enabled() && times.timesOutBeforeMembership(alone)
                     && problem(facts, device).or(() -> hurried(facts, device)).isEmpty()
                     && facts.nodes().clusterNodes().stream().anyMatch(node -> device.reach(node.name()) != FenceDevice.Reach.NO)) {
                 FenceTimeouts.Limit limit = facts.fenceTimeouts().ofPacemaker(device);
