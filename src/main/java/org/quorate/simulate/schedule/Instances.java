@@ -45,7 +45,7 @@ abstract class Instances {
         for (Rsc instance : instances) {
             if (placed < most && instance.isActive() && instance.provisional && !instance.failed) {
                 int current = work.current(instance);
-                if (work.standing.isAvailable(current) && parent.counts[current] < best && !instance.allocating) {
+                if (work.canKeepOn(current) && parent.counts[current] < best && !instance.allocating) {
                     prepare(parent, instance, all);
                     if (instance.table.at(current) >= 0 && keep(parent, instance, current, most - placed)) {
                         count(parent, current);

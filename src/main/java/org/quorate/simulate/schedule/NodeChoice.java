@@ -1,6 +1,5 @@
 package org.quorate.simulate.schedule;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -53,12 +52,8 @@ final class NodeChoice {
 
     /// The nodes of a table, the best first.
     List<Integer> sorted(Table table, int current) {
-        List<Integer> nodes = new ArrayList<>();
-        for (int node = 0; node < work.nodes; node++) {
-            if (table.at(node) != Scores.ABSENT) {
-                nodes.add(node);
-            }
-        }
+        List<Integer> nodes =
+                work.problem.nodesInNameOrder.stream().map(SchedulerNode::index).filter(node -> table.at(node) != Scores.ABSENT).toList();
         return MergeSort.sorted(nodes, (first, second) -> compare(table, first, second, current));
     }
 
@@ -131,7 +126,7 @@ final class NodeChoice {
     /// a running resource stays where it is if that is no worse than the best, but only where there is something to gain
     private int unlessAtHome(Rsc rsc, int best, int current) {
         boolean ofUniqueClone = rsc.parent != null && rsc.parent.item.variant == Variant.CLONE && rsc.parent.item.unique;
-        if (!ofUniqueClone && rsc.table.at(best) > 0 && work.standing.isAvailable(best) && current >= 0 && work.standing.isAvailable(current)
+        if (!ofUniqueClone && rsc.table.at(best) > 0 && work.standing.isAvailable(best) && current >= 0 && work.canKeepOn(current)
                 && rsc.table.at(current) == rsc.table.at(best)) {
             return current;
         }

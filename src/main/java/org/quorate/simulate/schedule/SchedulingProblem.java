@@ -1,5 +1,6 @@
 package org.quorate.simulate.schedule;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -52,6 +53,7 @@ public final class SchedulingProblem {
     final int[][] capacity;
     /// the rank of each node's name
     final int[] nameOrder;
+    final List<SchedulerNode> nodesInNameOrder;
     /// the connection of each remote and guest node; null: there is none
     final Item[] connections;
     private final Map<String, Item> byId = new HashMap<>();
@@ -85,11 +87,12 @@ public final class SchedulingProblem {
         connections = reading.connections;
         items.forEach(item -> byId.putIfAbsent(item.id, item));
         nameOrder = nameOrder(nodes);
+        nodesInNameOrder = nodes.stream().sorted(Comparator.comparing(SchedulerNode::name, NodeNameOrder::compare)).toList();
         nodes.forEach(node -> nodesByName.putIfAbsent(node.name(), node));
     }
 
     private static int[] nameOrder(List<SchedulerNode> nodes) {
-        List<SchedulerNode> sorted = nodes.stream().sorted(java.util.Comparator.comparing(SchedulerNode::name, ByteOrder.NAMES)).toList();
+        List<SchedulerNode> sorted = nodes.stream().sorted(Comparator.comparing(SchedulerNode::name, ByteOrder.NAMES)).toList();
         int[] order = new int[nodes.size()];
         for (int i = 0; i < order.length; i++) {
             order[sorted.get(i).index()] = i;

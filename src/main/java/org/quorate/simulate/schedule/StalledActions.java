@@ -46,15 +46,23 @@ final class StalledActions {
         return item.variant == Variant.GROUP ? item.children.stream().anyMatch(StalledActions::hasGuest) : item.guestConnection() != null;
     }
 
+    private static boolean isAntiColocation(Colocation colocation) {
+        return colocation.score() <= -Scores.INFINITY && colocation.primaryRole() != Role.PROMOTED
+                && colocation.dependentRole() != Role.PROMOTED;
+    }
+
     /// Anti-colocation orders one resource's stop before the other's start. Between primitives, that applies only on the same node.
     private static boolean ordersOnAllNodes(Colocation colocation) {
-        return colocation.score() <= -Scores.INFINITY && colocation.primaryRole() != Role.PROMOTED
-                && colocation.dependentRole() != Role.PROMOTED
-                && !(colocation.dependent().isPrimitive() && colocation.primary().isPrimitive());
+        return isAntiColocation(colocation) && !(colocation.dependent().isPrimitive() && colocation.primary().isPrimitive());
+    }
+
+    private boolean movesIntoGuest(Rsc rsc) {
+        return rsc.assigned >= 0 && rsc.isActive() && work.standing.isGuest(rsc.assigned) && !feasibility.isHere(rsc);
     }
 
     void block() {
-        if (!work.problem.canLoop && (work.state.hasQuorum() || work.problem.orderings.isEmpty())) {
+        boolean canLoop = work.problem.canLoop || Stream.of(work.rscs).anyMatch(this::movesIntoGuest);
+        if (!canLoop && (work.state.hasQuorum() || work.problem.orderings.isEmpty())) {
             return;
         }
         work.problem.orderings.stream().filter(OrderingLoops::isOfStarts).forEach(this::addOrdering);
@@ -112,14 +120,20 @@ final class StalledActions {
         });
         rsc.item.replicas.stream().filter(replica -> replica.ip() != null).forEach(
                 replica -> link(stops(work.rsc(replica.container())), stops(work.rsc(Objects.requireNonNull(replica.ip())))));
-        rsc.item.thisWith.stream().filter(StalledActions::ordersOnAllNodes).map(each -> work.rsc(each.primary())).forEach(other -> {
-            link(stops(rsc), starts(other));
-            link(stops(other), starts(rsc));
+        rsc.item.thisWith.stream().filter(StalledActions::isAntiColocation).forEach(each -> {
+            addAntiColocation(each, rsc, work.rsc(each.primary()));
+            addAntiColocation(each, work.rsc(each.primary()), rsc);
         });
         if (rsc.item.isPrimitive() && rsc.isActive()) {
             connection(rsc.runningOn[0]).ifPresent(source -> link(stops(rsc), stops(source)));
             // A resource stops only when the node to which it moves is connected.
             connection(rsc.assigned).filter(_ -> !feasibility.isHere(rsc)).ifPresent(target -> link(starts(target), stops(rsc)));
+        }
+    }
+
+    private void addAntiColocation(Colocation colocation, Rsc leaving, Rsc arriving) {
+        if (ordersOnAllNodes(colocation) || (leaving.isActive() && leaving.runningOn[0] == arriving.assigned)) {
+            link(stops(leaving), starts(arriving));
         }
     }
 

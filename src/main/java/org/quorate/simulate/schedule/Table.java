@@ -16,6 +16,7 @@ final class Table {
     private final int[] open;
     private int[] scores;
     private boolean shared;
+    private int generation;
     /// null unless the scores are to be explained
     private @Nullable Ledger ledger;
 
@@ -132,7 +133,13 @@ final class Table {
         shared = true;
         Table copy = new Table(open, scores, true);
         copy.ledger = ledger;
+        copy.generation = generation + 1;
         return copy;
+    }
+
+    /// Returns how many copies led to this table, which [HashOrder] depends on. A resource begins with the first copy.
+    int generation() {
+        return generation;
     }
 
     private void own() {

@@ -161,4 +161,9 @@ final class Work {
         Arrays.fill(filled, value);
         return filled;
     }
+
+    /// Whether Pacemaker tries to keep a resource on its current node. The node's own score counts, which is negative inside a bundle.
+    boolean canKeepOn(int node) {
+        return standing.isAvailable(node) && problem.nodes.get(node).score() >= 0;
+    }
 }

@@ -23,11 +23,26 @@ class ActionAgreementTest {
         assertAgreement(IntStream.of(106, 67, 121, 167, 188, 230, 91));
     }
 
+    @Test
+    void hashTablesThatGrowOrAreCopied() throws IOException, UnclearEventException {
+        assertAgreement(IntStream.of(10_271, 10_487));
+    }
+
+    @Test
+    void antiColocationThatClosesALoopThroughAGuest() throws IOException, UnclearEventException {
+        assertAgreement(IntStream.of(10_050, 10_311));
+    }
+
+    @Test
+    void resourcesThatARulePlacesInsideABundle() throws IOException, UnclearEventException {
+        assertAgreement(IntStream.of(10_363, 10_432));
+    }
+
     /// Debug with other seeds, so that these remain an independent sample.
     @Test
     @Tag("full")
     void fiveHundredRandomClusters() throws IOException, UnclearEventException {
-        assertAgreement(IntStream.rangeClosed(10_001, 10_500));
+        assertAgreement(IntStream.rangeClosed(20_001, 20_500));
     }
 
     private static void assertAgreement(IntStream seeds) throws IOException, UnclearEventException {

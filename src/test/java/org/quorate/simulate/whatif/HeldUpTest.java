@@ -13,8 +13,8 @@ import org.quorate.RealTool;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
 import org.quorate.simulate.schedule.CrmSimulate;
+import org.quorate.simulate.schedule.NodeNameOrder;
 import org.quorate.simulate.whatif.event.UnclearEventException;
-import org.quorate.simulate.whatif.fencing.FencingOrder;
 import org.quorate.simulate.whatif.placement.Engine;
 import org.quorate.simulate.whatif.placement.Turn;
 
@@ -100,7 +100,7 @@ class HeldUpTest {
     @ParameterizedTest
     @CsvSource({"node2, node10, -1", "Node2, node2, 0", "node7, node07, -1", "a, b, -1", "node, node1, -1", "b1, a2, 1", "n99999999999999999999, n100000000000000000000, -1"})
     void nodesTakeTheirTurnsByName(String one, String other, int order) {
-        Comparator<String> names = FencingOrder.BY_NAME;
+        Comparator<String> names = NodeNameOrder::compare;
         assertThat(Integer.signum(names.compare(one, other))).isEqualTo(order);
         assertThat(Integer.signum(names.compare(other, one))).isEqualTo(-order);
     }

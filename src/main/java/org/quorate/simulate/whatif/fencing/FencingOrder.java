@@ -1,6 +1,5 @@
 package org.quorate.simulate.whatif.fencing;
 
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -10,17 +9,14 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Fencing;
 import org.quorate.analysis.Gap;
 import org.quorate.analysis.Node;
+import org.quorate.simulate.schedule.NodeNameOrder;
 import org.quorate.simulate.whatif.fencing.FencingPlan.Duty;
 
 /// Who waits for whose fencing. Unless several nodes may be fenced at a time, they are fenced in the order of their names, each only when the one
 /// before it is done: a node that cannot be fenced keeps all those that come after it from being fenced.
 ///
-/// Source: lib/pacemaker/pcmk_sched_allocate.c (`add_nondc_fencing`), lib/pengine/unpack.c (`pe_create_node`), lib/common/strings.c
-/// (`pcmk__numeric_strcasecmp`); seen on real clusters
+/// Source: lib/pacemaker/pcmk_sched_allocate.c (`add_nondc_fencing`); seen on real clusters
 public final class FencingOrder {
-
-    /// Numbers within names count as numbers, and small letters as capitals.
-    public static final Comparator<String> BY_NAME = FencingOrder::compare;
 
     private final Fencing fencing;
     private final String pacemaker;
@@ -65,7 +61,7 @@ public final class FencingOrder {
             return duties;
         }
         List<Duty> ordered = new ArrayList<>(duties);
-        ordered.sort(Comparator.comparing(duty -> duty.target().name(), BY_NAME));
+        ordered.sort(Comparator.comparing(duty -> duty.target().name(), NodeNameOrder::compare));
         List<Duty> result = new ArrayList<>();
         for (Duty duty : ordered) {
             Optional<Node> before = result.stream().filter(other -> !other.outlook().possible())
@@ -73,37 +69,5 @@ public final class FencingOrder {
             result.add(before.map(duty::behind).orElse(duty));
         }
         return result;
-    }
-
-    private static int compare(String one, String other) {
-        int i = 0;
-        int j = 0;
-        while (i < one.length() && j < other.length()) {
-            int iEnd = digits(one, i);
-            int jEnd = digits(other, j);
-            int order = iEnd > i && jEnd > j ? numbers(one.substring(i, iEnd), other.substring(j, jEnd))
-                    : Character.compare(Character.toLowerCase(one.charAt(i)), Character.toLowerCase(other.charAt(j)));
-            if (order != 0) {
-                return order;
-            }
-            boolean isNumber = iEnd > i && jEnd > j;
-            i = isNumber ? iEnd : i + 1;
-            j = isNumber ? jEnd : j + 1;
-        }
-        return Boolean.compare(i < one.length(), j < other.length());
-    }
-
-    private static int digits(String text, int from) {
-        int end = from;
-        while (end < text.length() && text.charAt(end) >= '0' && text.charAt(end) <= '9') {
-            end++;
-        }
-        return end;
-    }
-
-    /// 7 comes before 07
-    private static int numbers(String one, String other) {
-        int order = new BigInteger(one).compareTo(new BigInteger(other));
-        return order != 0 ? order : Integer.compare(one.length(), other.length());
     }
 }
