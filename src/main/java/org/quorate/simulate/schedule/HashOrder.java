@@ -42,7 +42,8 @@ final class HashOrder {
 
     /// GLib grows a table in place: a node that loses its slot to another is moved next.
     private void grow() {
-        @Nullable SchedulerNode[] unmoved = Arrays.copyOf(slots, 2 * slots.length);
+        @Nullable
+        SchedulerNode[] unmoved = Arrays.copyOf(slots, 2 * slots.length);
         slots = new SchedulerNode[unmoved.length];
         modulus = IntStream.iterate(slots.length, each -> each - 1).filter(HashOrder::isPrime).findFirst().orElseThrow();
         for (int first = 0; first < unmoved.length; first++) {

@@ -15,6 +15,7 @@ final class OrderReading {
 
     private final References references;
     private final List<Ordering> orderings = new ArrayList<>();
+    private final List<Ordering> optional = new ArrayList<>();
 
     OrderReading(References references) {
         this.references = references;
@@ -22,6 +23,11 @@ final class OrderReading {
 
     List<Ordering> orderings() {
         return orderings;
+    }
+
+    /// Returns the optional orderings after one resource's start. They prevent an action only as part of a loop.
+    List<Ordering> optional() {
+        return optional;
     }
 
     void read(XmlElement constraint) {
@@ -67,8 +73,11 @@ final class OrderReading {
         }
         Item item = references.item(first);
         Item after = references.item(then);
+        Ordering ordering = new Ordering(id, List.of(item), action, after, thenAction, symmetrical.orElse(true), minimum(item, constraint));
         if (isMandatory(constraint)) {
-            orderings.add(new Ordering(id, List.of(item), action, after, thenAction, symmetrical.orElse(true), minimum(item, constraint)));
+            orderings.add(ordering);
+        } else if (action == Ordering.Action.START && !"Serialize".equalsIgnoreCase(CibTree.text(constraint, "kind"))) {
+            optional.add(ordering);
         }
     }
 

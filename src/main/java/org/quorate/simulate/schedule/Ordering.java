@@ -2,8 +2,7 @@ package org.quorate.simulate.schedule;
 
 import java.util.List;
 
-/// A mandatory order: `then` needs one of `firsts` (usually there is one). Optional and serializing ones never keep anything
-/// from running and are not listed.
+/// An ordering constraint: `then` waits for one of `firsts` (usually there is one).
 ///
 /// @param symmetrical whether a running `then` is stopped when nothing of `firsts` can run
 /// @param minimum     0: the usual; otherwise so many instances of the first clone must run

@@ -40,6 +40,7 @@ final class ProblemReading {
     final List<Item> top;
     final NodeAttributes attributes;
     final List<Ordering> orderings;
+    final List<Ordering> optionalOrderings;
     final List<TicketUse> tickets;
     final List<Location> locations;
     final Table[] initial;
@@ -102,6 +103,7 @@ final class ProblemReading {
             }
         }
         orderings = orders.orderings();
+        optionalOrderings = orders.optional();
         tickets = ticketReading.uses();
         top.forEach(ColocationReading::implied);
         this.locations = locations.locations();

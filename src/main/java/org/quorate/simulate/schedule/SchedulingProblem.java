@@ -45,6 +45,7 @@ public final class SchedulingProblem {
     final List<Item> top;
     final NodeAttributes attributes;
     final List<Ordering> orderings;
+    final List<Ordering> optionalOrderings;
     final boolean canLoop;
     final List<TicketUse> tickets;
     /// the scores that each item starts with, location constraints included
@@ -79,7 +80,9 @@ public final class SchedulingProblem {
         top = List.copyOf(reading.top);
         attributes = reading.attributes;
         orderings = List.copyOf(reading.orderings);
-        canLoop = !OrderingLoops.among(top, orderings).isEmpty() || StalledActions.canInvolveGuests(items, orderings);
+        optionalOrderings = List.copyOf(reading.optionalOrderings);
+        List<Ordering> allOrderings = Stream.concat(orderings.stream(), optionalOrderings.stream()).toList();
+        canLoop = !OrderingLoops.among(top, allOrderings).isEmpty() || StalledActions.canInvolveGuests(items, allOrderings);
         tickets = List.copyOf(reading.tickets);
         initial = reading.initial;
         toldByAgents = items.stream().flatMap(item -> item.sets.keySet().stream()).collect(Collectors.toUnmodifiableSet());

@@ -66,6 +66,10 @@ final class StalledActions {
             return;
         }
         work.problem.orderings.stream().filter(OrderingLoops::isOfStarts).forEach(this::addOrdering);
+        if (work.state.hasQuorum()) {
+            // An optional ordering does not wait for a stop on an unfenced node.
+            work.problem.optionalOrderings.stream().filter(OrderingLoops::isOfStarts).forEach(this::addOrdering);
+        }
         Stream.of(work.rscs).forEach(this::addImplied);
         List<Step> stalled = new ArrayList<>();
         new KosarajuStrongConnectivityInspector<>(graph).stronglyConnectedSets().stream().filter(set -> set.size() > 1)
@@ -145,8 +149,10 @@ final class StalledActions {
         firsts.forEach(first -> thens.forEach(then -> Graphs.addEdgeWithVertices(graph, first, then)));
     }
 
+    /// The IP addresses of a bundle do not wait for the bundle's start.
     private List<Step> starts(Rsc rsc) {
         return OrderingLoops.instances(rsc).filter(each -> feasibility.runs(each) && restarts.starts(each))
+                .filter(each -> rsc.item.replicas.stream().noneMatch(replica -> replica.ip() == each.item))
                 .map(each -> new Step(each, false)).toList();
     }
 

@@ -38,11 +38,16 @@ class ActionAgreementTest {
         assertAgreement(IntStream.of(10_363, 10_432));
     }
 
+    @Test
+    void addressesOfBundlesInALoop() throws IOException, UnclearEventException {
+        assertAgreement(IntStream.of(20_184));
+    }
+
     /// Debug with other seeds, so that these remain an independent sample.
     @Test
     @Tag("full")
     void fiveHundredRandomClusters() throws IOException, UnclearEventException {
-        assertAgreement(IntStream.rangeClosed(20_001, 20_500));
+        assertAgreement(IntStream.rangeClosed(30_001, 30_500));
     }
 
     private static void assertAgreement(IntStream seeds) throws IOException, UnclearEventException {

@@ -43,6 +43,12 @@ class PlacementAgreementTest {
     }
 
     @Test
+    void findsALoopThroughAnOptionalOrdering(@TempDir Path folder) throws IOException, InterruptedException {
+        RealTool.require("crm_simulate");
+        assertThat(Question.random(262).getFirst().hasConfirmedLoop(folder)).isTrue();
+    }
+
+    @Test
     @Tag("full")
     void placesAThousandRandomClustersAsPacemakerDoes(@TempDir Path folder) throws IOException, InterruptedException {
         assertAgreement(folder, IntStream.rangeClosed(1, 1000));
