@@ -73,11 +73,12 @@ final class Ops04StartFailures implements Rule {
         if (hopeful.isEmpty() && !byDefault) {
             return Stream.empty();
         }
-        return Stream.of(Problem.of("migration-threshold does not apply to failed starts, because start-failure-is-fatal is true.",
+        Problem problem = Problem.of("migration-threshold does not apply to failed starts, because start-failure-is-fatal is true.",
                 hopeful.stream()
                 .map(Resource::id).toList()).withCase("fatal").at("migration-threshold")
-                .because("One failed start bans the resource from that node until a cleanup or failure-timeout.")
-                .choice(Remedy.setProperty("start-failure-is-fatal", "false")));
+                .because("One failed start bans the resource from that node until a cleanup or failure-timeout.");
+        boolean othersWouldNeverFailOver = triedForEver(facts).findAny().isPresent();
+        return Stream.of(othersWouldNeverFailOver ? problem : problem.choice(Remedy.setProperty("start-failure-is-fatal", "false")));
     }
 
     /// What is started where its start has failed, again and again, and nowhere else.
