@@ -56,6 +56,8 @@ public enum Verb {
     TARGET_LIST(2, List.of("single", "binding", "node:vm", "node=vm")),
     /// the address that it routes to its node; only in the built-in catalogue
     ROUTES(1),
+    /// the purpose, ports and hosts of its traffic; only in the built-in catalogue
+    CONNECTS(2, List.of("storage", "connectivity-test")),
     /// the SNMP version that a fence agent uses by default; only in the built-in catalogue
     SNMP(1, List.of("1", "2c", "3", "unset"));
 
@@ -88,6 +90,6 @@ public enum Verb {
 
     /// The verbs of the profile format.
     static List<String> ofProfiles() {
-        return Stream.of(values()).filter(verb -> verb != TARGET_LIST && verb != SNMP && verb != ROUTES).map(Identifiers::of).toList();
+        return Stream.of(values()).filter(verb -> verb != TARGET_LIST && verb != SNMP && verb != ROUTES && verb != CONNECTS).map(Identifiers::of).toList();
     }
 }

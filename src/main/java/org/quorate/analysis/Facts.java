@@ -49,6 +49,10 @@ public final class Facts {
     private final Lazy<FailureDomains> failureDomains;
     private final Lazy<Links> links;
     private final Lazy<FaultTree> faultTree;
+    private final Lazy<Endpoints> endpoints = new Lazy<>(() -> new Endpoints(this));
+    private final Lazy<Flows> flows = new Lazy<>(() -> new Flows(this));
+    private final Lazy<Routes> routes = new Lazy<>(() -> new Routes(this));
+    private final Lazy<Members> members = new Lazy<>(() -> new Members(this));
     private final Lazy<Totem> totem;
     private final Lazy<Capacity> capacity;
     private final Lazy<Colocations> colocations;
@@ -89,8 +93,8 @@ public final class Facts {
         fenceDelays = new Lazy<>(() -> new FenceDelays(topology, version(), fencing(), nodes(), votes(), fencePaths()));
         fenceTimeouts = new Lazy<>(() -> new FenceTimeouts(topology, version(), sbd()));
         fencingMatrix = new Lazy<>(() -> FencingMatrix.of(fencing(), fencePaths(), nodes(), resources(), locations()));
-        links = new Lazy<>(() -> Links.of(topology, software, nodes()));
-        faultTree = new Lazy<>(() -> FaultTreeReading.of(topology, links(), agents));
+        links = new Lazy<>(() -> Links.of(topology, software, this::members));
+        faultTree = new Lazy<>(() -> FaultTreeReading.of(this));
         failureDomains = new Lazy<>(() -> FailureDomains.of(topology, faultTree()));
         totem = new Lazy<>(() -> Totem.of(topology, software));
         capacity = new Lazy<>(() -> Capacity.of(topology, nodes(), resources(), locations()));
@@ -299,6 +303,26 @@ public final class Facts {
     /// Corosync's links and what carries them.
     public Links links() {
         return links.get();
+    }
+
+    /// The objects behind addresses.
+    public Endpoints endpoints() {
+        return endpoints.get();
+    }
+
+    /// Who must reach what.
+    public Flows flows() {
+        return flows.get();
+    }
+
+    /// The paths of flows.
+    public Routes routes() {
+        return routes.get();
+    }
+
+    /// The cluster nodes by number, and their partitions.
+    public Members members() {
+        return members.get();
     }
 
     /// How long corosync takes to notice.

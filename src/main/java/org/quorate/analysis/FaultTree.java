@@ -6,10 +6,13 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.quorate.model.ElementId;
 
 /// What needs what in order to work, by number, so that thousands of failures can be tried.
@@ -24,10 +27,15 @@ public final class FaultTree {
     private final int[][] all;
     private final int[][][] any;
     private final int[][] users;
-    /// what does not work from the start: the link of a machine without a port on the link's network
-    private final BitSet never;
+    private final Lazy<List<NeededRoute>> routes;
+    private final Map<Part, Outage> singleFailures = new ConcurrentHashMap<>();
 
-    FaultTree(Map<Part, Needs> needs) {
+    /// A part that works only while a route is open.
+    record NeededRoute(Part part, Route route) {
+    }
+
+    FaultTree(Map<Part, Needs> needs, Lazy<List<NeededRoute>> routes) {
+        this.routes = routes;
         parts = List.copyOf(needs.keySet());
         index = new HashMap<>();
         parts.forEach(part -> index.put(part, index.size()));
@@ -36,7 +44,6 @@ public final class FaultTree {
         all = new int[parts.size()][];
         any = new int[parts.size()][][];
         users = new int[parts.size()][0];
-        BitSet born = new BitSet();
         for (int i = 0; i < all.length; i++) {
             Needs own = needs.get(parts.get(i));
             all[i] = numbers(own.all());
@@ -45,12 +52,8 @@ public final class FaultTree {
             use(all[i], i);
             for (int[] group : any[i]) {
                 use(group, i);
-                if (group.length == 0) {
-                    born.set(i);
-                }
             }
         }
-        never = spread(born);
     }
 
     /// @param user no lower than those before
@@ -109,26 +112,62 @@ public final class FaultTree {
 
     /// What no longer works when these parts fail, by number, themselves among it.
     public BitSet dead(BitSet failed) {
-        BitSet from = (BitSet) failed.clone();
-        from.or(never);
-        return spread(from);
+        return outage(failed).numbers();
     }
 
     /// What no longer works when these parts fail.
     public Outage outage(BitSet failed) {
-        return new Outage(this, failed, dead(failed), failed.stream().mapToObj(parts::get).toList());
+        return outage(failed, failed.stream().mapToObj(parts::get).toList(), Set.of());
     }
 
     /// @param failed one after the other
     public Outage outage(Collection<Part> failed) {
-        BitSet numbers = new BitSet();
-        failed.forEach(part -> number(part).ifPresent(numbers::set));
-        return new Outage(this, numbers, dead(numbers), List.copyOf(failed));
+        return outage(failed, Set.of());
     }
 
-    /// What does not work even when nothing has failed.
-    BitSet never() {
-        return never;
+    /// The same while some destinations do not answer.
+    public Outage outage(Collection<Part> failed, Set<Unreachable> unreachable) {
+        BitSet numbers = new BitSet();
+        failed.forEach(part -> number(part).ifPresent(numbers::set));
+        return outage(numbers, List.copyOf(failed), unreachable);
+    }
+
+    /// The outage of one part, which is kept.
+    Outage outage(Part failed) {
+        return singleFailures.computeIfAbsent(failed, _ -> outage(List.of(failed)));
+    }
+
+    private Outage outage(BitSet failed, List<Part> order, Set<Unreachable> unreachable) {
+        Map<Part, Route> cutOff = new LinkedHashMap<>();
+        BitSet dead = spread(failed);
+        while (true) {
+            Outage outage = new Outage(this, failed, dead, order, unreachable, cutOff);
+            List<NeededRoute> cut = routes.get().stream().filter(each -> !each.route().isOpen(outage) && outage.works(each.part())).toList();
+            if (cut.isEmpty()) {
+                return outage;
+            }
+            for (NeededRoute each : cut) {
+                cutOff.putIfAbsent(each.part(), each.route());
+                dead.set(index.get(each.part()));
+            }
+            dead = spread(dead);
+        }
+    }
+
+    /// Returns some parts and everything that they need, in the order of the design.
+    List<Part> withInputs(BitSet numbers) {
+        BitSet found = new BitSet();
+        Deque<Integer> open = new ArrayDeque<>(numbers.stream().boxed().toList());
+        while (!open.isEmpty()) {
+            int next = open.remove();
+            if (!found.get(next)) {
+                found.set(next);
+                Arrays.stream(all[next]).forEach(open::add);
+                Arrays.stream(any[next]).flatMapToInt(Arrays::stream).forEach(open::add);
+                routes.get().stream().filter(each -> each.part().equals(parts.get(next))).forEach(each -> each.route().used().forEach(open::add));
+            }
+        }
+        return found.stream().mapToObj(parts::get).toList();
     }
 
     /// What took a part along: of several things that had to fail for that, the last. Empty when it failed by itself, or works.
@@ -137,8 +176,8 @@ public final class FaultTree {
     Optional<Part> cause(Part part, List<Part> failed) {
         int[] causes = new int[parts.size()];
         Arrays.fill(causes, -1);
-        BitSet dead = (BitSet) never.clone();
-        BitSet reached = (BitSet) never.clone();
+        BitSet dead = new BitSet();
+        BitSet reached = new BitSet();
         int[] first = numbers(failed);
         Arrays.stream(first).forEach(reached::set);
         Deque<Integer> open = new ArrayDeque<>();

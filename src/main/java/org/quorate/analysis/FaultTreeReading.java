@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.quorate.agents.AgentDescriptions;
 import org.quorate.analysis.FaultTree.Needs;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.ElementId;
@@ -38,22 +37,31 @@ final class FaultTreeReading {
 
     private final Topology topology;
     private final Links links;
+    private final List<SharedVolume> volumes;
     private final Map<Part, Needs> needs = new LinkedHashMap<>();
 
     private FaultTreeReading(Topology topology, Links links) {
         this.topology = topology;
         this.links = links;
+        volumes = SharedVolume.in(topology);
     }
 
-    static FaultTree of(Topology topology, Links links, AgentDescriptions agents) {
-        FaultTreeReading reading = new FaultTreeReading(topology, links);
+    static FaultTree of(Facts facts) {
+        Topology topology = facts.topology();
+        FaultTreeReading reading = new FaultTreeReading(topology, facts.links());
         topology.all(PhysicalElement.class).forEach(reading::add);
         topology.all(ClusterNode.class).forEach(reading::addNode);
         topology.all(QuorumDevice.class).forEach(device -> reading.all(Part.of(device.id()), device.place().stream()));
         topology.all(Resource.class).forEach(resource -> reading.needs.put(Part.of(resource.id()), Needs.NOTHING));
-        topology.fenceDevices().flatMap(device -> Platform.of(agents.of(device)).stream())
+        topology.fenceDevices().flatMap(device -> Platform.of(facts.agent(device)).stream())
                 .forEach(cloud -> reading.needs.put(cloud.api(), Needs.NOTHING));
-        return new FaultTree(reading.needs);
+        return new FaultTree(reading.needs, new Lazy<>(() -> disks(facts)));
+    }
+
+    /// An unmanaged virtual machine stops working when its host cannot reach its disks.
+    private static List<FaultTree.NeededRoute> disks(Facts facts) {
+        return facts.topology().all(VirtualMachine.class).flatMap(vm -> facts.flows().disks(vm).stream()
+                .map(flow -> new FaultTree.NeededRoute(Part.of(vm.id()), facts.routes().of(flow)))).toList();
     }
 
     private void add(PhysicalElement thing) {
@@ -69,7 +77,8 @@ final class FaultTreeReading {
             case SharedStorage storage -> needs.put(whole, fed(thing.id(), storage.place(), storage.supplies()));
             case Host host -> addHost(host);
             case VirtualMachine vm -> {
-                all(whole, Stream.concat(vm.place().stream(), vm.storage().stream()));
+                needs.put(whole, new Needs(vm.place().stream().map(Part::of).toList(),
+                        SharedVolume.of(vm, volumes, topology).stream().map(volume -> volume.copies().stream().map(Part::of).toList()).toList()));
                 addPorts(vm);
             }
         }
@@ -128,7 +137,7 @@ final class FaultTreeReading {
         if (network.isEmpty()) {
             return Needs.NOTHING;
         }
-        if (machine.isEmpty()) {
+        if (machine.isEmpty() || machine.get().ports().stream().map(Port::network).noneMatch(network.get()::equals)) {
             return new Needs(List.of(Part.switches(network.get())), List.of());
         }
         List<Port> ports = machine.get().ports();

@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jgrapht.Graph;
 import org.jgrapht.alg.clique.BronKerboschCliqueFinder;
@@ -17,11 +18,8 @@ import org.jgrapht.graph.SimpleGraph;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Corosync;
 import org.quorate.model.ElementId;
-import org.quorate.model.Host;
 import org.quorate.model.Machine;
 import org.quorate.model.Numbers;
-import org.quorate.model.Rack;
-import org.quorate.model.Site;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
@@ -37,22 +35,22 @@ public final class Links {
 
     private final Topology topology;
     private final ClusterSoftware software;
-    private final Nodes nodes;
+    private final Supplier<Members> members;
     private final int count;
-    private final List<SiteLink> siteLinks;
+    private final SiteGraph sites;
 
-    private Links(Topology topology, ClusterSoftware software, Nodes nodes, int count) {
+    private Links(Topology topology, ClusterSoftware software, Supplier<Members> members, int count) {
         this.topology = topology;
         this.software = software;
-        this.nodes = nodes;
+        this.members = members;
         this.count = count;
-        this.siteLinks = topology.all(SiteLink.class).filter(link -> !link.from().equals(link.to())).toList();
+        sites = new SiteGraph(topology);
     }
 
-    static Links of(Topology topology, ClusterSoftware software, Nodes nodes) {
+    static Links of(Topology topology, ClusterSoftware software, Supplier<Members> members) {
         int addresses = topology.all(ClusterNode.class).mapToInt(node -> node.addresses().size()).max().orElse(0);
         int numbers = topology.cluster().corosync().links().stream().mapToInt(link -> link.number() + 1).max().orElse(0);
-        return new Links(topology, software, nodes, Math.max(addresses, numbers));
+        return new Links(topology, software, members, Math.max(addresses, numbers));
     }
 
     /// The number of links that the design describes, by addresses or by networks; 0: nothing is said of them.
@@ -111,8 +109,8 @@ public final class Links {
 
     /// The cluster nodes that live, in groups that hear each other; the group with the most votes first.
     public List<Set<Node>> partitions(Outage outage, Votes votes) {
-        Members members = new Members(topology, nodes.clusterNodes(), this, outage.tree());
-        return members.partitions(members.alive(outage.numbers()), outage.numbers(), List.of()).partitions().stream()
+        Members members = this.members.get();
+        return members.partitions(members.alive(outage.numbers()), outage, List.of()).partitions().stream()
                 .<Set<Node>>map(group -> new LinkedHashSet<>(members.nodes(group)))
                 .sorted(Comparator.comparingInt(group -> -group.stream().mapToInt(node -> votes.nodes().getOrDefault(node.name(), 0)).sum())).toList();
     }
@@ -184,25 +182,8 @@ public final class Links {
     ///
     /// @param a a site or what stands in one
     public List<SiteLink> between(Optional<ElementId> a, Optional<ElementId> b) {
-        if (siteLinks.isEmpty()) {
-            return List.of();
-        }
-        Optional<ElementId> from = site(a);
-        Optional<ElementId> to = site(b);
-        if (from.isEmpty() || to.isEmpty() || from.equals(to)) {
-            return List.of();
-        }
-        Set<ElementId> ends = Set.of(from.get(), to.get());
-        return siteLinks.stream().filter(link -> ends.equals(Set.of(link.from(), link.to()))).toList();
-    }
-
-    private Optional<ElementId> site(Optional<ElementId> place) {
-        return topology.find(place, org.quorate.model.Element.class).flatMap(element -> switch (element) {
-            case Site site -> Optional.of(site.id());
-            case Rack rack -> site(rack.site());
-            case Host host -> site(host.place());
-            case VirtualMachine vm -> site(vm.place());
-            default -> Optional.empty();
-        });
+        Optional<ElementId> from = a.flatMap(place -> SiteGraph.site(topology, place));
+        Optional<ElementId> to = b.flatMap(place -> SiteGraph.site(topology, place));
+        return from.isEmpty() || to.isEmpty() ? List.of() : sites.direct(from.get(), to.get());
     }
 }

@@ -4,13 +4,9 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.model.ElementId;
-import org.quorate.model.Machine;
-import org.quorate.model.QuorumDevice;
-import org.quorate.model.Topology;
 
 /// The cluster nodes by number, with what decides whether they live, hear each other and reach the quorum device.
 public final class Members {
@@ -18,33 +14,22 @@ public final class Members {
     private final FaultTree tree;
     private final List<Node> nodes;
     private final int[][] life;
-    private final int[][] links;
-    private final int[][][] between;
-    private final int[][] ports;
-    private final int[] device;
-    private final int[][] toDevice;
+    /// the route of each link from a node to each node before it
+    private final Route[][][] links;
+    /// empty: there is no quorum device
+    private final List<Route> toQnetd;
 
-    public Members(Facts facts) {
-        this(facts.topology(), facts.nodes().clusterNodes(), facts.links(), facts.faultTree());
-    }
-
-    Members(Topology topology, List<Node> nodes, Links corosync, FaultTree tree) {
-        this.tree = tree;
-        this.nodes = nodes;
+    Members(Facts facts) {
+        tree = facts.faultTree();
+        nodes = facts.nodes().clusterNodes();
         life = nodes.stream().map(this::life).toArray(int[][]::new);
-        links = nodes.stream().map(node -> IntStream.range(0, corosync.count())
-                .map(link -> tree.number(Part.link(node.element(), link)).orElse(-1)).toArray()).toArray(int[][]::new);
-        between = new int[nodes.size()][nodes.size()][];
+        links = new Route[nodes.size()][nodes.size()][];
         for (int a = 0; a < nodes.size(); a++) {
-            for (int b = 0; b < nodes.size(); b++) {
-                between[a][b] = wholes(corosync.between(nodes.get(a).machine(), nodes.get(b).machine()).stream().map(org.quorate.model.SiteLink::id));
+            for (int b = 0; b < a; b++) {
+                links[a][b] = facts.flows().membership(nodes.get(a), nodes.get(b)).stream().map(facts.routes()::of).toArray(Route[]::new);
             }
         }
-        Optional<QuorumDevice> quorumDevice = topology.quorumDevice();
-        device = quorumDevice.stream().mapToInt(each -> whole(each.id())).toArray();
-        toDevice = nodes.stream().map(node -> quorumDevice.map(each -> wholes(corosync.between(node.machine(), each.place()).stream()
-                .map(org.quorate.model.SiteLink::id))).orElse(new int[0])).toArray(int[][]::new);
-        ports = nodes.stream().map(node -> ports(topology, node)).toArray(int[][]::new);
+        toQnetd = nodes.stream().flatMap(node -> facts.flows().quorumDevice(node).stream()).map(facts.routes()::of).toList();
     }
 
     private int[] life(Node node) {
@@ -57,12 +42,6 @@ public final class Members {
 
     private int whole(ElementId id) {
         return tree.number(Part.of(id)).orElse(-1);
-    }
-
-    private int[] ports(Topology topology, Node node) {
-        Optional<Machine> machine = topology.find(node.machine(), Machine.class);
-        return machine.stream().flatMapToInt(own -> IntStream.rangeClosed(1, own.ports().size())
-                .map(number -> tree.number(Part.port(own.id(), number)).orElse(-1))).toArray();
     }
 
     public Node node(int number) {
@@ -93,16 +72,17 @@ public final class Members {
     }
 
     /// @param groups into which the network is parted besides; none: it is not
-    public Links.Partitions partitions(BitSet up, BitSet dead, List<BitSet> groups) {
-        return Links.partitions(up, (a, b) -> hear(a, b, dead) && sameGroup(a, b, groups));
+    public Links.Partitions partitions(BitSet up, Outage outage, List<BitSet> groups) {
+        return Links.partitions(up, (a, b) -> hear(a, b, outage) && sameGroup(a, b, groups));
     }
 
-    private boolean hear(int a, int b, BitSet dead) {
-        boolean link = links[a].length == 0;
-        for (int i = 0; i < links[a].length && !link; i++) {
-            link = !dead.get(links[a][i]) && !dead.get(links[b][i]);
+    private boolean hear(int a, int b, Outage outage) {
+        for (Route link : links[Math.max(a, b)][Math.min(a, b)]) {
+            if (link.isOpen(outage)) {
+                return true;
+            }
         }
-        return link && isOneAlive(between[a][b], dead);
+        return false;
     }
 
     private static boolean sameGroup(int a, int b, List<BitSet> groups) {
@@ -115,10 +95,10 @@ public final class Members {
     }
 
     /// Those that reach the quorum device's host.
-    public BitSet toQnetd(BitSet up, BitSet dead) {
+    public BitSet toQnetd(BitSet up, Outage outage) {
         BitSet reaching = new BitSet();
-        if (device.length > 0 && !anyDead(device, dead)) {
-            up.stream().filter(i -> isOneAlive(toDevice[i], dead) && isOneAlive(ports[i], dead)).forEach(reaching::set);
+        if (!toQnetd.isEmpty()) {
+            up.stream().filter(i -> toQnetd.get(i).isOpen(outage)).forEach(reaching::set);
         }
         return reaching;
     }
@@ -130,14 +110,6 @@ public final class Members {
             }
         }
         return false;
-    }
-
-    private static boolean isOneAlive(int[] parts, BitSet dead) {
-        boolean alive = parts.length == 0;
-        for (int part : parts) {
-            alive |= !dead.get(part);
-        }
-        return alive;
     }
 
     /// In words of the memberships, for groups of names.

@@ -4,6 +4,7 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -20,9 +21,14 @@ public final class Outage {
     private final BitSet failed;
     private final BitSet dead;
     private final List<Part> order;
+    private final Set<Unreachable> unreachable;
+    private final Map<Part, Route> cutOff;
 
     /// @param order what failed by itself, one after the other
-    Outage(FaultTree tree, BitSet failed, BitSet dead, List<Part> order) {
+    /// @param cutOff the parts that are down because a route is cut
+    Outage(FaultTree tree, BitSet failed, BitSet dead, List<Part> order, Set<Unreachable> unreachable, Map<Part, Route> cutOff) {
+        this.unreachable = unreachable;
+        this.cutOff = cutOff;
         this.tree = tree;
         this.failed = failed;
         this.dead = dead;
@@ -52,10 +58,7 @@ public final class Outage {
 
     /// Everything that no longer works and can fail by itself, in the order of the design.
     public List<Part> deadParts() {
-        BitSet lost = (BitSet) dead.clone();
-        lost.andNot(tree.never());
-        lost.or(failed);
-        return parts(lost);
+        return parts(dead);
     }
 
     private List<Part> parts(BitSet numbers) {
@@ -74,7 +77,10 @@ public final class Outage {
 
     /// What took a part along; empty when it failed by itself or works.
     public Optional<Part> cause(Part part) {
-        Optional<Part> cause = tree.cause(part, order);
+        if (cutOff.containsKey(part)) {
+            return cutOff.get(part).state(this).cutBy().stream().filter(each -> !works(each) && !cutOff.containsKey(each)).findFirst();
+        }
+        Optional<Part> cause = tree.cause(part, Stream.concat(order.stream(), cutOff.keySet().stream()).toList());
         return cause.isEmpty() || cause.get().canFail() ? cause : cause(cause.get());
     }
 
@@ -94,7 +100,15 @@ public final class Outage {
         return works(node.element()) && works(node.machine());
     }
 
-    FaultTree tree() {
-        return tree;
+    /// The destinations that do not answer.
+    public Set<Unreachable> unreachable() {
+        return unreachable;
+    }
+
+    /// Whether a part of a path passes traffic. A port or link counts only with its own failure, because the path lists its switch.
+    boolean forwards(Part part) {
+        OptionalInt number = tree.number(part);
+        boolean isPort = part.aspect() == Part.Aspect.PORT || part.aspect() == Part.Aspect.LINK;
+        return number.isEmpty() || !(isPort ? failed : dead).get(number.getAsInt());
     }
 }

@@ -1,5 +1,6 @@
 package org.quorate.analysis;
 
+import org.jspecify.annotations.Nullable;
 import org.quorate.model.ElementId;
 
 /// Something that can fail: an element, or a part of one that has no id of its own.
@@ -78,5 +79,16 @@ public record Part(ElementId element, Aspect aspect, int number) {
             case CONTROLLER, POWER, SWITCHES -> "/" + aspect.word();
             case SUPPLY, PORT, LINK -> "/" + aspect.word() + number;
         };
+    }
+
+    /// Paths look up many parts, and the quick compiler does not inline a record's generated `equals` and `hashCode`.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Part part && aspect == part.aspect && number == part.number && element.equals(part.element);
+    }
+
+    @Override
+    public int hashCode() {
+        return (element.hashCode() * 31 + aspect.ordinal()) * 31 + number;
     }
 }

@@ -49,7 +49,7 @@ public final class StorageUse {
                 .isPresent();
     }
 
-    private Stream<String> devices(Primitive primitive) {
+    Stream<String> devices(Primitive primitive) {
         return Stream.concat(primitive.parameter("device").stream(), facts.agent(primitive).owned(Asset.DEVICE));
     }
 

@@ -46,7 +46,8 @@ final class PhysicalForms {
     static final RecordForm<SiteLink> SITE_LINK = RecordForm.element(SiteLink.class, "name", "The connection between two sites.",
             Field.required("from", Forms.reference(Site.class), "One site."),
             Field.required("to", Forms.reference(Site.class), "The other site."),
-            Field.optional("roundTrip", Forms.NUMBER, "The round-trip time in milliseconds."));
+            Field.optional("roundTrip", Forms.NUMBER, "The round-trip time in milliseconds."),
+            Field.list("networks", Forms.reference(Network.class), "The networks that the link carries. Default: all.").since(4));
 
     static final RecordForm<Rack> RACK = RecordForm.element(Rack.class, "name", "A rack.",
             Field.optional("site", Forms.reference(Site.class), "The site where the rack is located."));
@@ -75,6 +76,8 @@ final class PhysicalForms {
     static final RecordForm<Switch> SWITCH = RecordForm.element(Switch.class, "name", "A network switch.",
             Field.optional("place", PLACE, "The rack or site where the object is located."),
             Field.list("networks", Forms.reference(Network.class), "The networks that the switch carries."),
+            Field.list("uplinks", Forms.reference(Switch.class),
+                    "The switches that this switch is connected to. Switches without uplinks are connected to each other.").since(4),
             SUPPLIES);
 
     private static final RecordForm<ManagementController> CONTROLLER = RecordForm.of(ManagementController.class, "a BMC",
@@ -107,10 +110,13 @@ final class PhysicalForms {
             Field.required("name", Forms.TEXT, "The name."),
             Field.optional("device", Forms.TEXT, "The device path on the hosts. SBD disks are matched by this path."),
             Field.optional("size", Forms.size("GiB"), "The size, in GiB."),
-            Field.list("users", Forms.reference(Machine.class), "The hosts and virtual machines that can access the volume. Default: all."));
+            Field.list("users", Forms.reference(Machine.class), "The hosts and virtual machines that can access the volume. Default: all."),
+            Field.list("mirrors", Forms.reference(SharedStorage.class),
+                    "The other storages that hold a copy of the volume. Any reachable copy serves.").since(4));
 
     static final RecordForm<SharedStorage> STORAGE = RecordForm.element(SharedStorage.class, "name", "Storage that several hosts share.",
-            Field.optional("place", PLACE, "The rack or site where the object is located."),
+            Field.optional("place", Forms.reference(Rack.class, Site.class, Machine.class),
+                    "The rack or site where the storage is located, or the host or virtual machine that serves it."),
             Field.optional("protocol", Forms.TEXT, "The protocol, such as iSCSI, FC or NFS."),
             Field.list("luns", LUN, "The volumes."),
             SUPPLIES, PORTS);

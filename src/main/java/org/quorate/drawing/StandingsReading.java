@@ -111,7 +111,7 @@ public final class StandingsReading {
     }
 
     private void devices(Outcome now) {
-        Outage outage = facts.faultTree().outage(now.after().failed());
+        Outage outage = now.after().outage(facts);
         facts.fenceAvailability().broken(outage).forEach(device -> arrangement.show(device.primitive().id())
                 .filter(placed -> placed.kind() == Box.Kind.FENCE_DEVICE)
                 .ifPresent(placed -> states.putIfAbsent(placed.id(), new Standing(State.DEAD, "cannot work"))));

@@ -21,6 +21,7 @@ record EventEffects(Facts facts, Hardware hardware, ResourceStandIns resources) 
     List<NodeCommand> apply(Event event) {
         List<NodeCommand> commands = new ArrayList<>();
         switch (event) {
+            case Event.Reachability _ -> throw new IllegalArgumentException("The lab does not support this event.");
             case Event.Fail(Part part) -> hardware.fail(part);
             case Event.Crash(Part part, Optional<String> node) -> crash(part, node, commands);
             case Event.Return(Part part) -> restore(part, commands);

@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /// Storage that several machines reach.
 ///
-/// @param place    the [Rack] or [Site] it stands in
+/// @param place    the [Rack] or [Site] it stands in, or the [Machine] that serves it
 /// @param protocol `iSCSI`, `FC`, `NFS` ...
 public record SharedStorage(ElementId id, String name, Optional<ElementId> place, Optional<String> protocol, List<Lun> luns,
                             List<PowerSupply> supplies, List<Port> ports) implements Equipment {
@@ -21,14 +21,21 @@ public record SharedStorage(ElementId id, String name, Optional<ElementId> place
     /// @param device the path under which machines see it; an SBD disk is recognised by it
     /// @param size   in GiB
     /// @param users  the machines that see it; empty: all
-    public record Lun(String name, Optional<String> device, Optional<Integer> size, List<ElementId> users) {
+    /// @param mirrors the other storages that hold a copy of it
+    public record Lun(String name, Optional<String> device, Optional<Integer> size, List<ElementId> users, List<ElementId> mirrors) {
 
         public Lun {
             users = List.copyOf(users);
+            mirrors = List.copyOf(mirrors);
+        }
+
+        /// A volume without mirrors. This constructor is part of the released rule API.
+        public Lun(String name, Optional<String> device, Optional<Integer> size, List<ElementId> users) {
+            this(name, device, size, users, List.of());
         }
 
         public Lun withUsers(List<ElementId> newUsers) {
-            return new Lun(name, device, size, newUsers);
+            return new Lun(name, device, size, newUsers, mirrors);
         }
     }
 

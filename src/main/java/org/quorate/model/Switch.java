@@ -5,25 +5,37 @@ import java.util.Optional;
 
 /// @param place    the [Rack] or [Site] it stands in
 /// @param networks the [Network]s it carries
+/// @param uplinks  the switches that it is connected to; empty: all others that name none
 public record Switch(ElementId id, String name, Optional<ElementId> place, List<ElementId> networks,
-                     List<PowerSupply> supplies) implements Equipment {
+                     List<PowerSupply> supplies, List<ElementId> uplinks) implements Equipment {
 
     public Switch {
         networks = List.copyOf(networks);
         supplies = List.copyOf(supplies);
+        uplinks = List.copyOf(uplinks);
+    }
+
+    /// A switch without uplinks. This constructor is part of the released rule API.
+    public Switch(ElementId id, String name, Optional<ElementId> place, List<ElementId> networks, List<PowerSupply> supplies) {
+        this(id, name, place, networks, supplies, List.of());
+    }
+
+    /// Whether it lists this network, or none.
+    public boolean carries(ElementId network) {
+        return networks.isEmpty() || networks.contains(network);
     }
 
     @Override
     public Switch withPlace(Optional<ElementId> newPlace) {
-        return new Switch(id, name, newPlace, networks, supplies);
+        return new Switch(id, name, newPlace, networks, supplies, uplinks);
     }
 
     public Switch withNetworks(List<ElementId> newNetworks) {
-        return new Switch(id, name, place, newNetworks, supplies);
+        return new Switch(id, name, place, newNetworks, supplies, uplinks);
     }
 
     @Override
     public Switch withSupplies(List<PowerSupply> newSupplies) {
-        return new Switch(id, name, place, networks, newSupplies);
+        return new Switch(id, name, place, networks, newSupplies, uplinks);
     }
 }

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.CloudZones;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
+import org.quorate.analysis.Unreachable;
 import org.quorate.model.Element;
 import org.quorate.model.Host;
 import org.quorate.model.PowerFeed;
@@ -62,6 +63,8 @@ final class FailureInjection {
             case Event.Return(Part part) -> restore(part, earlier);
             case Event.Cut(String resource, String node, boolean on) -> List.of(Deed.byHand(
                     "%s the replication port of %s in the firewall of %s.".formatted(on ? "Block" : "Unblock", resource, node)));
+            case Event.Reachability(Unreachable(String address, var node), boolean isLost) -> List.of(Deed.byHand(
+                    "%s all traffic to %s in the firewall of %s.".formatted(isLost ? "Block" : "Unblock", address, node.orElse("each node"))));
             case Event.StartFails _, Event.StopFails _ ->
                     List.of(Deed.byHand("Cause this failure manually: " + review.whatIf().words().phrase(event) + "."));
         };

@@ -52,7 +52,7 @@ public final class ClusterDiagram implements LaidOut {
         this.step = step;
         source = step.isPresent() ? Connections.Source.WHAT_IF : Connections.of(facts).source();
         List<ShownNode> nodes = step.map(ShownNodes::at).orElseGet(() -> ShownNodes.of(facts, findings));
-        Optional<Outage> outage = step.map(now -> now.facts().faultTree().outage(now.outcome().after().failed()));
+        Optional<Outage> outage = step.map(now -> now.outcome().after().outage(now.facts()));
         List<CorosyncLink> corosync = CorosyncLink.of(facts, outage);
         layout = ClusterLayout.of(ClusterOutline.of(facts, nodes, choices), corosync.size(), boxWidth(facts, nodes));
         links = new LinkLines(corosync, layout);

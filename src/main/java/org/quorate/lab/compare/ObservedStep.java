@@ -75,7 +75,7 @@ public record ObservedStep(Facts facts, List<Outcome> past, Outcome predicted, L
                 nodes(node -> node.isPowered() && node.status() == NodeStatus.MAINTENANCE), model.tickets(), model.split(), stuck,
                 nodes(node -> node.isPowered() && facts.nodes().find(node.name()).filter(Node::isClusterNode).isPresent()), votes,
                 model.running(),
-                placement, Set.of(), Map.of(), model.former(), model.replication());
+                placement, Set.of(), Map.of(), model.former(), model.replication(), state.outage().unreachable());
     }
 
     /// Whether a node was fenced or shut down, and has not joined again.

@@ -32,7 +32,7 @@ public final class ShownNodes {
     private ShownNodes(Snapshot step) {
         this.step = step;
         ClusterCondition after = step.outcome().after();
-        outage = step.facts().faultTree().outage(after.failed());
+        outage = after.outage(step.facts());
         step.runs().forEach(run -> runs.put(run.fate().instance(), run));
         step.past().stream().flatMap(outcome -> outcome.fenced().stream())
                 .filter(each -> after.down().contains(each.node()) || after.stuck().contains(each.node()))

@@ -43,10 +43,10 @@ public final class QuorumOutlook {
 
     /// After an outage, with the same membership as in predictions.
     public VoteState after(Outage outage) {
-        Members members = facts.keep(Members.class, "", () -> new Members(facts));
+        Members members = facts.members();
         BitSet down = outage.numbers();
         BitSet up = members.alive(down);
-        return next(Partitioning.of(members, members.partitions(up, down, List.of()).partitions(), members.toQnetd(up, down)));
+        return next(Partitioning.of(members, members.partitions(up, outage, List.of()).partitions(), members.toQnetd(up, outage)));
     }
 
     /// After cluster nodes are lost, and nothing else.

@@ -79,7 +79,7 @@ public final class WhatIf {
         this.problem = problem;
         words = new EventWords(facts, Names.of(facts.topology().elements()));
         order = new FencingOrder(facts);
-        Members members = new Members(facts);
+        Members members = facts.members();
         Upkeep upkeep = new Upkeep(facts);
         outageStage = new OutageStage(facts, upkeep);
         membershipStage = new MembershipStage(members);
@@ -121,7 +121,7 @@ public final class WhatIf {
         up.removeAll(present.off());
         return new ClusterCondition(Set.of(), present.off(), present.standby(), present.maintenance(), present.granted(), List.of(), Set.of(), up,
                 VoteState.running(VoteRules.of(facts)).without(present.off()), present.start().state(), placement(present.start().assignment().places()),
-                Set.of(), Map.of(), Set.of(), Replication.at(facts, present.start().state()));
+                Set.of(), Map.of(), Set.of(), Replication.at(facts, present.start().state()), Set.of());
     }
 
     private ClusterCondition start(Startup startup) {
@@ -136,7 +136,7 @@ public final class WhatIf {
             }
         });
         return new ClusterCondition(Set.of(), Set.of(), standby, maintenance, Set.of(), List.of(), Set.of(), names(facts.nodes().clusterNodes()), VoteState.running(VoteRules.of(facts)),
-                startup.state(), placement(startup.assignment().places()), Set.of(), Map.of(), Set.of(), Replication.at(facts, startup.state()));
+                startup.state(), placement(startup.assignment().places()), Set.of(), Map.of(), Set.of(), Replication.at(facts, startup.state()), Set.of());
     }
 
     private static Map<String, String> placement(Map<String, Placed> places) {

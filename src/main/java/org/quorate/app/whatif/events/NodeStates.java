@@ -27,7 +27,7 @@ record NodeStates(Facts facts, ClusterCondition condition) {
 
     /// Whether it was shut down or fenced and can come back, because its machine works.
     boolean canReturn(Node node) {
-        return condition.down().contains(node.name()) && facts.faultTree().outage(condition.failed()).works(node);
+        return condition.down().contains(node.name()) && condition.outage(facts).works(node);
     }
 
     boolean hasFailed(Part part) {

@@ -6,6 +6,8 @@ import java.util.Set;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.ReplicaSet;
+import org.quorate.analysis.Unreachable;
+import org.quorate.model.Topology;
 
 /// Something that happens to the cluster.
 public sealed interface Event {
@@ -57,6 +59,22 @@ public sealed interface Event {
 
         public boolean affects(Facts facts, ReplicaSet set) {
             return facts.resources().find(resource).stream().flatMap(facts.resources()::primitives).anyMatch(set.resource()::equals);
+        }
+    }
+
+    /// A destination stops answering, or answers again.
+    record Reachability(Unreachable destination, boolean isLost) implements Event {
+
+        /// Updates the unreachable destinations. A return without a node applies to all nodes.
+        public static void apply(Event event, Topology topology, Set<Unreachable> unreachable) {
+            switch (event) {
+                case Reachability(Unreachable lost, boolean isLost) when isLost -> unreachable.add(lost);
+                case Reachability(Unreachable back, _) ->
+                        unreachable.removeIf(each -> back.node().isEmpty() ? each.address().equals(back.address()) : each.equals(back));
+                case Return(Part part) -> topology.find(part.element())
+                        .ifPresent(back -> unreachable.removeIf(each -> each.address().equalsIgnoreCase(back.name())));
+                default -> { }
+            }
         }
     }
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Part;
+import org.quorate.analysis.Unreachable;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Elements;
@@ -34,6 +35,8 @@ final class EventPhrases {
             case Event.Split(List<Set<String>> groups) -> "a network split separates " + groups.stream().map(group -> org.quorate.text.Names.listed(List.copyOf(group), Prose.MOST))
                     .collect(Collectors.joining(" from "));
             case Event.Cut(String resource, String node, boolean on) -> "the replication of %s on %s is %s".formatted(resource, node, on ? "cut" : "restored");
+            case Event.Reachability(Unreachable(String address, var node), boolean isLost) ->
+                    address + (isLost ? " becomes unreachable" : " is reachable again") + node.map(" from "::concat).orElse("");
             case Event.Join() -> "the network split ends";
         };
     }

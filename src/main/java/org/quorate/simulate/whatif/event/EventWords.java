@@ -6,10 +6,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.quorate.analysis.Addresses;
+import org.quorate.analysis.Endpoint;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.ReplicaSet;
+import org.quorate.analysis.Unreachable;
 import org.quorate.finding.Similar;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
@@ -23,7 +26,7 @@ import org.quorate.model.TicketConstraint;
 public final class EventWords {
 
     private static final List<String> VERBS = List.of("fail", "crash", "return", "standby", "unstandby", "maintenance", "unmaintenance", "shutdown",
-            "grant", "revoke", "start-fails", "stop-fails", "cut", "uncut", "split", "join");
+            "grant", "revoke", "start-fails", "stop-fails", "cut", "uncut", "unreachable", "split", "join");
 
     private final Facts facts;
     private final PartWords parts;
@@ -71,7 +74,8 @@ public final class EventWords {
         return switch (verb) {
             case "fail" -> new Event.Fail(part(object));
             case "crash" -> crash(object);
-            case "return" -> new Event.Return(part(object));
+            case "return" -> returning(object);
+            case "unreachable" -> new Event.Reachability(destination(object), true);
             case "standby", "unstandby" -> new Event.Standby(node(object), verb.equals("standby"));
             case "maintenance", "unmaintenance" -> new Event.Maintenance(node(object), verb.equals("maintenance"));
             case "shutdown" -> new Event.Shutdown(clusterNode(object));
@@ -87,6 +91,33 @@ public final class EventWords {
     /// @throws UnclearEventException if nothing that can fail, or more than one thing, is called that
     public Part part(String name) throws UnclearEventException {
         return parts.part(name);
+    }
+
+    private Event returning(String text) throws UnclearEventException {
+        try {
+            return new Event.Return(part(text));
+        } catch (UnclearEventException noPart) {
+            if (!text.contains("@") && !Addresses.isNumeric(text) && !destinations().contains(Addresses.plain(text))) {
+                throw noPart;
+            }
+            return new Event.Reachability(destination(text), false);
+        }
+    }
+
+    private Unreachable destination(String text) throws UnclearEventException {
+        int at = text.lastIndexOf('@');
+        Unreachable destination = at < 0 ? new Unreachable(text, Optional.empty())
+                : new Unreachable(text.substring(0, at), Optional.of(node(text.substring(at + 1))));
+        List<String> known = destinations();
+        if (!known.contains(destination.address())) {
+            throw new UnclearEventException("No node connects to %s.%s To list the destinations, use export --format flows."
+                    .formatted(destination.address(), Similar.hint(destination.address(), known)));
+        }
+        return destination;
+    }
+
+    private List<String> destinations() {
+        return facts.flows().all().flatMap(flow -> flow.destinations().stream()).distinct().flatMap(Endpoint::names).distinct().toList();
     }
 
     private Event crash(String text) throws UnclearEventException {
@@ -207,6 +238,7 @@ public final class EventWords {
             case Event.StopFails(String resource) -> "stop-fails:" + resource;
             case Event.Split(List<Set<String>> groups) -> groups.stream().map(group -> String.join("+", group)).collect(Collectors.joining("/", "split:", ""));
             case Event.Cut(String resource, String node, boolean on) -> "%s:%s@%s".formatted(on ? "cut" : "uncut", resource, node);
+            case Event.Reachability(Unreachable destination, boolean isLost) -> (isLost ? "unreachable:" : "return:") + destination.words();
             case Event.Join() -> "join";
         };
     }

@@ -54,8 +54,8 @@ final class LostRedundancy {
         this.facts = facts;
         this.before = before;
         this.outcome = outcome;
-        healthy = facts.faultTree().outage(before.failed());
-        outage = facts.faultTree().outage(outcome.after().failed());
+        healthy = before.outage(facts);
+        outage = outcome.after().outage(facts);
     }
 
     List<String> sentences() {

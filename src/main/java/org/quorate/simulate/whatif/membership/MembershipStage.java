@@ -35,8 +35,8 @@ public final class MembershipStage {
         BitSet up = members.alive(down);
         up.andNot(members.numbers(before.down()));
         up.andNot(members.numbers(failures.left()));
-        Links.Partitions groups = members.partitions(up, down, members.groups(before.split()));
-        Counted votes = count(before.votes(), groups.partitions(), members.toQnetd(up, down), failures.left());
+        Links.Partitions groups = members.partitions(up, failures.outage(), members.groups(before.split()));
+        Counted votes = count(before.votes(), groups.partitions(), members.toQnetd(up, failures.outage()), failures.left());
         return new Membership(up, groups.partitions(), groups.stable(), votes.state(), votes.partitions());
     }
 

@@ -12,6 +12,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
+import org.quorate.analysis.Unreachable;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Host;
@@ -67,7 +68,9 @@ final class Happenings {
         FailedOperations operations = new FailedOperations(facts, before, failed, standby);
         operations.crash(crashed);
         Replication replication = before.replication();
+        Set<Unreachable> unreachable = new LinkedHashSet<>(before.unreachable());
         for (Event event : events) {
+            Event.Reachability.apply(event, facts.topology(), unreachable);
             switch (event) {
                 case Event.Fail(Part part) -> failed.add(part);
                 case Event.Crash(Part part, var _) -> {
@@ -105,10 +108,10 @@ final class Happenings {
                 case Event.Join _ -> split.clear();
                 case Event.StartFails start -> operations.start(start);
                 case Event.StopFails stop -> operations.stop(stop);
-                case Event.Shutdown _ -> { }
+                case Event.Shutdown _, Event.Reachability _ -> { }
             }
         }
-        return new ClusterCondition(failed, down, standby, maintenance, tickets, split, stuck(before, down), before.up(), before.votes().without(before.down()), operations.running(), before.placement(), silent, owed, former, replication);
+        return new ClusterCondition(failed, down, standby, maintenance, tickets, split, stuck(before, down), before.up(), before.votes().without(before.down()), operations.running(), before.placement(), silent, owed, former, replication, unreachable);
     }
 
     /// The first node of a cluster that was down altogether knows nothing of the others, and takes those that stay away for lost.

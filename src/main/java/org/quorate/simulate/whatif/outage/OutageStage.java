@@ -28,7 +28,7 @@ public final class OutageStage {
     public Failures after(ClusterCondition before, List<Event> events) {
         Set<String> crashed = crashed(before, events);
         ClusterCondition changed = happenings.after(before, events, crashed);
-        Outage outage = facts.faultTree().outage(changed.failed());
+        Outage outage = changed.outage(facts);
         Map<String, String> unstoppable = new LinkedHashMap<>(changed.owed());
         unstoppable.putAll(FailedOperations.fenced(facts, before, events, crashed));
         crashed.addAll(upkeep.machinesOf(unstoppable.keySet()));

@@ -5,7 +5,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
+import org.quorate.analysis.Unreachable;
 import org.quorate.simulate.quorum.VoteState;
 import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.whatif.WhatIf;
@@ -27,9 +30,10 @@ import org.quorate.simulate.whatif.WhatIf;
 /// @param owed        nodes that live and could not be fenced for what has failed on them, with its resource
 /// @param former      where a database was the primary, and does not start by itself
 /// @param replication the state of the replicas
+/// @param unreachable the destinations that do not answer
 public record ClusterCondition(Set<Part> failed, Set<String> down, Set<String> standby, Set<String> maintenance, Set<String> tickets,
                                List<Set<String>> split, Set<String> stuck, Set<String> up, VoteState votes, ClusterState running, Map<String, String> placement, Set<String> silent,
-                               Map<String, String> owed, Set<FormerPrimary> former, Replication replication) {
+                               Map<String, String> owed, Set<FormerPrimary> former, Replication replication, Set<Unreachable> unreachable) {
 
     public ClusterCondition {
         failed = ordered(failed);
@@ -42,6 +46,7 @@ public record ClusterCondition(Set<Part> failed, Set<String> down, Set<String> s
         up = ordered(up);
         silent = ordered(silent);
         former = ordered(former);
+        unreachable = ordered(unreachable);
         owed = Map.copyOf(owed);
         placement = Collections.unmodifiableMap(new java.util.LinkedHashMap<>(placement));
     }
@@ -52,6 +57,10 @@ public record ClusterCondition(Set<Part> failed, Set<String> down, Set<String> s
         Set<String> members = new LinkedHashSet<>(up);
         members.removeIf(name -> running.node(name).isOff());
         return members;
+    }
+
+    public Outage outage(Facts facts) {
+        return facts.faultTree().outage(failed, unreachable);
     }
 
     /// What the scheduler calls an instance of the placement.

@@ -82,7 +82,7 @@ public final class Timeline {
             case Event.StartFails(String resource, String _) -> facts.resources().find(resource).map(Resource::id).stream();
             case Event.StopFails(String resource) -> facts.resources().find(resource).map(Resource::id).stream();
             case Event.Cut cut -> facts.resources().find(cut.resource()).map(Resource::id).stream();
-            case Event.Ticket _, Event.Split _, Event.Join _ -> Stream.empty();
+            case Event.Ticket _, Event.Split _, Event.Join _, Event.Reachability _ -> Stream.empty();
         }).toList();
         String what = events.stream().map(words::phrase).collect(Collectors.joining(", "));
         return new TimelineStep(Kind.EVENT, Lane.EVENTS, Ending.DONE, 0, 0, 0, what, what + end, elements, "");

@@ -1,0 +1,132 @@
+package org.quorate.analysis;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.quorate.address.Subnet;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.Host;
+import org.quorate.model.Machine;
+import org.quorate.model.ManagementController;
+import org.quorate.model.Network;
+import org.quorate.model.Pdu;
+import org.quorate.model.Port;
+import org.quorate.model.Primitive;
+import org.quorate.model.SharedStorage;
+import org.quorate.model.Topology;
+import org.quorate.model.VirtualMachine;
+
+/// Converts the objects and addresses of a design to [Endpoint]s.
+public final class Endpoints {
+
+    private final Facts facts;
+    private final Topology topology;
+    private final Lazy<AddressBook> addressBook;
+    private final Map<ElementId, Primitive> managers = new HashMap<>();
+    private final Map<ElementId, Subnet> subnets = new LinkedHashMap<>();
+    private final Map<Node, Endpoint> nodes = new ConcurrentHashMap<>();
+
+    Endpoints(Facts facts) {
+        this.facts = facts;
+        topology = facts.topology();
+        addressBook = new Lazy<>(() -> new AddressBook(facts));
+        topology.all(Primitive.class).filter(each -> !each.isRemoteConnection())
+                .forEach(each -> each.machine().ifPresent(machine -> managers.putIfAbsent(machine, each)));
+        topology.all(Network.class).forEach(
+                network -> network.subnet().map(String::strip).flatMap(Subnet::parse).ifPresent(net -> subnets.put(network.id(), net)));
+    }
+
+    public AddressBook addressBook() {
+        return addressBook.get();
+    }
+
+    public Endpoint of(Node node) {
+        return nodes.computeIfAbsent(node, _ -> {
+            Endpoint machine = of(Part.of(node.machine().orElse(node.element()))).withName(node.name());
+            return switch (node.kind()) {
+                case CLUSTER -> machine.needing(Part.of(node.element()));
+                case REMOTE -> node.machine().isPresent() ? machine : machine.withResource(Optional.empty());
+                case GUEST -> machine;
+            };
+        });
+    }
+
+    /// Returns a machine, BMC, PDU, storage, place or resource, with all its ports.
+    public Endpoint of(Part part) {
+        Element element = topology.find(part.element()).orElse(null);
+        return switch (element) {
+            case null -> Endpoint.unknown(part.element().value()).needing(part);
+            case Host host when part.aspect() == Part.Aspect.CONTROLLER ->
+                    appliance(host.name() + part.suffix(), part, host.controller().flatMap(ManagementController::port).stream())
+                            .withAddress(host.controller().flatMap(ManagementController::address));
+            case Host host -> machine(host, Optional.of(host.id()));
+            case VirtualMachine vm -> hosted(machine(vm, Optional.empty()), managers.containsKey(vm.id()) ? Optional.empty() : vm.host());
+            case SharedStorage storage -> hosted(appliance(storage.name(), part, storage.ports().stream()), storage.place());
+            case Pdu pdu -> appliance(pdu.name(), part, pdu.port().stream()).withAddress(pdu.address());
+            case Primitive resource -> Endpoint.unknown(resource.name()).needing(part).withResource(Optional.of(resource));
+            default -> appliance(element.name(), part, Stream.empty());
+        };
+    }
+
+    /// Returns the object that has an address. With no such object, or several, only the address and its network are known.
+    public Endpoint at(String address) {
+        List<Part> owners = addressBook().owners(address);
+        return at(owners.size() == 1 ? of(owners.getFirst()) : Endpoint.unknown(address), address);
+    }
+
+    /// Narrows an endpoint to the network of one of its addresses.
+    public Endpoint at(Endpoint endpoint, String address) {
+        Optional<ElementId> network = endpoint.attachments().stream().filter(each -> each.hasAddress(address)).findFirst()
+                .map(Attachment::network).or(() -> network(address));
+        return network.map(endpoint::on).orElse(endpoint).withAddress(Optional.of(address));
+    }
+
+    /// Returns the only network whose subnet contains an address.
+    public Optional<ElementId> network(String address) {
+        List<ElementId> found = Addresses.parsed(address).stream()
+                .flatMap(ip -> subnets.entrySet().stream().filter(each -> each.getValue().contains(ip))).map(Map.Entry::getKey).toList();
+        return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
+    }
+
+    /// Places an endpoint on the node of its resource. The result still has a resource if that resource is stopped.
+    Endpoint placed(Endpoint endpoint, Map<String, String> placement) {
+        Endpoint placed = endpoint;
+        Set<String> visited = new HashSet<>();
+        while (placed.resource().isPresent() && visited.add(placed.resource().get().name())) {
+            String resource = placed.resource().get().name();
+            Optional<Node> node = Optional.ofNullable(placement.get(resource)).flatMap(facts.nodes()::find);
+            if (node.isPresent()) {
+                placed = placed.hostedOn(of(node.get()));
+            } else if (facts.resources().cloneOf(resource).isPresent()) {
+                placed = placed.withResource(Optional.empty());
+            }
+        }
+        return placed;
+    }
+
+    private Endpoint hosted(Endpoint endpoint, Optional<ElementId> place) {
+        return topology.find(place, Machine.class).map(machine -> endpoint.hostedOn(of(Part.of(machine.id())))).orElse(endpoint);
+    }
+
+    private Endpoint machine(Machine machine, Optional<ElementId> host) {
+        List<Attachment> attachments = new ArrayList<>();
+        for (Port port : machine.ports()) {
+            attachments.add(Attachment.of(port, List.of(Part.port(machine.id(), attachments.size() + 1))));
+        }
+        return new Endpoint(machine.name(), Optional.empty(), List.of(Part.of(machine.id())), attachments,
+                SiteGraph.site(topology, machine.id()), host, Optional.ofNullable(managers.get(machine.id())));
+    }
+
+    private Endpoint appliance(String name, Part part, Stream<Port> ports) {
+        return new Endpoint(name, Optional.empty(), List.of(part), ports.map(port -> Attachment.of(port, List.of())).toList(),
+                SiteGraph.site(topology, part.element()), Optional.empty(), Optional.empty());
+    }
+}

@@ -1,0 +1,41 @@
+package org.quorate.analysis;
+
+import java.util.List;
+import java.util.Optional;
+import org.quorate.model.Host;
+import org.quorate.model.Primitive;
+
+/// Derives the flow from a node to the hardware behind a fence device.
+final class FencingFlows {
+
+    private final Facts facts;
+    private final Endpoints endpoints;
+
+    FencingFlows(Facts facts) {
+        this.facts = facts;
+        endpoints = facts.endpoints();
+    }
+
+    Optional<Flow> of(Node executor, FenceDevice device, Node target) {
+        return destination(device, target)
+                .map(unit -> new Flow(Flow.Purpose.FENCING, device.name(), endpoints.of(executor), List.of(unit), List.of()));
+    }
+
+    private Optional<Endpoint> destination(FenceDevice device, Node target) {
+        Optional<Primitive.Wiring> wiring = device.primitive().wiring();
+        Optional<Endpoint> unit = wiring.flatMap(Primitive.Wiring::unit).map(Part::of).or(() -> unit(device, target)).map(endpoints::of)
+                .map(known -> device.address().map(address -> endpoints.at(known, address)).orElse(known))
+                .or(() -> device.address().map(endpoints::at));
+        return wiring.flatMap(Primitive.Wiring::port)
+                .map(port -> unit.orElse(Endpoint.unknown(device.name())).withAttachments(List.of(Attachment.of(port, List.of()))))
+                .or(() -> unit);
+    }
+
+    private Optional<Part> unit(FenceDevice device, Node target) {
+        return switch (device.agent()) {
+            case CONTROLLER -> facts.topology().find(target.machine(), Host.class).map(host -> Part.controller(host.id()));
+            case OUTLET -> facts.fencePaths().wiring().pdu(device).map(pdu -> Part.of(pdu.id()));
+            default -> Platform.of(device.behaviour()).map(Platform::api);
+        };
+    }
+}

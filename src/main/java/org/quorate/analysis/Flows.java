@@ -1,0 +1,108 @@
+package org.quorate.analysis;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.quorate.analysis.Flow.Purpose;
+import org.quorate.model.ClusterNode;
+import org.quorate.model.Primitive;
+import org.quorate.model.QuorumDevice;
+import org.quorate.model.VirtualMachine;
+
+/// Derives who must reach what.
+public final class Flows {
+
+    private final Facts facts;
+    private final Endpoints endpoints;
+    private final FencingFlows fencing;
+    private final ResourceFlows resources;
+
+    Flows(Facts facts) {
+        this.facts = facts;
+        endpoints = facts.endpoints();
+        fencing = new FencingFlows(facts);
+        resources = new ResourceFlows(facts);
+    }
+
+    /// Returns every flow that any placement needs.
+    public Stream<Flow> all() {
+        return facts.nodes().all().stream().flatMap(node -> {
+            Stream<Flow> ofResources = facts.topology().all(Primitive.class)
+                    .filter(each -> facts.locations().allows(facts.resources().outermost(each), node))
+                    .flatMap(each -> of(each, node).stream());
+            return Stream.concat(of(node).stream(), ofResources);
+        }).distinct();
+    }
+
+    /// Returns the flows that a node needs, and those that fence it.
+    public List<Flow> of(Node node) {
+        List<Flow> flows = new ArrayList<>();
+        List<Node> members = facts.nodes().clusterNodes();
+        if (node.isClusterNode()) {
+            members.stream().filter(peer -> !peer.equals(node)).forEach(peer -> flows.addAll(membership(node, peer)));
+            quorumDevice(node).ifPresent(flows::add);
+            facts.sbd().disks().value().orElse(List.of()).forEach(disk -> flows.add(sbd(node, disk)));
+        }
+        facts.remotes().stream().filter(remote -> remote.node().equals(node)).forEach(remote -> facts.locations()
+                .allowedClusterNodes(remote.resource()).forEach(holder -> flows.add(remoteConnection(holder, remote))));
+        facts.topology().find(node.machine(), VirtualMachine.class).ifPresent(vm -> flows.addAll(disks(vm)));
+        facts.fencing().devices().stream().filter(device -> device.reach(node.name()) != FenceDevice.Reach.NO).forEach(device -> facts
+                .fencePaths().executors(device).forEach(executor -> fencing(executor, device, node).ifPresent(flows::add)));
+        return flows;
+    }
+
+    /// Returns the storage, connectivity and client flows of a resource that runs on a node.
+    public List<Flow> of(Primitive resource, Node node) {
+        return resources.of(resource, endpoints.of(node));
+    }
+
+    /// Returns one flow for each Corosync link. Any of them is enough.
+    public List<Flow> membership(Node from, Node to) {
+        return IntStream.range(0, Math.max(1, facts.links().count())).mapToObj(link -> new Flow(Purpose.MEMBERSHIP, "link " + link,
+                linkEnd(from, link), List.of(linkEnd(to, link)), List.of(facts.links().port(link) + "/udp"))).toList();
+    }
+
+    public Optional<Flow> quorumDevice(Node node) {
+        return facts.topology().quorumDevice().map(device -> new Flow(Purpose.QUORUM_DEVICE, device.name(), endpoints.of(node),
+                List.of(qnetd(device)), List.of(device.net().getOrDefault("port", "5403") + "/tcp")));
+    }
+
+    public Flow remoteConnection(Node holder, Remote remote) {
+        Endpoint node = endpoints.at(endpoints.of(remote.node()), remote.writtenAddress().orElse(remote.node().name()));
+        boolean runsOnHolder = node.resource().equals(Optional.of(remote.resource()));
+        return new Flow(Purpose.REMOTE_CONNECTION, remote.node().name(), endpoints.of(holder),
+                List.of(runsOnHolder ? node.hostedOn(endpoints.of(holder)) : node), List.of(remote.port() + "/tcp"));
+    }
+
+    /// Empty: the device uses no network, or its destination is not known.
+    public Optional<Flow> fencing(Node executor, FenceDevice device, Node target) {
+        return fencing.of(executor, device, target);
+    }
+
+    public Flow sbd(Node node, String disk) {
+        return resources.toDevice(Purpose.SBD, endpoints.of(node), disk).stream().findFirst()
+                .orElseGet(() -> new Flow(Purpose.SBD, disk, endpoints.of(node), List.of(Endpoint.unknown(disk)), List.of()));
+    }
+
+    /// Returns the flows from the host of an unmanaged VM to its disks.
+    public List<Flow> disks(VirtualMachine vm) {
+        return vm.host().filter(_ -> endpoints.of(Part.of(vm.id())).resource().isEmpty())
+                .map(host -> resources.toDisks(vm, endpoints.of(Part.of(host)))).orElse(List.of());
+    }
+
+    private Endpoint linkEnd(Node node, int link) {
+        Optional<String> address = facts.topology().find(node.element(), ClusterNode.class).map(ClusterNode::addresses)
+                .filter(all -> link < all.size()).map(all -> all.get(link)).filter(own -> !own.isEmpty());
+        Endpoint end = endpoints.of(node).needing(Part.link(node.element(), link)).withAddress(address);
+        return facts.links().network(link).map(end::on).orElseGet(() -> end.withAttachments(List.of()));
+    }
+
+    private Endpoint qnetd(QuorumDevice device) {
+        String address = device.host().orElse(device.name());
+        Endpoint host =
+                device.place().map(place -> endpoints.at(endpoints.of(Part.of(place)), address)).orElseGet(() -> endpoints.at(address));
+        return host.needing(Part.of(device.id())).withName(device.name());
+    }
+}

@@ -1,0 +1,65 @@
+package org.quorate.analysis;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
+import org.quorate.analysis.NetworkPath.End;
+
+/// Finds the paths of flows. Keep a [Route] to test it against many outages.
+public final class Routes {
+
+    private final Facts facts;
+    private final SiteGraph sites;
+    private final SwitchGraph switches;
+
+    Routes(Facts facts) {
+        this.facts = facts;
+        sites = new SiteGraph(facts.topology());
+        switches = new SwitchGraph(facts.topology(), sites);
+    }
+
+    /// Assumes that managed VMs and floating IP addresses run on a connected host.
+    public Route of(Flow flow) {
+        return route(flow, UnaryOperator.identity(), false);
+    }
+
+    /// Places managed VMs and floating IP addresses on their nodes. The path to a stopped one is cut.
+    ///
+    /// @param placement the node of each running resource
+    public Route of(Flow flow, Map<String, String> placement) {
+        return route(flow, endpoint -> facts.endpoints().placed(endpoint, placement), true);
+    }
+
+    private Route route(Flow flow, UnaryOperator<Endpoint> place, boolean isPlaced) {
+        Endpoint source = place.apply(flow.source());
+        List<NetworkPath> paths = new ArrayList<>();
+        for (Endpoint copy : flow.destinations()) {
+            pairs(flow.purpose(), source, place.apply(copy),
+                    (from, to) -> paths.add(new PathBuilder(facts.topology(), from, to, isPlaced).build(switches, sites)));
+        }
+        return new Route(flow, paths, facts.faultTree());
+    }
+
+    /// Pairs the attachments on common networks. Without a common network, any pair serves.
+    private static void pairs(Flow.Purpose purpose, Endpoint source, Endpoint destination, BiConsumer<End, End> pair) {
+        boolean usesPorts = !destination.attachments().isEmpty() || purpose.isRoutedByDefault();
+        List<End> sources = usesPorts ? ends(source) : List.of(new End(source, Optional.empty()));
+        List<End> destinations = ends(destination);
+        boolean shareNetwork = sources.stream().anyMatch(from -> destinations.stream().anyMatch(to -> to.network().equals(from.network())));
+        for (End from : sources) {
+            for (End to : destinations) {
+                if (!shareNetwork || from.network().equals(to.network())) {
+                    pair.accept(from, to);
+                }
+            }
+        }
+    }
+
+    private static List<End> ends(Endpoint endpoint) {
+        return endpoint.attachments().isEmpty() ? List.of(new End(endpoint, Optional.empty()))
+                : endpoint.attachments().stream().map(each -> new End(endpoint, Optional.of(each))).toList();
+    }
+}

@@ -1,0 +1,70 @@
+package org.quorate.analysis;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.Sbd;
+import org.quorate.model.SharedStorage;
+import org.quorate.model.SharedStorage.Lun;
+import org.quorate.model.Topology;
+import org.quorate.model.VirtualMachine;
+
+/// A volume with all its copies.
+///
+/// @param copies the storages, of which any one serves
+public record SharedVolume(Lun lun, List<ElementId> copies) {
+
+    /// Lists each volume once, also if its mirror repeats it with the same device or name.
+    public static List<SharedVolume> in(Topology topology) {
+        List<SharedVolume> volumes = new ArrayList<>();
+        topology.all(SharedStorage.class).forEach(storage -> storage.luns().forEach(lun -> {
+            SharedVolume volume = new SharedVolume(lun, List.of(storage.id())).withCopies(lun.mirrors());
+            for (SharedVolume earlier : List.copyOf(volumes)) {
+                if (earlier.isSameAs(volume)) {
+                    volumes.remove(earlier);
+                    volume = earlier.lun.device().isPresent() ? earlier.withCopies(volume.copies) : volume.withCopies(earlier.copies);
+                }
+            }
+            volumes.add(volume);
+        }));
+        return List.copyOf(volumes);
+    }
+
+    /// Returns the volumes that may hold the disks of a VM. If no disk names one, these are all volumes of its storage but SBD disks.
+    static List<SharedVolume> of(VirtualMachine vm, List<SharedVolume> volumes, Topology topology) {
+        List<SharedVolume> named = volumes.stream().filter(volume -> vm.disks().stream().anyMatch(volume::holds)).toList();
+        List<String> sbdDisks = topology.cluster().sbd().map(Sbd::disks).orElse(List.of());
+        List<SharedVolume> all = new ArrayList<>(named);
+        for (ElementId storage : vm.storage()) {
+            if (named.stream().anyMatch(volume -> volume.copies.contains(storage))) {
+                continue;
+            }
+            Lun unknown = new Lun(topology.find(storage).map(Element::name).orElse(storage.value()), Optional.empty(), Optional.empty(),
+                    List.of());
+            List<List<ElementId>> copies = volumes.stream().filter(volume -> sbdDisks.stream().noneMatch(volume::holds))
+                    .map(SharedVolume::copies).filter(each -> each.contains(storage)).distinct().toList();
+            (copies.isEmpty() ? List.of(List.of(storage)) : copies).forEach(each -> all.add(new SharedVolume(unknown, each)));
+        }
+        return all;
+    }
+
+    /// Whether a device path is this volume or one of its partitions.
+    public boolean holds(String device) {
+        return lun.device().filter(device::startsWith)
+                .filter(path -> device.equals(path) || device.substring(path.length()).matches("-part\\d+")).isPresent();
+    }
+
+    private boolean isSameAs(SharedVolume other) {
+        boolean haveDevices = lun.device().isPresent() && other.lun.device().isPresent();
+        return (haveDevices ? lun.device().equals(other.lun.device()) : lun.name().equals(other.lun.name()))
+                && !Collections.disjoint(copies, other.copies);
+    }
+
+    private SharedVolume withCopies(List<ElementId> more) {
+        return new SharedVolume(lun, Stream.concat(copies.stream(), more.stream()).distinct().toList());
+    }
+}

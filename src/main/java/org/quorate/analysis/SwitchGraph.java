@@ -1,0 +1,73 @@
+package org.quorate.analysis;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.jgrapht.Graph;
+import org.jgrapht.graph.SimpleGraph;
+import org.quorate.model.ElementId;
+import org.quorate.model.Switch;
+import org.quorate.model.Topology;
+
+/// Finds the uplinks that traffic between two switches can use. The network itself is a vertex, its core: it joins the switches that name
+/// no uplinks.
+final class SwitchGraph {
+
+    private record Key(ElementId network, ElementId from, ElementId to) {}
+
+    private final Topology topology;
+    private final SiteGraph sites;
+    private final List<Switch> switches;
+    private final boolean hasUplinks;
+    private final Map<ElementId, Graph<Part, Segment.Cable>> graphs = new ConcurrentHashMap<>();
+    private final Map<Key, Optional<Segment>> segments = new ConcurrentHashMap<>();
+
+    SwitchGraph(Topology topology, SiteGraph sites) {
+        this.topology = topology;
+        this.sites = sites;
+        switches = topology.all(Switch.class).toList();
+        hasUplinks = switches.stream().anyMatch(each -> !each.uplinks().isEmpty());
+    }
+
+    /// Without uplinks, all switches are connected and no segment is needed.
+    boolean hasUplinks() {
+        return hasUplinks;
+    }
+
+    /// Returns the segment between two switches, either of which may be the network's core; empty: no uplinks join them.
+    Optional<Segment> between(ElementId network, ElementId from, ElementId to) {
+        return segments.computeIfAbsent(new Key(network, from, to), _ -> {
+            Graph<Part, Segment.Cable> graph = graphs.computeIfAbsent(network, this::graph);
+            if (!graph.containsVertex(Part.of(from)) || !graph.containsVertex(Part.of(to))) {
+                return Optional.empty();
+            }
+            Set<Part> blocking =
+                    switches.stream().filter(each -> !each.carries(network)).map(each -> Part.of(each.id())).collect(Collectors.toSet());
+            return Optional.of(new Segment(graph, Part.of(from), Part.of(to), blocking)).filter(each -> each.drawn().isPresent());
+        });
+    }
+
+    private Graph<Part, Segment.Cable> graph(ElementId network) {
+        Graph<Part, Segment.Cable> graph = new SimpleGraph<>(null, null, false);
+        graph.addVertex(Part.of(network));
+        switches.forEach(each -> graph.addVertex(Part.of(each.id())));
+        for (Switch each : switches) {
+            for (ElementId other : each.uplinks().isEmpty() ? List.of(network) : each.uplinks()) {
+                if (!other.equals(each.id()) && graph.containsVertex(Part.of(other))) {
+                    graph.addEdge(Part.of(each.id()), Part.of(other), new Segment.Cable(crossing(each.id(), other, network)));
+                }
+            }
+        }
+        return graph;
+    }
+
+    private Optional<Segment> crossing(ElementId one, ElementId other, ElementId network) {
+        Optional<ElementId> from = SiteGraph.site(topology, one);
+        Optional<ElementId> to = SiteGraph.site(topology, other);
+        return from.isEmpty() || to.isEmpty() || from.equals(to) ? Optional.empty()
+                : sites.between(from.get(), to.get(), List.of(network)).filter(each -> each.chain(_ -> true).isPresent());
+    }
+}
