@@ -124,6 +124,12 @@ public final class AgentBehaviour {
         return leading(about(verb, word)).flatMap(each -> rest(each).stream());
     }
 
+    /// Empty: the catalogue describes no such traffic.
+    public Optional<Traffic> traffic(Traffic.Kind kind) {
+        return description.all(Verb.CONNECTS).isEmpty() ? Optional.empty()
+                : Traffic.of(about(Verb.CONNECTS, Identifiers.of(kind)).filter(each -> each.mayApply(values)).toList(), values);
+    }
+
     /// The words of all statements with a verb, as they are written.
     public List<String> words(Verb verb) {
         return applying(verb).flatMap(each -> each.words().stream()).toList();

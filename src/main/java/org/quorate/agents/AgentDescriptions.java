@@ -95,6 +95,12 @@ public final class AgentDescriptions {
         return descriptions.computeIfAbsent(agent, _ -> new AgentDescription(agent, statements(agent)));
     }
 
+    /// Returns the ports of a storage protocol such as `iSCSI`; empty: not known.
+    public List<String> storagePorts(String protocol) {
+        AgentName name = new AgentName("storage", Optional.empty(), protocol.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", ""));
+        return describe(name).byDefault().traffic(Traffic.Kind.STORAGE).map(Traffic::ports).orElse(List.of());
+    }
+
     private List<AgentStatement> statements(AgentName agent) {
         String fullName = agent.toString();
         String program = AROUND_PROGRAM.matcher(agent.type().toLowerCase(Locale.ROOT)).replaceAll("");

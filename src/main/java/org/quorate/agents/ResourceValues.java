@@ -19,9 +19,7 @@ record ResourceValues(AgentName agent, String id, Function<String, Optional<Stri
     /// `{NAME=DEFAULT|FILTER}`
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{([\\w-]+)(?:=([^|{}]*))?(?:\\|(\\w+))?}");
     private static final Pattern URL = Pattern.compile("(?:\\w+://([\\d.]+).*)|([\\d.]+)");
-    /// `host:/export`, `//host/share`, `host:3260` or `[::1]:/export`
-    private static final Pattern SERVER = Pattern.compile("(?://)?(?:\\[([^]]+)]|([^:/]+))(?:[:/].*)?");
-    private static final List<String> FILTERS = List.of("count", "last", "stem", "host", "lower", "server");
+    private static final List<String> FILTERS = List.of("count", "last", "stem", "host", "lower", "server", "port");
 
     /// @throws IllegalArgumentException if a placeholder is malformed
     static void validate(String word) {
@@ -78,7 +76,8 @@ record ResourceValues(AgentName agent, String id, Function<String, Optional<Stri
             case "count" -> Optional.of(Integer.toString(words.size()));
             case "last" -> words.reversed().stream().findFirst();
             case "lower" -> Optional.of(value.toLowerCase(Locale.ROOT));
-            case "server" -> Optional.of(SERVER.matcher(value)).filter(Matcher::matches).map(found -> found.group(found.group(1) == null ? 2 : 1));
+            case "server" -> ServerAddress.parse(value).map(ServerAddress::host);
+            case "port" -> ServerAddress.parse(value).flatMap(ServerAddress::port);
             case "stem" -> Optional.of(value.replaceFirst("_.*", ""));
             default -> Optional.of(URL.matcher(value)).filter(Matcher::matches).map(url -> url.group(url.group(1) == null ? 2 : 1));
         };

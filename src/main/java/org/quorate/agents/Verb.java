@@ -57,7 +57,7 @@ public enum Verb {
     /// the address that it routes to its node; only in the built-in catalogue
     ROUTES(1),
     /// the purpose, ports and hosts of its traffic; only in the built-in catalogue
-    CONNECTS(2, List.of("storage", "connectivity-test")),
+    CONNECTS(2, words(Traffic.Kind.values())),
     /// the SNMP version that a fence agent uses by default; only in the built-in catalogue
     SNMP(1, List.of("1", "2c", "3", "unset"));
 

@@ -108,9 +108,13 @@ public final class AgentNeeds {
     /// Source: resource-agents heartbeat/galera (`pcmk_to_galera_name`, `galera_start`)
     private static boolean isNamed(Function<String, Optional<String>> parameters, String address, String node) {
         Optional<String> map = parameters.apply("cluster_host_map").filter(text -> !text.isBlank());
-        Optional<String> name = map.isEmpty() ? Optional.of(node) : Stream.of(map.get().replace(" ", "").split(";"))
-                .map(entry -> entry.split(":", 2)).filter(entry -> entry.length == 2 && entry[0].equals(node)).map(entry -> entry[1])
-                .findFirst();
+        Optional<String> name = map.isEmpty() ? Optional.of(node) : mapped(map.get(), node);
         return name.filter(address::contains).isPresent();
+    }
+
+    /// Returns the address of a node in a map such as `n1:10.0.0.1;n2:10.0.0.2`.
+    static Optional<String> mapped(String map, String node) {
+        return Stream.of(map.replace(" ", "").split(";")).map(entry -> entry.split(":", 2))
+                .filter(entry -> entry.length == 2 && entry[0].equals(node)).map(entry -> entry[1]).findFirst();
     }
 }

@@ -18,12 +18,14 @@ public final class Flows {
     private final Endpoints endpoints;
     private final FencingFlows fencing;
     private final ResourceFlows resources;
+    private final PeerFlows peers;
 
     Flows(Facts facts) {
         this.facts = facts;
         endpoints = facts.endpoints();
         fencing = new FencingFlows(facts);
         resources = new ResourceFlows(facts);
+        peers = new PeerFlows(facts);
     }
 
     /// Returns every flow that any placement needs.
@@ -56,6 +58,33 @@ public final class Flows {
     /// Returns the storage, connectivity and client flows of a resource that runs on a node.
     public List<Flow> of(Primitive resource, Node node) {
         return resources.of(resource, endpoints.of(node));
+    }
+
+    /// Returns the replication and live migration flows of a resource from one node to its other nodes.
+    public List<Flow> toPeers(Primitive resource, Node node) {
+        return peers.exchanges(resource).stream().flatMap(exchange -> places(resource).stream().filter(peer -> !peer.equals(node))
+                .flatMap(peer -> peers.of(resource, exchange, endpoints.of(node), peer).stream())).toList();
+    }
+
+    /// Empty: the resource does not replicate, or the address of the peer is not known.
+    public Optional<Flow> replication(Primitive resource, Node replica, Node peer) {
+        return between(Purpose.REPLICATION, resource, replica, peer).findFirst();
+    }
+
+    /// Returns the flows of a live migration, which needs all of them. Empty: the resource does not migrate, or its flows are not known.
+    public List<Flow> liveMigration(Primitive resource, Node from, Node to) {
+        return between(Purpose.LIVE_MIGRATION, resource, from, to).toList();
+    }
+
+    private Stream<Flow> between(Purpose purpose, Primitive resource, Node from, Node to) {
+        return peers.exchanges(resource).stream().filter(exchange -> exchange.purpose() == purpose)
+                .flatMap(exchange -> peers.of(resource, exchange, endpoints.of(from), to).stream());
+    }
+
+    /// Returns the nodes that can run a resource.
+    List<Node> places(Primitive resource) {
+        List<Node> nodes = facts.colocations().places(facts.resources().outermost(resource), facts.locations());
+        return Preferences.runsOnClusterNodesOnly(resource) ? nodes.stream().filter(Node::isClusterNode).toList() : nodes;
     }
 
     /// Returns one flow for each Corosync link. Any of them is enough.

@@ -2,26 +2,35 @@ package org.quorate.analysis;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import org.quorate.agents.Asset;
-import org.quorate.agents.Verb;
+import org.quorate.agents.Traffic;
 import org.quorate.analysis.Flow.Purpose;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
+import org.quorate.model.SharedStorage;
 import org.quorate.model.VirtualMachine;
-import org.quorate.text.Identifiers;
 
 /// Derives the flows of resources and VMs from their volumes and the agent catalogue.
 final class ResourceFlows {
 
+    private static final String INTERFACE = "interface:";
+    private static final Pattern SEPARATOR = Pattern.compile("[\\s,]+");
+
     private final Facts facts;
     private final Endpoints endpoints;
     private final List<SharedVolume> volumes;
+    private final Lazy<ServicePorts> servicePorts;
+    private final Map<String, Optional<ElementId>> interfaces = new ConcurrentHashMap<>();
 
     ResourceFlows(Facts facts) {
         this.facts = facts;
         endpoints = facts.endpoints();
         volumes = SharedVolume.in(facts.topology());
+        servicePorts = new Lazy<>(() -> new ServicePorts(facts));
     }
 
     List<Flow> of(Primitive resource, Endpoint node) {
@@ -31,8 +40,8 @@ final class ResourceFlows {
         List<Flow> flows = new ArrayList<>();
         StorageUse.of(facts).devices(resource).distinct().forEach(device -> flows.addAll(toDevice(Purpose.STORAGE, node, device)));
         facts.topology().find(resource.machine(), VirtualMachine.class).ifPresent(vm -> flows.addAll(toDisks(vm, node)));
-        flows.addAll(connections(Purpose.STORAGE, resource, node));
-        flows.addAll(connections(Purpose.CONNECTIVITY_TEST, resource, node));
+        flows.addAll(toHosts(Purpose.STORAGE, Traffic.Kind.STORAGE, resource, node));
+        flows.addAll(toHosts(Purpose.CONNECTIVITY_TEST, Traffic.Kind.CONNECTIVITY_TEST, resource, node));
         facts.agent(resource).owned(Asset.ADDRESS).forEach(address -> flows.add(clients(resource, node, address)));
         return flows;
     }
@@ -46,23 +55,45 @@ final class ResourceFlows {
     }
 
     private Flow toVolume(Purpose purpose, Endpoint source, SharedVolume volume) {
-        return new Flow(purpose, volume.lun().name(), source, volume.copies().stream().map(Part::of).map(endpoints::of).toList(),
-                List.of());
+        List<String> ports = volume.copies().stream()
+                .flatMap(copy -> facts.topology().find(copy, SharedStorage.class).flatMap(SharedStorage::protocol).stream())
+                .flatMap(protocol -> facts.agents().storagePorts(protocol).stream()).distinct().toList();
+        return new Flow(purpose, volume.lun().name(), source, volume.copies().stream().map(Part::of).map(endpoints::of).toList(), ports);
     }
 
-    /// Reads the statements `connects PURPOSE PORTS HOST...`.
-    private List<Flow> connections(Purpose purpose, Primitive resource, Endpoint node) {
-        return facts.agent(resource).values(Verb.CONNECTS, Identifiers.of(purpose)).flatMap(statement -> {
-            List<String> words = List.of(statement.strip().split("\\s+", -1));
-            List<String> ports = List.of(words.getFirst().split(",", -1));
-            return words.stream().skip(1).map(host -> new Flow(purpose, resource.name(), node, List.of(endpoints.at(host)), ports));
-        }).toList();
+    /// Returns a flow to each host or interface that the parameters of a resource name.
+    List<Flow> toHosts(Purpose purpose, Traffic.Kind kind, Primitive resource, Endpoint node) {
+        return facts.agent(resource).traffic(kind).stream()
+                .flatMap(traffic -> traffic.hosts().stream().flatMap(SEPARATOR::splitAsStream).filter(host -> !host.isEmpty())
+                        .flatMap(host -> destination(host, node).stream())
+                        .map(destination -> new Flow(purpose, resource.name(), node, List.of(destination), traffic.ports())))
+                .toList();
+    }
+
+    /// The test of an interface ends at the node's own switches.
+    private Optional<Endpoint> destination(String host, Endpoint node) {
+        if (!host.startsWith(INTERFACE)) {
+            return Optional.of(endpoints.at(host));
+        }
+        String name = host.substring(INTERFACE.length());
+        return interfaces.computeIfAbsent(name, this::networkOfInterface).map(network -> node.on(network).attachments().stream()
+                .map(own -> new Attachment(network, own.through(), Optional.empty(), List.of(), false)).distinct().toList())
+                .map(Endpoint.unknown(name)::withAttachments);
+    }
+
+    /// Ports have no interface names, so only the floating IP addresses on an interface show its network.
+    private Optional<ElementId> networkOfInterface(String name) {
+        List<ElementId> networks = facts.topology().all(Primitive.class).filter(each -> each.parameter("nic").equals(Optional.of(name)))
+                .flatMap(each -> facts.agent(each).owned(Asset.ADDRESS)).flatMap(address -> endpoints.network(address).stream())
+                .distinct().toList();
+        return networks.size() == 1 ? Optional.of(networks.getFirst()) : Optional.empty();
     }
 
     private Flow clients(Primitive resource, Endpoint node, String address) {
         Endpoint anywhere = Endpoint.unknown("clients");
         Optional<ElementId> network = endpoints.network(address);
         Endpoint holder = network.map(node::on).orElseGet(() -> node.withAttachments(List.of())).withAddress(Optional.of(address));
-        return new Flow(Purpose.CLIENTS, resource.name(), network.map(anywhere::on).orElse(anywhere), List.of(holder), List.of());
+        return new Flow(Purpose.CLIENTS, resource.name(), network.map(anywhere::on).orElse(anywhere), List.of(holder),
+                servicePorts.get().at(resource));
     }
 }

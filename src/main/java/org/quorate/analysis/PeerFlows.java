@@ -1,0 +1,85 @@
+package org.quorate.analysis;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.stream.Stream;
+import org.quorate.agents.AgentBehaviour;
+import org.quorate.agents.Traffic;
+import org.quorate.analysis.Flow.Purpose;
+import org.quorate.model.Bundle;
+import org.quorate.model.CibBoolean;
+import org.quorate.model.Clone;
+import org.quorate.model.ClusterNode;
+import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
+
+/// Derives the flows between the nodes of one resource: replication and live migration.
+final class PeerFlows {
+
+    private static final String NODE = "<node>";
+    private static final String ATTRIBUTE = "attribute:";
+    private static final String MAP = "map:";
+
+    /// Traffic that each node of a resource sends to the others.
+    record Exchange(Purpose purpose, Traffic traffic) {}
+
+    private final Facts facts;
+
+    PeerFlows(Facts facts) {
+        this.facts = facts;
+    }
+
+    List<Exchange> exchanges(Primitive resource) {
+        AgentBehaviour agent = facts.agent(resource);
+        Stream<Exchange> replication = agent.traffic(Traffic.Kind.REPLICATION).filter(_ -> isReplicated(resource)).stream()
+                .map(traffic -> new Exchange(Purpose.REPLICATION, traffic));
+        Stream<Exchange> migration = Stream.of(Traffic.Kind.MIGRATION_CONTROL, Traffic.Kind.LIVE_MIGRATION)
+                .flatMap(kind -> agent.traffic(kind).stream()).filter(_ -> migrates(resource))
+                .map(traffic -> new Exchange(Purpose.LIVE_MIGRATION, traffic));
+        return Stream.concat(replication, migration).toList();
+    }
+
+    /// Empty: the address of the destination is not known.
+    Optional<Flow> of(Primitive resource, Exchange exchange, Endpoint from, Node to) {
+        return exchange.traffic().hosts().stream().flatMap(host -> address(host, to).stream()).findFirst()
+                .map(address -> new Flow(exchange.purpose(), resource.name(), from, List.of(at(to, address)), exchange.traffic().ports()));
+    }
+
+    /// Returns a node at one of its addresses. An address on an unknown network may use a port that the design omits.
+    Endpoint at(Node node, String address) {
+        Endpoint whole = facts.endpoints().of(node);
+        boolean isOnKnownNetwork = whole.attachments().stream().anyMatch(each -> each.hasAddress(address))
+                || facts.endpoints().network(address).isPresent();
+        if (isOnKnownNetwork) {
+            return facts.endpoints().at(whole, address);
+        }
+        int link = facts.topology().find(node.element(), ClusterNode.class).map(own -> own.addresses().indexOf(address)).orElse(-1);
+        return facts.links().network(link).map(whole::on).orElseGet(() -> whole.withAttachments(List.of()))
+                .withAddress(Optional.of(address));
+    }
+
+    private boolean isReplicated(Primitive resource) {
+        Resource outermost = facts.resources().outermost(resource);
+        return outermost instanceof Bundle || (outermost instanceof Clone clone && clone.isPromotable());
+    }
+
+    private boolean migrates(Primitive resource) {
+        return facts.resources().inherited(resource, "allow-migrate", facts.topology().cluster().resourceDefaults())
+                .filter(CibBoolean::isTrue).isPresent();
+    }
+
+    private Optional<String> address(String host, Node node) {
+        if (host.startsWith(ATTRIBUTE)) {
+            return facts.nodes().attribute(node.name(), host.substring(ATTRIBUTE.length()));
+        }
+        if (host.startsWith(MAP)) {
+            return AgentNeeds.mapped(host.substring(MAP.length()), node.name());
+        }
+        if (host.startsWith(NODE)) {
+            // A suffix belongs to the first label of a qualified name.
+            return Optional.of(node.name().replaceFirst("^[^.]*", "$0" + Matcher.quoteReplacement(host.substring(NODE.length()))));
+        }
+        return Optional.of(host.replace("%n", node.name()));
+    }
+}

@@ -1,0 +1,49 @@
+package org.quorate.analysis;
+
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.quorate.agents.AgentBehaviour;
+import org.quorate.agents.AgentTrait;
+import org.quorate.agents.Traffic;
+import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
+
+/// Finds the ports that clients use at a floating IP address: those of the servers that must run on its node.
+final class ServicePorts {
+
+    private final Facts facts;
+    /// by outermost resource
+    private final Map<String, Set<String>> own = new HashMap<>();
+    private final Map<String, Set<String>> ofDependents = new HashMap<>();
+
+    ServicePorts(Facts facts) {
+        this.facts = facts;
+        facts.topology().all(Primitive.class).forEach(this::add);
+    }
+
+    /// Empty: not known.
+    List<String> at(Primitive address) {
+        Resource outermost = facts.resources().outermost(address);
+        Set<String> ports = new LinkedHashSet<>(own.getOrDefault(outermost.name(), Set.of()));
+        ports.addAll(ofDependents.getOrDefault(outermost.name(), Set.of()));
+        facts.colocations().followed(outermost).forEach(primary -> ports.addAll(own.getOrDefault(primary.name(), Set.of())));
+        return ports.equals(Set.of(Traffic.UNKNOWN)) ? List.of() : List.copyOf(ports);
+    }
+
+    private void add(Primitive resource) {
+        AgentBehaviour agent = facts.agent(resource);
+        List<String> known = agent.traffic(Traffic.Kind.CLIENTS).map(Traffic::ports).orElse(List.of());
+        boolean mayServe = agent.is(AgentTrait.SERVER) || !(resource.isFenceDevice() || resource.agent().standard().equals("ocf"));
+        if (known.isEmpty() && !mayServe) {
+            return;
+        }
+        List<String> ports = known.isEmpty() ? List.of(Traffic.UNKNOWN) : known;
+        Resource outermost = facts.resources().outermost(resource);
+        own.computeIfAbsent(outermost.name(), _ -> new LinkedHashSet<>()).addAll(ports);
+        facts.colocations().followed(outermost)
+                .forEach(primary -> ofDependents.computeIfAbsent(primary.name(), _ -> new LinkedHashSet<>()).addAll(ports));
+    }
+}
