@@ -58,6 +58,8 @@ public enum Verb {
     ROUTES(1),
     /// the purpose, ports and hosts of its traffic; only in the built-in catalogue
     CONNECTS(2, words(Traffic.Kind.values())),
+    /// the block device that it writes to; only in the built-in catalogue
+    WRITES(1),
     /// the SNMP version that a fence agent uses by default; only in the built-in catalogue
     SNMP(1, List.of("1", "2c", "3", "unset"));
 
@@ -90,6 +92,6 @@ public enum Verb {
 
     /// The verbs of the profile format.
     static List<String> ofProfiles() {
-        return Stream.of(values()).filter(verb -> verb != TARGET_LIST && verb != SNMP && verb != ROUTES && verb != CONNECTS).map(Identifiers::of).toList();
+        return Stream.of(values()).filter(verb -> verb != TARGET_LIST && verb != SNMP && verb != WRITES && verb != ROUTES && verb != CONNECTS).map(Identifiers::of).toList();
     }
 }

@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Flow.Purpose;
 import org.quorate.model.ClusterNode;
+import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.VirtualMachine;
@@ -125,7 +126,12 @@ public final class Flows {
         Optional<String> address = facts.topology().find(node.element(), ClusterNode.class).map(ClusterNode::addresses)
                 .filter(all -> link < all.size()).map(all -> all.get(link)).filter(own -> !own.isEmpty());
         Endpoint end = endpoints.of(node).needing(Part.link(node.element(), link)).withAddress(address);
-        return facts.links().network(link).map(end::on).orElseGet(() -> end.withAttachments(List.of()));
+        Optional<ElementId> network = facts.links().network(link);
+        if (network.isEmpty()) {
+            return end.withAttachments(List.of());
+        }
+        boolean isRouted = !end.attachments().isEmpty() && end.attachments().stream().map(Attachment::network).noneMatch(network.get()::equals);
+        return isRouted ? end : end.on(network.get());
     }
 
     private Endpoint qnetd(QuorumDevice device) {

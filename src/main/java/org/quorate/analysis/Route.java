@@ -40,6 +40,11 @@ public final class Route {
         return paths;
     }
 
+    /// Returns the alternative chains of parts that work while nothing has failed.
+    public List<List<Part>> chains() {
+        return paths.stream().filter(path -> path.isOpen(_ -> true)).flatMap(path -> path.chains().stream()).toList();
+    }
+
     /// Whether a path works or is assumed to. This is fast for an outage that touches none of its parts.
     public boolean isOpen(Outage outage) {
         if (!isAffectedBy(outage)) {

@@ -52,10 +52,8 @@ public record SharedVolume(Lun lun, List<ElementId> copies) {
         return all;
     }
 
-    /// Whether a device path is this volume or one of its partitions.
     public boolean holds(String device) {
-        return lun.device().filter(device::startsWith)
-                .filter(path -> device.equals(path) || device.substring(path.length()).matches("-part\\d+")).isPresent();
+        return lun.holds(device);
     }
 
     private boolean isSameAs(SharedVolume other) {

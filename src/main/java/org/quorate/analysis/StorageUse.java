@@ -2,12 +2,11 @@ package org.quorate.analysis;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Asset;
+import org.quorate.agents.Verb;
 import org.quorate.model.Group;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
@@ -31,9 +30,15 @@ public final class StorageUse {
         return new StorageUse(facts);
     }
 
-    /// The resources whose device is a volume of a storage, or a partition of one.
+    /// The resources whose device is a volume of a storage, a mirror on it, or a partition of either.
     public Stream<Primitive> mountedFrom(SharedStorage storage) {
-        return facts.topology().all(Primitive.class).filter(primitive -> storage.luns().stream().anyMatch(lun -> isOn(primitive, lun)));
+        List<Lun> luns = volumesOn(storage);
+        return facts.topology().all(Primitive.class).filter(primitive -> luns.stream().anyMatch(lun -> isOn(primitive, lun)));
+    }
+
+    private List<Lun> volumesOn(SharedStorage storage) {
+        return SharedVolume.in(facts.topology()).stream().filter(each -> each.copies().contains(storage.id())).map(SharedVolume::lun)
+                .toList();
     }
 
     /// Returns the volume that holds the device of a resource; empty: not known.
@@ -44,13 +49,13 @@ public final class StorageUse {
     }
 
     private boolean isOn(Primitive primitive, Lun lun) {
-        return !primitive.isFenceDevice() && lun.device().filter(path -> devices(primitive).anyMatch(
-                device -> device.startsWith(path) && (device.equals(path) || device.substring(path.length()).matches("-part\\d+"))))
-                .isPresent();
+        return !primitive.isFenceDevice() && devices(primitive).anyMatch(lun::holds);
     }
 
     Stream<String> devices(Primitive primitive) {
-        return Stream.concat(primitive.parameter("device").stream(), facts.agent(primitive).owned(Asset.DEVICE));
+        AgentBehaviour agent = facts.agent(primitive);
+        return Stream.of(primitive.parameter("device").stream(), agent.owned(Asset.DEVICE), agent.value(Verb.WRITES).stream())
+                .flatMap(each -> each);
     }
 
     private boolean isReplicated(Primitive primitive) {
@@ -59,22 +64,31 @@ public final class StorageUse {
 
     /// The file systems, pools and virtual machines that are linked to no storage. Any storage may hold their data.
     public List<Primitive> unlinked() {
-        List<SharedStorage> all = facts.topology().all(SharedStorage.class).toList();
-        Set<Primitive> mounted = all.stream().flatMap(this::mountedFrom).collect(Collectors.toSet());
-        return facts.topology().all(Primitive.class).filter(each -> !mounted.contains(each)).filter(each -> {
+        return facts.topology().all(Primitive.class).filter(each -> {
             AgentBehaviour agent = facts.agent(each);
-            return agent.is(AgentTrait.MACHINE)
-                    ? facts.topology().find(each.machine(), VirtualMachine.class).filter(vm -> !vm.storage().isEmpty()).isEmpty()
-                    : agent.is(AgentTrait.STORAGE) && agent.is(AgentTrait.EXCLUSIVE) && !isReplicated(each);
-        }).toList();
+            return agent.is(AgentTrait.MACHINE) || (agent.is(AgentTrait.STORAGE) && agent.is(AgentTrait.EXCLUSIVE) && !isReplicated(each));
+        }).filter(each -> servers(each).findAny().isEmpty()).toList();
     }
 
     /// Whether no resource, virtual machine or SBD disk is linked to a storage.
     public boolean isUnused(SharedStorage storage) {
-        return facts.topology().all(VirtualMachine.class).noneMatch(vm -> vm.storage().contains(storage.id()))
+        return facts.topology().all(VirtualMachine.class).flatMap(vm -> volumesOf(vm).stream())
+                .noneMatch(volume -> volume.copies().contains(storage.id()))
                 && facts.sbd().disks().value().orElse(List.of()).stream()
-                        .noneMatch(disk -> storage.luns().stream().anyMatch(lun -> lun.device().equals(Optional.of(disk))))
-                && mountedFrom(storage).findAny().isEmpty();
+                        .noneMatch(disk -> volumesOn(storage).stream().anyMatch(lun -> lun.holds(disk)))
+                && mountedFrom(storage).findAny().isEmpty()
+                && facts.topology().all(Primitive.class).flatMap(this::servers).noneMatch(Part.of(storage.id())::equals);
+    }
+
+    private List<SharedVolume> volumesOf(VirtualMachine vm) {
+        return SharedVolume.of(vm, SharedVolume.in(facts.topology()), facts.topology());
+    }
+
+    /// Returns the objects of the design that serve the storage of a resource.
+    private Stream<Part> servers(Primitive primitive) {
+        return facts.nodes().clusterNodes().stream().limit(1).flatMap(node -> facts.flows().of(primitive, node).stream())
+                .filter(flow -> flow.purpose() == Flow.Purpose.STORAGE).flatMap(flow -> flow.destinations().stream())
+                .flatMap(server -> server.needs().stream());
     }
 
     /// Returns the storages whose failure may stop more resources than the design shows.

@@ -11,10 +11,11 @@ import java.util.stream.Collectors;
 /// @param rules    by id
 /// @param singles  by the name of the part that fails
 /// @param simulates whether any failure is simulated
-record Scope(Predicate<String> rules, Predicate<String> singles, List<Failures.Pair> pairs, boolean simulates) {
+/// @param paths    whether second paths are compared
+record Scope(Predicate<String> rules, Predicate<String> singles, List<Failures.Pair> pairs, boolean simulates, boolean paths) {
 
     static Scope everything(List<Failures.Pair> pairs) {
-        return new Scope(_ -> true, _ -> true, pairs, true);
+        return new Scope(_ -> true, _ -> true, pairs, true, true);
     }
 
     /// Just enough to tell whether a design still has these consequences.
@@ -24,6 +25,7 @@ record Scope(Predicate<String> rules, Predicate<String> singles, List<Failures.P
         boolean hasPairs = consequences.stream().anyMatch(Consequence::isOfPairs);
         return new Scope(topics::contains,
                 part -> keys.contains(Consequence.OF_SINGLE + part),
-                hasPairs ? pairs : List.of(), hasPairs || keys.stream().anyMatch(key -> key.startsWith(Consequence.OF_SINGLE)));
+                hasPairs ? pairs : List.of(), hasPairs || keys.stream().anyMatch(key -> key.startsWith(Consequence.OF_SINGLE)),
+                keys.stream().anyMatch(key -> key.startsWith(SecondPaths.KEY)));
     }
 }

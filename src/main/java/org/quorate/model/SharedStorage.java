@@ -34,6 +34,11 @@ public record SharedStorage(ElementId id, String name, Optional<ElementId> place
             this(name, device, size, users, List.of());
         }
 
+        /// Whether a device path is this volume or one of its partitions.
+        public boolean holds(String path) {
+            return device.filter(path::startsWith).filter(own -> path.equals(own) || path.substring(own.length()).matches("-part\\d+")).isPresent();
+        }
+
         public Lun withUsers(List<ElementId> newUsers) {
             return new Lun(name, device, size, newUsers, mirrors);
         }

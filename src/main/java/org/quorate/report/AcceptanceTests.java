@@ -220,6 +220,7 @@ public final class AcceptanceTests {
                         place instanceof PowerFeed ? "A power feed fails" : place instanceof Rack ? "A rack loses power"
                                 : "A site loses power",
                         new Event.Fail(Part.of(place.id())))));
+        new PathFailures(review.facts(), placement).byTitle().forEach((title, event) -> trials.add(trial(title, event)));
         return trials;
     }
 

@@ -24,8 +24,8 @@ import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.VirtualMachine;
 
-/// The parts that a sweep fails: sites, racks, feeds, PDUs, switches, storage, hosts, virtual machines, management controllers, fence
-/// devices, cloud APIs, the quorum device, and cluster nodes whose machine is not known; on request power supplies and links as well.
+/// The parts that a sweep fails: sites, site links, racks, feeds, PDUs, switches, storage, hosts, virtual machines, management controllers, fence
+/// devices, cloud APIs, the quorum device, and cluster nodes whose machine is not known; on request power supplies, networks and Corosync links as well.
 final class Candidates {
 
     private Candidates() {
@@ -36,8 +36,7 @@ final class Candidates {
         List<Part> parts = new ArrayList<>();
         for (Class<? extends PhysicalElement> kind : List.of(Site.class, SiteLink.class, Rack.class, PowerFeed.class, Pdu.class, Network.class, Switch.class,
                 SharedStorage.class, Host.class, VirtualMachine.class)) {
-            boolean link = kind == SiteLink.class || kind == Network.class;
-            if (all || !link) {
+            if (all || kind != Network.class) {
                 facts.topology().all(kind).map(Element::id).map(Part::of).forEach(parts::add);
             }
         }

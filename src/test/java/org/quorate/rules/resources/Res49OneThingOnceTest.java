@@ -1,9 +1,13 @@
 package org.quorate.rules.resources;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.analysis.CabledDesigns;
+import org.quorate.finding.Severity;
+import org.quorate.model.Design;
 import org.quorate.rules.RuleVerdict;
 
 class Res49OneThingOnceTest {
@@ -41,6 +45,32 @@ class Res49OneThingOnceTest {
                 .group("g", "a", "b")).finds(on("b", "a").stating("/dev/sdb"));
         RuleVerdict.of(rule, two("ocf:heartbeat:pgsql").param("a", "pgdata", "/srv").param("b", "pgdata", "/srv"))
                 .finds(on("b", "a").stating("/srv"));
+    }
+
+    @Test
+    void aSharedVolumeMountedOnTwoNodesIsAnError() {
+        RuleVerdict.of(rule, CabledDesigns.design("mounted-twice")).finds(on("resource.data2", "resource.data")).as(Severity.ERROR);
+        RuleVerdict.of(rule, CabledDesigns.design("mounted-twice", "data, directory: /srv/copy", "data-part1, directory: /srv/copy"))
+                .finds(on("resource.data2", "resource.data")).as(Severity.ERROR);
+    }
+
+    @Test
+    void aSecondWriterThatIsNotMountedIsAWarning() {
+        Design stopped = CabledDesigns.design("mounted-twice", "primitive: data2,", "primitive: data2, meta: {target-role: Stopped},");
+        assertThat(RuleVerdict.of(rule, stopped).finds(on("resource.data2", "resource.data")).first().severity()).isEmpty();
+        Design target = CabledDesigns.design("mounted-twice",
+                "Filesystem', parameters: {device: /dev/mapper/data, directory: /srv/copy, fstype: xfs",
+                "iSCSILogicalUnit', parameters: {path: /dev/mapper/data");
+        assertThat(RuleVerdict.of(rule, target).finds(on("resource.data2", "resource.data")).first().severity()).isEmpty();
+        assertThat(RuleVerdict.of(rule, CabledDesigns.design("vm-disk-twice")).finds(on("guest2", "guest1")).first().severity()).isEmpty();
+    }
+
+    @Test
+    void coordinatedWritersAndSeparatePartitionsAreSound() {
+        RuleVerdict.of(rule, CabledDesigns.design("mounted-twice", "xfs", "gfs2")).findsNothing();
+        RuleVerdict.of(rule, CabledDesigns.design("mounted-twice", "[data, app]", "[data, data2, app]")).findsNothing();
+        RuleVerdict.of(rule, CabledDesigns.design("mounted-twice", ", directory: /srv/copy", "-part1, directory: /srv/copy",
+                ", directory: /srv/data", "-part2, directory: /srv/data")).findsNothing();
     }
 
     private static Designs two(String agent) {

@@ -1,0 +1,46 @@
+package org.quorate.diff;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.quorate.analysis.CabledDesigns;
+import org.quorate.finding.Severity;
+import org.quorate.model.Design;
+import org.quorate.rules.Checker;
+import org.quorate.rules.Rules;
+
+class SecondPathsTest {
+
+    private static final String SECOND_PORT = ", {network: iscsi, through: sw-san2}";
+
+    @Test
+    void aLostSecondPathIsARegressionAndItsReturnAGain() {
+        Design two = CabledDesigns.design("mounted-twice");
+        Design one = CabledDesigns.design("mounted-twice", SECOND_PORT, "");
+        assertThat(paths(two, one)).singleElement().satisfies(lost -> {
+            assertThat(lost.severity()).contains(Severity.WARNING);
+            assertThat(lost.now()).contains("sw-san", "n1/port3");
+        });
+        assertThat(paths(one, two)).singleElement().matches(Consequence::isGain);
+    }
+
+    @Test
+    void twoCablesToOneSwitchAreNoSecondPath() {
+        assertThat(paths(CabledDesigns.design("mounted-twice"), CabledDesigns.design("mounted-twice", "through: sw-san2", "through: sw-san")))
+                .singleElement().satisfies(lost -> assertThat(lost.now()).endsWith("around sw-san"));
+    }
+
+    @Test
+    void movingOrDrawingASingleCableChangesNothing() {
+        Design one = CabledDesigns.design("mounted-twice", SECOND_PORT, "");
+        assertThat(paths(one, CabledDesigns.design("mounted-twice", SECOND_PORT, "", "through: sw-san", "through: sw-san2"))).isEmpty();
+        assertThat(paths(CabledDesigns.design("mounted-twice", SECOND_PORT, "", ", through: sw-san", ""), one)).isEmpty();
+    }
+
+    private static List<Consequence> paths(Design before, Design after) {
+        return Comparison.of(before, after, Optional.empty(), new Checker(Rules.standard())).consequences().stream()
+                .filter(each -> each.key().startsWith(SecondPaths.KEY)).toList();
+    }
+}

@@ -1,0 +1,27 @@
+package org.quorate.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.quorate.analysis.CabledDesigns;
+import org.quorate.rules.Checker;
+import org.quorate.rules.Rules;
+
+class PathFailuresTest {
+
+    @Test
+    void acceptanceTestsCutWhatTheFlowsDependOn() {
+        assertThat(events("fence-over-cut-link")).contains("fibre");
+        assertThat(events("gateway")).contains("unreachable:192.0.2.254@n1");
+        assertThat(events("mounted-twice")).anyMatch(event -> event.endsWith("/port3"));
+        assertThat(events("san-one-switch")).noneMatch(event -> event.contains("/port"));
+    }
+
+    private static List<String> events(String design) {
+        Review review = Review.of(CabledDesigns.design(design), "", Optional.empty(), new Checker(Rules.standard()));
+        return AcceptanceTests.of(review).stream().flatMap(test -> test.stages().stream()).flatMap(stage -> stage.events().stream())
+                .map(review.whatIf().words()::of).toList();
+    }
+}
