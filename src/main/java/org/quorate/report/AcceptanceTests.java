@@ -160,6 +160,12 @@ public final class AcceptanceTests {
                 new ArrayList<>(scenarios.stream().filter(one -> scenarios.stream().noneMatch(other -> isBegun(one, other))).toList());
         Set<List<?>> seen = new HashSet<>(scenarios.stream().map(Trial::essence).toList());
         ofEachKind().stream().filter(trial -> seen.add(trial.essence())).forEach(all::add);
+        // only pulling the cable shows that the cabling is as designed, so an equal prediction does not replace these
+        new PathFailures(review.facts(), review.whatIf().running().placement()).byTitle().forEach((title, event) -> {
+            if (all.stream().noneMatch(other -> other.events().contains(List.of(event)))) {
+                all.add(trial(title, event));
+            }
+        });
         firstWayFails().filter(trial -> all.stream().noneMatch(other -> other.ways().containsAll(trial.ways()))).ifPresent(all::add);
         return all;
     }
@@ -220,7 +226,6 @@ public final class AcceptanceTests {
                         place instanceof PowerFeed ? "A power feed fails" : place instanceof Rack ? "A rack loses power"
                                 : "A site loses power",
                         new Event.Fail(Part.of(place.id())))));
-        new PathFailures(review.facts(), placement).byTitle().forEach((title, event) -> trials.add(trial(title, event)));
         return trials;
     }
 

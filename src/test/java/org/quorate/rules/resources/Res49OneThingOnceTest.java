@@ -49,20 +49,20 @@ class Res49OneThingOnceTest {
 
     @Test
     void aSharedVolumeMountedOnTwoNodesIsAnError() {
-        RuleVerdict.of(rule, CabledDesigns.design("mounted-twice")).finds(on("resource.data2", "resource.data")).as(Severity.ERROR);
+        RuleVerdict.of(rule, CabledDesigns.design("mounted-twice")).finds(on("resource.data2", "resource.data").as(Severity.ERROR));
         RuleVerdict.of(rule, CabledDesigns.design("mounted-twice", "data, directory: /srv/copy", "data-part1, directory: /srv/copy"))
-                .finds(on("resource.data2", "resource.data")).as(Severity.ERROR);
+                .finds(on("resource.data2", "resource.data").as(Severity.ERROR));
     }
 
     @Test
     void aSecondWriterThatIsNotMountedIsAWarning() {
         Design stopped = CabledDesigns.design("mounted-twice", "primitive: data2,", "primitive: data2, meta: {target-role: Stopped},");
-        assertThat(RuleVerdict.of(rule, stopped).finds(on("resource.data2", "resource.data")).first().severity()).isEmpty();
+        RuleVerdict.of(rule, stopped).finds(on("resource.data2", "resource.data"));
         Design target = CabledDesigns.design("mounted-twice",
                 "Filesystem', parameters: {device: /dev/mapper/data, directory: /srv/copy, fstype: xfs",
                 "iSCSILogicalUnit', parameters: {path: /dev/mapper/data");
-        assertThat(RuleVerdict.of(rule, target).finds(on("resource.data2", "resource.data")).first().severity()).isEmpty();
-        assertThat(RuleVerdict.of(rule, CabledDesigns.design("vm-disk-twice")).finds(on("guest2", "guest1")).first().severity()).isEmpty();
+        RuleVerdict.of(rule, target).finds(on("resource.data2", "resource.data"));
+        RuleVerdict.of(rule, CabledDesigns.design("vm-disk-twice")).finds(on("guest2", "guest1"));
     }
 
     @Test
