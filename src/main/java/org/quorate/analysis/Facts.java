@@ -88,7 +88,7 @@ public final class Facts {
         preferences = new Lazy<>(() -> Preferences.of(this));
         fencing = new Lazy<>(() -> Fencing.of(topology, software, agents, nodes(), sbd(), origins()));
         locations = new Lazy<>(() -> new Locations(resources(), preferences()));
-        fencePaths = new Lazy<>(() -> new FencePaths(topology, fencing(), fenceTimeouts(), locations(), new WatchdogWait(this)));
+        fencePaths = new Lazy<>(() -> new FencePaths(this));
         guests = new Lazy<>(() -> new Guests(remotes(), resources(), locations()));
         fenceDelays = new Lazy<>(() -> new FenceDelays(topology, version(), fencing(), nodes(), votes(), fencePaths()));
         fenceTimeouts = new Lazy<>(() -> new FenceTimeouts(topology, version(), sbd()));

@@ -1,8 +1,8 @@
 package org.quorate.analysis;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,18 +10,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
-import java.util.stream.IntStream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.FenceFailure.Kind;
 import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Host;
-import org.quorate.model.Machine;
-import org.quorate.model.Network;
 import org.quorate.model.Pdu;
-import org.quorate.model.Port;
 import org.quorate.model.Primitive;
-import org.quorate.model.SharedStorage;
 import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
 
@@ -40,20 +35,39 @@ public final class FenceAvailability {
     private final FencePaths paths;
     private final FencingMatrix matrix;
     private final Facts facts;
-    private final Map<BitSet, List<Node>> survivors = new ConcurrentHashMap<>();
+    private final Map<List<?>, List<Node>> survivors;
     private final WatchdogWait watchdog;
     private final Outage healthy;
-    private final Map<String, List<Try>> tries = new ConcurrentHashMap<>();
+    private final Map<String, List<Try>> tries;
+    private final FenceRoutes routes;
+    /// empty: not known
+    private final Optional<Map<String, String>> placement;
 
     FenceAvailability(Facts facts) {
+        this(facts, new WatchdogWait(facts), new ConcurrentHashMap<>(), new ConcurrentHashMap<>(), Optional.empty());
+    }
+
+    private FenceAvailability(Facts facts, WatchdogWait watchdog, Map<List<?>, List<Node>> survivors, Map<String, List<Try>> tries,
+            Optional<Map<String, String>> placement) {
+        this.watchdog = watchdog;
+        this.survivors = survivors;
+        this.tries = tries;
+        this.placement = placement;
         topology = facts.topology();
         sbd = facts.sbd();
         fencing = facts.fencing();
         paths = facts.fencePaths();
         matrix = facts.fencingMatrix();
         this.facts = facts;
-        watchdog = new WatchdogWait(facts);
-        healthy = facts.faultTree().outage(List.of());
+        routes = paths.routes();
+        healthy = routes.healthy();
+    }
+
+    /// Returns the same answers for one placement. Without it, a device or SBD disk on a managed VM is assumed to be running.
+    ///
+    /// @param running the node of each running resource
+    public FenceAvailability withPlacement(Map<String, String> running) {
+        return new FenceAvailability(facts, watchdog, survivors, tries, Optional.of(running));
     }
 
     /// How a node would be fenced.
@@ -96,9 +110,8 @@ public final class FenceAvailability {
     private record Try(Fencing.Step step, Optional<FenceFailure> never, boolean isGuess, List<Use> uses) {
     }
 
-    /// @param executors who may execute it, with the ports of each on the device's network: it counts as reached where there is none.
-    ///                  Empty: nobody has to
-    private record Use(String device, List<Need> needs, Map<Node, List<Part>> executors) {
+    /// @param executors who may execute it. Empty: nobody has to
+    private record Use(String device, List<Need> needs, Set<Node> executors, List<FenceRoutes.Group> routes) {
     }
 
     /// @param otherwise what is the matter when it is not so
@@ -129,7 +142,7 @@ public final class FenceAvailability {
     /// The nodes of the partitions with the most votes.
     private List<Node> survivors(Outage outage) {
         ToIntFunction<Set<Node>> votes = nodes -> nodes.stream().mapToInt(node -> facts.votes().nodes().getOrDefault(node.name(), 0)).sum();
-        return survivors.computeIfAbsent(outage.numbers(), _ -> {
+        return survivors.computeIfAbsent(List.of(outage.numbers(), outage.unreachable()), _ -> {
             List<Set<Node>> all = facts.links().partitions(outage, facts.votes());
             return all.stream().filter(each -> votes.applyAsInt(each) == votes.applyAsInt(all.getFirst())).flatMap(Set::stream).toList();
         });
@@ -137,17 +150,17 @@ public final class FenceAvailability {
 
     /// Whether a device has an address, and its hardware for a target responds to a cluster node during an outage.
     public boolean responds(FenceDevice device, Node target, Node caller, Outage outage) {
-        Optional<Port> port = paths.wiring().port(device, target);
-        List<Part> own = ports(caller, port);
-        return !FenceLogin.lacking(device).contains(FenceLogin.ADDRESS) && (own.isEmpty() || own.stream().anyMatch(outage::works))
-                && needs(device, target, port).stream().allMatch(need -> need.holds().test(outage));
+        return !FenceLogin.lacking(device).contains(FenceLogin.ADDRESS)
+                && needs(device, target).stream().allMatch(need -> need.holds().test(outage))
+                && routes.of(device, target).stream().allMatch(group -> group.isOpen(caller, outage, placement));
     }
 
     /// The devices that an outage has left of no use for any of their targets.
     public List<FenceDevice> broken(Outage outage) {
         Map<String, Boolean> broken = new java.util.HashMap<>();
         matrix.byDevice().flatMap(row -> tries(row.node()).stream()).flatMap(each -> each.uses().stream()).forEach(use -> broken.merge(use.device(),
-                use.needs().stream().anyMatch(need -> need.otherwise() instanceof FenceFailure.Now now && now.kind() != Kind.NO_CRASH && !need.holds().test(outage)),
+                use.needs().stream().anyMatch(need -> need.otherwise() instanceof FenceFailure.Now now && now.kind() != Kind.NO_CRASH && !need.holds().test(outage))
+                        || isCutOff(use, outage),
                 Boolean::logicalAnd));
         return fencing.devices().stream().filter(device -> broken.getOrDefault(device.name(), false)).toList();
     }
@@ -179,7 +192,7 @@ public final class FenceAvailability {
                 .map(failure -> new Attempt(each.step().level(), each.step().devices(), failure)).stream()).toList();
     }
 
-    private static Optional<FenceFailure> trouble(Try step, Node target, Collection<Node> executors, Outage outage, boolean itself) {
+    private Optional<FenceFailure> trouble(Try step, Node target, Collection<Node> executors, Outage outage, boolean itself) {
         if (step.never().isPresent()) {
             return step.never();
         }
@@ -190,7 +203,10 @@ public final class FenceAvailability {
                 }
             }
             if (!use.executors().isEmpty() && executor(use, target, executors, outage, itself, Map.of()).isEmpty()) {
-                return Optional.of(FenceFailure.of(Kind.NO_EXECUTOR, use.device()));
+                List<Node> eligible = executors.stream()
+                        .filter(node -> use.executors().contains(node) && (itself || !node.equals(target)) && outage.works(node)).toList();
+                return fencing.device(use.device()).flatMap(device -> routes.failure(device, target, eligible, outage, placement))
+                        .or(() -> Optional.of(FenceFailure.of(Kind.NO_EXECUTOR, use.device())));
             }
         }
         return Optional.empty();
@@ -221,7 +237,7 @@ public final class FenceAvailability {
     }
 
     /// fencing oneself is the last choice
-    private static Optional<Node> executor(Use use, Node target, Collection<Node> executors, Outage outage, boolean itself, Map<String, String> running) {
+    private Optional<Node> executor(Use use, Node target, Collection<Node> executors, Outage outage, boolean itself, Map<String, String> running) {
         String monitor = running.get(use.device());
         Node chosen = null;
         for (Node node : executors) {
@@ -233,9 +249,21 @@ public final class FenceAvailability {
                 : Optional.ofNullable(chosen);
     }
 
-    private static boolean reaches(Use use, Node node, Outage outage) {
-        List<Part> ports = use.executors().get(node);
-        return ports != null && (ports.isEmpty() || ports.stream().anyMatch(outage::works));
+    private boolean reaches(Use use, Node node, Outage outage) {
+        if (!use.executors().contains(node)) {
+            return false;
+        }
+        for (FenceRoutes.Group group : use.routes()) {
+            if (!group.isOpen(node, outage, placement)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean isCutOff(Use use, Outage outage) {
+        return use.executors().stream().anyMatch(outage::works)
+                && use.executors().stream().noneMatch(node -> outage.works(node) && reaches(use, node, outage));
     }
 
     private List<Try> tries(Node node) {
@@ -260,32 +288,19 @@ public final class FenceAvailability {
         Optional<FenceDevice> device = fencing.device(name);
         if (device.isEmpty()) {
             boolean watchdog = name.equals(Fencing.WATCHDOG);
-            return new Use(name, watchdog ? List.of() : List.of(new Need(_ -> false, FenceFailure.of(Kind.NO_SUCH_DEVICE, name))), Map.of());
+            return new Use(name, watchdog ? List.of() : List.of(new Need(_ -> false, FenceFailure.of(Kind.NO_SUCH_DEVICE, name))),
+                    Set.of(), List.of());
         }
-        Optional<Port> port = paths.wiring().port(device.get(), target);
-        Map<Node, List<Part>> executors = new java.util.LinkedHashMap<>();
-        if (device.get().agent() != FenceAgent.WATCHDOG) {
-            paths.executors(device.get()).forEach(node -> executors.put(node, ports(node, port)));
-        }
-        return new Use(name, needs(device.get(), target, port), executors);
+        Set<Node> executors = device.get().agent() == FenceAgent.WATCHDOG ? Set.of() : new LinkedHashSet<>(paths.executors(device.get()));
+        return new Use(name, needs(device.get(), target), executors, routes.of(device.get(), target));
     }
 
-    private List<Part> ports(Node node, Optional<Port> to) {
-        Optional<Machine> machine = topology.find(node.machine(), Machine.class);
-        return machine.stream().flatMap(own -> IntStream.range(0, own.ports().size())
-                .filter(i -> to.filter(port -> port.network().equals(own.ports().get(i).network())).isPresent())
-                .mapToObj(i -> Part.port(own.id(), i + 1))).toList();
-    }
-
-    private List<Need> needs(FenceDevice device, Node target, Optional<Port> port) {
+    private List<Need> needs(FenceDevice device, Node target) {
         List<Need> needs = new ArrayList<>();
         needs.add(works(device.primitive().id(), Kind.DEVICE_FAILED, device.name()));
         Optional<Primitive.Wiring> own = device.primitive().wiring();
         own.flatMap(Primitive.Wiring::power).ifPresent(power -> needs.add(works(power, Kind.DEVICE_POWER, device.name(), name(power))));
         own.flatMap(Primitive.Wiring::unit).ifPresent(unit -> needs.add(works(unit, Kind.UNIT_DEAD, name(unit), device.name())));
-        port.ifPresent(connection -> needs.add(new Need(outage -> outage.isConnected(connection),
-                FenceFailure.of(Kind.DEVICE_CUT_OFF, device.name(), connection.through().map(this::name)
-                        .or(() -> topology.find(connection.network(), Network.class).map(Network::name)).orElse("its network")))));
         Platform.of(device.behaviour()).ifPresent(cloud -> {
             Part api = cloud.api();
             needs.add(new Need(outage -> outage.works(api), FenceFailure.of(Kind.CLOUD_API_DOWN, device.name(), cloud.title())));
@@ -302,7 +317,7 @@ public final class FenceAvailability {
             case HYPERVISOR -> topology.find(target.machine(), VirtualMachine.class).flatMap(VirtualMachine::host)
                     .filter(_ -> device.behaviour().is(AgentTrait.ONE_HYPERVISOR))
                     .map(host -> works(host, Kind.HYPERVISOR_DEAD, name(host)));
-            case SBD -> Optional.of(new Need(this::mostDisksWork, FenceFailure.of(Kind.DISKS_LOST)));
+            case SBD -> Optional.of(new Need(_ -> sbd.disks().isUnknown() || sbd.disks().value().isPresent(), FenceFailure.of(Kind.DISKS_LOST)));
             case CHASSIS, FABRIC, WATCHDOG, PRETENCE, OTHER -> Optional.empty();
             case KDUMP -> Optional.of(new Need(_ -> false, FenceFailure.of(Kind.NO_CRASH, device.name(), target.name())));
             case SOFTWARE -> Optional.of(new Need(outage -> outage.works(target), FenceFailure.of(Kind.SYSTEM_DEAD, target.name())));
@@ -317,28 +332,27 @@ public final class FenceAvailability {
         return topology.find(id).map(org.quorate.model.Element::name).orElse(id.value());
     }
 
-    /// of two disks both are needed, of three two; disks of which nothing is known work
-    private boolean mostDisksWork(Outage outage) {
-        if (sbd.disks().isUnknown()) {
-            return true;
-        }
-        List<String> disks = sbd.disks().value().orElse(List.of());
-        long working = disks.stream().filter(disk -> storage(disk).map(outage::works).orElse(true)).count();
-        return working * 2 > disks.size();
+    /// The SBD disks to which a running node has no path.
+    public List<String> lostDisks(Node node, Outage outage) {
+        return routes.lostDisks(node, outage, placement);
+    }
+
+    /// Whether every running cluster node [keeps up][#keepsUp(Node, Outage)].
+    public boolean keepsUp(Outage outage) {
+        return facts.nodes().clusterNodes().stream().filter(outage::works).allMatch(node -> keepsUp(node, outage));
     }
 
     /// Whether a node reads enough of the SBD disks to stay up: of two disks one is enough, of three two; disks of which nothing is known work.
     ///
     /// Source: ClusterLabs/sbd src/sbd-inquisitor.c (`quorum_read`)
-    public boolean keepsUp(Outage outage) {
+    public boolean keepsUp(Node node, Outage outage) {
         List<String> disks = sbd.disks().value().orElse(List.of());
-        long working = disks.stream().filter(disk -> storage(disk).map(outage::works).orElse(true)).count();
+        long working = disks.size() - lostDisks(node, outage).size();
         return disks.isEmpty() || (disks.size() > 2 ? working > disks.size() / 2 : working > 0);
     }
 
     /// The shared storage that an SBD disk is on; empty: not known.
     public Optional<ElementId> storage(String disk) {
-        return topology.all(SharedStorage.class).filter(storage -> storage.luns().stream()
-                .anyMatch(lun -> lun.device().equals(Optional.of(disk)))).map(SharedStorage::id).findFirst();
+        return SharedVolume.in(topology).stream().filter(volume -> volume.holds(disk)).map(volume -> volume.copies().getFirst()).findFirst();
     }
 }

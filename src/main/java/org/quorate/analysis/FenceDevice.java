@@ -11,6 +11,7 @@ import org.quorate.agents.AgentDescriptions;
 import org.quorate.agents.AgentTrait;
 import org.quorate.fencing.FenceEndpoint;
 import org.quorate.fencing.FenceTargets;
+import org.quorate.model.Numbers;
 import org.quorate.model.Primitive;
 
 /// A fence device with what its parameters say of its targets.
@@ -131,5 +132,10 @@ public record FenceDevice(Primitive primitive, FenceAgent agent, Set<String> tar
         TAKEN_FOR,
         /// the device is asked at run time; nothing here can tell
         UNKNOWN
+    }
+
+    /// The number of its ping targets that need not answer.
+    int toleratedPingFailures() {
+        return primitive.parameter("ping_maxfail").flatMap(Numbers::integer).filter(count -> count > 0).orElse(0);
     }
 }

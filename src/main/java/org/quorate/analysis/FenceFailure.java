@@ -2,7 +2,9 @@ package org.quorate.analysis;
 
 import java.util.List;
 import java.util.Optional;
+import org.quorate.text.Count;
 import org.quorate.text.Identifiers;
+import org.quorate.text.Names;
 
 /// Why a way to fence a node is tried in vain.
 public sealed interface FenceFailure {
@@ -19,6 +21,23 @@ public sealed interface FenceFailure {
         public Now {
             names = List.copyOf(names);
         }
+
+        /// The parts that cut the path of the device, which is named before them.
+        public List<String> cutBy() {
+            return switch (kind) {
+                case DEVICE_CUT_OFF, DISKS_LOST, PING_FAILED, NO_PATH -> names.stream().skip(1).toList();
+                default -> List.of();
+            };
+        }
+
+        private String clause() {
+            List<String> parts = cutBy();
+            if (kind == Kind.NO_PATH) {
+                return kind.text.formatted(names.getFirst(), Names.listed(parts));
+            }
+            String cause = parts.isEmpty() ? "" : " because %s %s down".formatted(Names.listed(parts), Count.form(parts.size(), "is", "are"));
+            return kind.text.formatted(names.toArray()) + cause;
+        }
     }
 
     /// What is the matter.
@@ -31,7 +50,7 @@ public sealed interface FenceFailure {
         DEVICE_FAILED("%s has failed"),
         DEVICE_POWER("%s has no power from %s"),
         UNIT_DEAD("%s, which %s depends on, is down"),
-        DEVICE_CUT_OFF("%s is unreachable because %s is down"),
+        DEVICE_CUT_OFF("%s is unreachable"),
         CONTROLLER_DEAD("the BMC of %s is down"),
         PDU_DEAD("%s is down"),
         HYPERVISOR_DEAD("hypervisor %s is down"),
@@ -39,7 +58,11 @@ public sealed interface FenceFailure {
         NO_CRASH("%s works only while %s writes a kernel crash dump"),
         SYSTEM_DEAD("the operating system of %s does not respond"),
         CLOUD_API_DOWN("%s cannot reach the %s API"),
-        WATCHDOG_TIMES_OUT("the watchdog wait times out in Pacemaker 2.1.5 and earlier; set %s to %s");
+        WATCHDOG_TIMES_OUT("the watchdog wait times out in Pacemaker 2.1.5 and earlier; set %s to %s"),
+        NO_PATH("the network of %s is not carried by %s"),
+        NO_ANSWER("%s cannot reach %s"),
+        RESOURCE_STOPPED("%s depends on %s, which is stopped"),
+        PING_FAILED("the ping of %s fails");
 
         private final String text;
 
@@ -75,7 +98,7 @@ public sealed interface FenceFailure {
     default String text() {
         return switch (this) {
             case Always(Verdict.Reason reason) -> reason.text();
-            case Now(Kind kind, List<String> names) -> kind.text.formatted(names.toArray());
+            case Now now -> now.clause();
         };
     }
 }

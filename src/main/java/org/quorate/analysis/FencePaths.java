@@ -24,6 +24,8 @@ import org.quorate.text.Count;
 /// Source: Pacemaker Explained, "Fence Devices" and "Fencing Topologies"; daemons/fenced/fenced_commands.c
 public final class FencePaths {
 
+    private final Facts facts;
+    private final FenceRoutes routes;
     private final Topology topology;
     private final Fencing fencing;
     private final Locations locations;
@@ -31,13 +33,19 @@ public final class FencePaths {
     private final FenceWiring wiring;
     private final WatchdogWait wait;
 
-    FencePaths(Topology topology, Fencing fencing, FenceTimeouts timeouts, Locations locations, WatchdogWait wait) {
-        this.wait = wait;
-        this.topology = topology;
-        this.fencing = fencing;
-        this.locations = locations;
-        this.timeouts = timeouts;
-        wiring = new FenceWiring(topology);
+    FencePaths(Facts facts) {
+        this.facts = facts;
+        wait = new WatchdogWait(facts);
+        topology = facts.topology();
+        fencing = facts.fencing();
+        locations = facts.locations();
+        timeouts = facts.fenceTimeouts();
+        routes = new FenceRoutes(facts);
+        wiring = new FenceWiring(facts, routes);
+    }
+
+    FenceRoutes routes() {
+        return routes;
     }
 
     /// What powers and connects the devices.
@@ -61,7 +69,17 @@ public final class FencePaths {
 
     private Verdict verdict(FenceDevice device, Node node) {
         return Verdict.all(Stream.of(configuration(device, node), plug(device, node), key(device, node), execution(device, node),
-                byKind(device, node), address(device)));
+                byKind(device, node), address(device), path(device, node)));
+    }
+
+    private Verdict path(FenceDevice device, Node node) {
+        List<Node> others = executors(device).stream().filter(each -> !each.equals(node) && routes.healthy().works(each)).toList();
+        Optional<FenceFailure> failure = routes.failure(device, node, others, routes.healthy(), Optional.empty());
+        return failure.map(cut -> Verdict.of(Cause.NO_PATH, cut.text())).orElse(Verdict.WORKS);
+    }
+
+    private boolean isNetworkKnown(FenceDevice device, Node node) {
+        return facts.flows().fencing(node, device, node).filter(flow -> !flow.destinations().getFirst().attachments().isEmpty()).isPresent();
     }
 
     private Verdict address(FenceDevice device) {
@@ -224,7 +242,7 @@ public final class FencePaths {
         Optional<Platform> cloud = Platform.of(device.behaviour());
         if (cloud.isPresent() && vm.filter(VirtualMachine::isInZone).isPresent()) {
             return Verdict.all(Stream.of(Verdict.of(Cause.NEEDS_CLOUD_API, "the %s API responds".formatted(cloud.get().title())),
-                    wiring.port(device, node).isPresent() ? network(device, node) : Verdict.WORKS));
+                    isNetworkKnown(device, node) ? network(device, node) : Verdict.WORKS));
         }
         if (!device.behaviour().is(AgentTrait.ONE_HYPERVISOR)) {
             return network(device, node);
@@ -260,7 +278,7 @@ public final class FencePaths {
     }
 
     private Verdict network(FenceDevice device, Node node) {
-        if (wiring.port(device, node).isEmpty()) {
+        if (!isNetworkKnown(device, node)) {
             return Verdict.of(Cause.NETWORK_UNKNOWN, "the network of " + device.name());
         }
         List<String> shared = wiring.sharedWithAllLinks(device, node).stream().map(this::nameOf).toList();

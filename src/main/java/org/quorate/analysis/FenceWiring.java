@@ -2,14 +2,12 @@ package org.quorate.analysis;
 
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.address.IpAddress;
 import org.quorate.fencing.FenceEndpoint;
-import org.quorate.model.Corosync;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Machine;
@@ -20,7 +18,6 @@ import org.quorate.model.PowerSupply;
 import org.quorate.model.Primitive;
 import org.quorate.model.Sbd;
 import org.quorate.model.SharedStorage;
-import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 
 /// The units behind fence devices: which PDU it is, what it cuts, over which network it is reached.
@@ -28,12 +25,16 @@ public final class FenceWiring {
 
     private final Topology topology;
     private final Power power;
+    private final FenceRoutes routes;
+    private final SharedFencePath shared;
     /// For each address of a fence device, the BMCs and the network ports that devices select there.
     private final Map<String, Set<List<String>>> bmcsByAddress = new HashMap<>();
     private final Map<String, Set<Optional<String>>> portsByAddress = new HashMap<>();
 
-    FenceWiring(Topology topology) {
-        this.topology = topology;
+    FenceWiring(Facts facts, FenceRoutes routes) {
+        this.routes = routes;
+        shared = new SharedFencePath(facts, routes);
+        topology = facts.topology();
         power = new Power(topology);
         topology.fenceDevices().forEach(device -> FenceDevice.addressOf(device).ifPresent(address -> {
             bmcsByAddress.computeIfAbsent(address, _ -> new HashSet<>()).add(FenceEndpoint.bmcSelector(device));
@@ -118,36 +119,20 @@ public final class FenceWiring {
                 .flatMap(machine -> machine.ports().stream().findFirst());
     }
 
-    /// The switches (or networks of which no switch is known) that the path to a device has in common with every cluster
+    /// The switches and site links (or networks of which no switch is known) that the path to a device has in common with every cluster
     /// link of the node. Empty: nothing in common, or not known.
     public Set<ElementId> sharedWithAllLinks(FenceDevice device, Node node) {
-        List<Corosync.Link> links = topology.cluster().corosync().links();
-        Set<ElementId> shared = new LinkedHashSet<>();
-        port(device, node).map(port -> carrier(port.network(), port.through())).ifPresent(shared::add);
-        for (Corosync.Link link : links) {
-            shared.removeIf(carrier -> link.network().map(network -> carrier(network, plug(node, network)))
-                    .filter(carrier::equals).isEmpty());
-        }
-        return links.isEmpty() ? Set.of() : shared;
-    }
-
-    private Optional<ElementId> plug(Node node, ElementId network) {
-        return topology.find(node.machine(), Machine.class).stream().flatMap(machine -> machine.ports().stream())
-                .filter(port -> port.network().equals(network)).findFirst().flatMap(Port::through);
-    }
-
-    private ElementId carrier(ElementId network, Optional<ElementId> through) {
-        return through.or(() -> soleSwitch(network)).orElse(network);
-    }
-
-    private Optional<ElementId> soleSwitch(ElementId network) {
-        List<Switch> carriers = topology.all(Switch.class).filter(device -> device.networks().contains(network)).toList();
-        return carriers.size() == 1 ? Optional.of(carriers.getFirst().id()) : Optional.empty();
+        return shared.parts(device, node);
     }
 
     /// The SBD disks that are known and that a node's machine does not see.
     public List<String> disksHiddenFrom(Node node) {
-        return topology.cluster().sbd().map(Sbd::disks).orElse(List.of()).stream().filter(disk -> isHidden(disk, node)).toList();
+        return topology.cluster().sbd().map(Sbd::disks).orElse(List.of()).stream()
+                .filter(disk -> isHidden(disk, node) || isCutOff(disk, node)).toList();
+    }
+
+    private boolean isCutOff(String disk, Node node) {
+        return routes.healthy().works(node) && routes.lostDisks(node, routes.healthy(), Optional.empty()).contains(disk);
     }
 
     private boolean isHidden(String disk, Node node) {

@@ -2,8 +2,12 @@ package org.quorate.analysis;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
+import org.quorate.agents.Verb;
 import org.quorate.model.Host;
 import org.quorate.model.Primitive;
+import org.quorate.model.VirtualMachine;
 
 /// Derives the flow from a node to the hardware behind a fence device.
 final class FencingFlows {
@@ -35,7 +39,26 @@ final class FencingFlows {
         return switch (device.agent()) {
             case CONTROLLER -> facts.topology().find(target.machine(), Host.class).map(host -> Part.controller(host.id()));
             case OUTLET -> facts.fencePaths().wiring().pdu(device).map(pdu -> Part.of(pdu.id()));
+            case HYPERVISOR -> Platform.of(device.behaviour()).map(Platform::api).or(() -> hypervisor(device, target));
             default -> Platform.of(device.behaviour()).map(Platform::api);
         };
+    }
+
+    /// A device for one hypervisor connects to the host of its target, unless its address identifies another object.
+    private Optional<Part> hypervisor(FenceDevice device, Node target) {
+        boolean isIdentified = device.address().filter(address -> endpoints.addressBook().owners(address).size() == 1).isPresent();
+        return isIdentified || !device.behaviour().is(AgentTrait.ONE_HYPERVISOR) ? Optional.empty()
+                : facts.topology().find(target.machine(), VirtualMachine.class).flatMap(VirtualMachine::host).map(Part::of);
+    }
+
+    static boolean differsByTarget(FenceDevice device) {
+        return device.agent() == FenceAgent.CONTROLLER || device.behaviour().is(AgentTrait.ONE_HYPERVISOR);
+    }
+
+    List<Flow> pings(Node executor, FenceDevice device) {
+        return device.behaviour().value(Verb.PINGS).stream().flatMap(hosts -> Stream.of(hosts.split("[,\\s]+", -1)))
+                .filter(host -> !host.isEmpty()).map(host -> endpoints.at(host.replaceFirst("^inet6?:", "")))
+                .map(host -> new Flow(Flow.Purpose.CONNECTIVITY_TEST, device.name(), endpoints.of(executor), List.of(host), List.of("icmp")))
+                .toList();
     }
 }

@@ -111,6 +111,11 @@ public final class Flows {
         return fencing.of(executor, device, target);
     }
 
+    /// Returns the flows to the hosts that a fence device pings.
+    public List<Flow> pings(Node executor, FenceDevice device) {
+        return fencing.pings(executor, device);
+    }
+
     public Flow sbd(Node node, String disk) {
         return resources.toDevice(Purpose.SBD, endpoints.of(node), disk).stream().findFirst()
                 .orElseGet(() -> new Flow(Purpose.SBD, disk, endpoints.of(node), List.of(Endpoint.unknown(disk)), List.of()));

@@ -69,6 +69,11 @@ public final class NetworkPath {
         return chains.stream().map(start -> joined(start, far)).distinct().toList();
     }
 
+    /// Returns the parts that it may use between the switches of its ends.
+    Stream<Part> between() {
+        return segments.stream().flatMap(segment -> segment.parts().stream());
+    }
+
     void forEachPart(Consumer<Part> action) {
         near.forEach(action);
         segments.forEach(segment -> segment.parts().forEach(action));

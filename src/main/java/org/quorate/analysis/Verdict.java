@@ -151,7 +151,11 @@ public record Verdict(List<Reason> reasons) {
         NEEDS_CLOUD_API(Kind.CONDITIONAL),
         NO_ADDRESS(Kind.IMPOSSIBLE),
         /// see [WatchdogWait]
-        WATCHDOG_TIMES_OUT(Kind.IMPOSSIBLE);
+        WATCHDOG_TIMES_OUT(Kind.IMPOSSIBLE),
+        /// the cabling leaves no executor a path to the device
+        NO_PATH(Kind.IMPOSSIBLE),
+        /// the device is a VM or service that the cluster may run on the target
+        RUNS_ON_TARGET(Kind.CONDITIONAL);
 
         private final Kind kind;
 

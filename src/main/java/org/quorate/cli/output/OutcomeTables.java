@@ -118,7 +118,7 @@ record OutcomeTables(WhatIf whatIf, Outcome outcome, ServiceImpact impact, TextO
                 case WATCHDOG_TIMES_OUT -> "timed out; set " + String.join("=", names);
                 case CONTROLLER_DEAD -> "BMC down";
                 case UNIT_DEAD, PDU_DEAD, HYPERVISOR_DEAD -> names.getFirst() + " down";
-                case DEVICE_POWER, DEVICE_CUT_OFF -> names.getLast() + " down";
+                case DEVICE_POWER, DEVICE_CUT_OFF -> Names.listed(names.subList(1, names.size())) + " down";
                 default -> failure.text();
             };
         }

@@ -55,17 +55,17 @@ final class Duties {
         winner.ifPresent(survivor -> lost(before, outage, partitions.get(survivor), up, wereUp, duties));
         Set<String> ticketless = upkeep.ticketless(before);
         if (!ticketless.isEmpty()) {
-            seen(ticketless, Cause.TICKET, outage, partitions, winner, duties);
+            seen(before, ticketless, Cause.TICKET, outage, partitions, winner, duties);
         }
         if (!unstoppable.isEmpty()) {
-            seen(unstoppable, Cause.OPERATION, outage, partitions, winner, duties);
+            seen(before, unstoppable, Cause.OPERATION, outage, partitions, winner, duties);
         }
         if (winner.isEmpty() && policy == QuorumLoss.SUICIDE) {
-            partitions.forEach(partition -> members.nodes(partition).forEach(node -> add(node, partition, Cause.NO_QUORUM, outage, duties)));
+            partitions.forEach(partition -> members.nodes(partition).forEach(node -> add(before, node, partition, Cause.NO_QUORUM, outage, duties)));
         }
         if (winner.isEmpty() && policy.stopsAll()) {
             partitions.forEach(partition -> members.nodes(partition).stream().filter(node -> locks.getFenced(before, node.name()))
-                    .forEach(node -> add(node, partition, Cause.STORAGE, outage, duties)));
+                    .forEach(node -> add(before, node, partition, Cause.STORAGE, outage, duties)));
         }
         if (winner.isEmpty() && policy == QuorumLoss.FREEZE && facts.fencing().isEnabled()) {
             partitions.forEach(partition -> remotesWithoutQuorum(before, outage, partition, unstoppable, duties));
@@ -80,7 +80,7 @@ final class Duties {
         facts.nodes().of(Node.Kind.REMOTE).filter(remote -> lost.contains(remote) || unstoppable.contains(remote.name()))
                 .filter(remote -> online.contains(before.placement().getOrDefault(remote.name(), ""))
                         && problem.fencesWithoutQuorum(remote.name(), online))
-                .forEach(remote -> add(remote, partition,
+                .forEach(remote -> add(before, remote, partition,
                         !lost.contains(remote) ? Cause.OPERATION : outage.works(remote) ? Cause.APART : Cause.GONE, outage, duties));
     }
 
@@ -92,7 +92,7 @@ final class Duties {
 
     /// Predicts the fencing of a lost node.
     private FenceAvailability.Outlook outlook(Node target, List<Node> executors, Outage outage, Map<String, String> placement) {
-        return facts.fenceAvailability().outlook(target, executors, outage, placement);
+        return facts.fenceAvailability().withPlacement(placement).outlook(target, executors, outage, placement);
     }
 
     private void lost(ClusterCondition before, Outage outage, BitSet partition, BitSet up, BitSet wereUp, List<Duty> duties) {
@@ -106,18 +106,20 @@ final class Duties {
     }
 
     /// Nodes that live and are fenced for what they run: cluster nodes by their partition, remote nodes by the one that goes on.
-    private void seen(Set<String> names, Cause cause, Outage outage, List<BitSet> partitions, OptionalInt winner, List<Duty> duties) {
+    private void seen(ClusterCondition before, Set<String> names, Cause cause, Outage outage, List<BitSet> partitions, OptionalInt winner,
+            List<Duty> duties) {
         Set<Node> lost = new HashSet<>();
         duties.forEach(duty -> lost.add(duty.target()));
         partitions.forEach(partition -> members.nodes(partition).stream().filter(node -> names.contains(node.name()) && !lost.contains(node))
-                .forEach(node -> add(node, partition, cause, outage, duties)));
+                .forEach(node -> add(before, node, partition, cause, outage, duties)));
         winner.ifPresent(survivor -> facts.nodes().of(Node.Kind.REMOTE).filter(node -> names.contains(node.name()) && !lost.contains(node))
-                .forEach(remote -> add(remote, partitions.get(survivor), cause, outage, duties)));
+                .forEach(remote -> add(before, remote, partitions.get(survivor), cause, outage, duties)));
     }
 
-    void add(Node target, BitSet partition, Cause cause, Outage outage, List<Duty> duties) {
+    void add(ClusterCondition before, Node target, BitSet partition, Cause cause, Outage outage, List<Duty> duties) {
         if (duties.stream().noneMatch(duty -> duty.target().equals(target))) {
-            FenceAvailability.Outlook outlook = facts.fenceAvailability().outlookAmong(target, members.nodes(partition), outage);
+            FenceAvailability.Outlook outlook =
+                    facts.fenceAvailability().withPlacement(before.placement()).outlookAmong(target, members.nodes(partition), outage);
             duties.add(new Duty(target, outlook, cause));
         }
     }

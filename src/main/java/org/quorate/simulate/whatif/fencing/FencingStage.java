@@ -72,7 +72,7 @@ public final class FencingStage {
         wereUp.or(members.numbers(before.stuck()));
         wereUp.andNot(members.numbers(failures.left()));
         OptionalInt winner = acting.size() < 2 ? acting.stream().mapToInt(Integer::intValue).findFirst()
-                : OptionalInt.of(race.winner(acting, membership.partitions(), members, before.running(), outage, warnings));
+                : OptionalInt.of(race.winner(acting, membership.partitions(), members, before, outage, warnings));
         boolean fences = facts.fencing().isEnabled();
         if (winner.isPresent() && !fences) {
             BitSet lost = members.numbers(before.up());
@@ -106,7 +106,8 @@ public final class FencingStage {
         if (!partitions.isEmpty() && (plan.isQuorate() || all.isEmpty())) {
             BitSet partition = partitions.get(plan.winner().orElse(0));
             scheduled.stream().flatMap(name -> facts.nodes().find(name).stream()).filter(node -> node.kind() == Node.Kind.REMOTE)
-                    .forEach(remote -> duties.add(remote, partition, FencingPlan.Cause.STRANDED, plan.failures().outage(), all));
+                    .forEach(remote -> duties.add(plan.failures().condition(), remote, partition, FencingPlan.Cause.STRANDED,
+                            plan.failures().outage(), all));
         }
         List<String> fenced = all.stream().filter(Duty::isPossible).map(duty -> duty.target().name()).toList();
         return new FencingPlan(plan.failures(), plan.membership(), plan.acting(), plan.winner(), all, plan.unfenced(),

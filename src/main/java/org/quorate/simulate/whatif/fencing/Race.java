@@ -11,6 +11,7 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.schedule.NodePriorities;
+import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.simulate.whatif.state.Warning;
 
 /// Several partitions that all go on shoot at each other: the one whose shot has to wait least survives.
@@ -31,8 +32,8 @@ public final class Race {
     }
 
     /// Which of the partitions that go on survives; what is uncertain about it is added to the warnings.
-    int winner(List<Integer> acting, List<BitSet> partitions, Members members, ClusterState running, Outage outage, List<Warning> warnings) {
-        List<Shot> shots = acting.stream().map(i -> shot(i, acting, partitions, members, running, outage))
+    int winner(List<Integer> acting, List<BitSet> partitions, Members members, ClusterCondition before, Outage outage, List<Warning> warnings) {
+        List<Shot> shots = acting.stream().map(i -> shot(i, acting, partitions, members, before, outage))
                 .sorted(Comparator.comparingLong(Shot::least).thenComparingLong(Shot::most).thenComparingInt(Shot::partition)).toList();
         Shot first = shots.getFirst();
         Shot second = shots.get(1);
@@ -51,16 +52,17 @@ public final class Race {
         return first.partition();
     }
 
-    private Shot shot(int self, List<Integer> acting, List<BitSet> partitions, Members members, ClusterState running, Outage outage) {
+    private Shot shot(int self, List<Integer> acting, List<BitSet> partitions, Members members, ClusterCondition before, Outage outage) {
         List<Node> shooters = members.nodes(partitions.get(self));
         long least = Long.MAX_VALUE;
         long most = Long.MAX_VALUE;
         for (int other : acting) {
             for (Node target : other == self ? List.<Node>of() : members.nodes(partitions.get(other))) {
-                FenceAvailability.Outlook outlook = facts.fenceAvailability().outlook(target, shooters, outage);
+                FenceAvailability.Outlook outlook =
+                        facts.fenceAvailability().withPlacement(before.placement()).outlook(target, shooters, outage);
                 if (outlook.possible() && !facts.fencing().isPretence(outlook.devices())) {
                     FenceDelays.Wait wait = facts.fenceDelays().until(outlook.devices(), target);
-                    long priority = priorityDelay(target, shooters.size(), running);
+                    long priority = priorityDelay(target, shooters.size(), before.running());
                     least = Math.min(least, wait.least() + priority);
                     most = Math.min(most, wait.most() + priority);
                 }

@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAvailability;
+import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.SbdFacts;
 import org.quorate.simulate.quorum.NodeVotes;
@@ -49,12 +51,13 @@ public final class SelfReset {
 
     /// The nodes that are reset, by name.
     Map<String, Cause> of(ClusterCondition before, List<PartitionVotes> partitions, Outage outage) {
-        boolean disksLost = sbd.isRunning() && !sbd.isWithoutDisks() && !facts.fenceAvailability().keepsUp(outage);
+        Set<String> withoutDisks = withoutDisks(before, outage);
+        boolean disksLost = !withoutDisks.isEmpty();
         if (!isCertain() && !disksLost) {
             return Map.of();
         }
         Map<String, Cause> resets = new LinkedHashMap<>();
-        Set<String> well = disksLost ? before.up() : quorate(before);
+        Set<String> well = disksLost ? withoutDisks : quorate(before);
         for (PartitionVotes partition : partitions) {
             boolean alone = facts.votes().twoNode() && !isLastOfTwoTrusted && partition.members().size() == 1;
             for (NodeVotes member : partition.members()) {
@@ -81,5 +84,16 @@ public final class SelfReset {
     private static Set<String> quorate(ClusterCondition before) {
         return before.votes().partitions().stream().flatMap(partition -> partition.members().stream()).filter(NodeVotes::quorate)
                 .map(NodeVotes::node).filter(before.up()::contains).collect(Collectors.toSet());
+    }
+
+    /// The running cluster nodes that read too few of the SBD disks.
+    private Set<String> withoutDisks(ClusterCondition before, Outage outage) {
+        if (!sbd.isRunning() || sbd.isWithoutDisks()) {
+            return Set.of();
+        }
+        FenceAvailability availability = facts.fenceAvailability().withPlacement(before.placement());
+        return facts.nodes().clusterNodes().stream()
+                .filter(node -> before.up().contains(node.name()) && outage.works(node) && !availability.keepsUp(node, outage))
+                .map(Node::name).collect(Collectors.toSet());
     }
 }

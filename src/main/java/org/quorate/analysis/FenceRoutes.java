@@ -1,0 +1,131 @@
+package org.quorate.analysis;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.quorate.agents.Verb;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+
+/// Keeps the routes that fencing uses: to the hardware of a device, to its ping targets and to the SBD disks.
+final class FenceRoutes {
+
+    /// Flows from the node that executes a device. The routes of a node are built when it is first asked.
+    final class Group {
+
+        private final Function<Node, List<Flow>> flows;
+        private final int tolerated;
+        private final Map<ElementId, List<CachedRoute>> byNode = new ConcurrentHashMap<>();
+
+        /// @param tolerated the number of flows that may be cut
+        private Group(Function<Node, List<Flow>> flows, int tolerated) {
+            this.flows = flows;
+            this.tolerated = tolerated;
+        }
+
+        Stream<Route> from(Node node, Optional<Map<String, String>> placement) {
+            return routes(node).stream().map(route -> route.get(placement));
+        }
+
+        boolean isOpen(Node node, Outage outage, Optional<Map<String, String>> placement) {
+            int cut = 0;
+            for (CachedRoute route : routes(node)) {
+                if (!route.get(placement).isOpen(outage)) {
+                    cut++;
+                }
+            }
+            return cut <= tolerated;
+        }
+
+        private List<CachedRoute> routes(Node node) {
+            return byNode.computeIfAbsent(node.element(), _ -> flows.apply(node).stream().map(flow -> new CachedRoute(facts, flow)).toList());
+        }
+    }
+
+    private record Key(String device, Optional<ElementId> target) {}
+
+    private final Facts facts;
+    private final List<String> disks;
+    private final Group toDisks;
+    private final Map<Key, List<Group>> groups = new ConcurrentHashMap<>();
+    private final Lazy<Outage> healthy;
+
+    FenceRoutes(Facts facts) {
+        this.facts = facts;
+        disks = facts.sbd().disks().value().orElse(List.of());
+        // sbd(8): a message must be written to more than half of the disks
+        toDisks = new Group(node -> disks.stream().map(disk -> facts.flows().sbd(node, disk)).toList(), (disks.size() - 1) / 2);
+        healthy = new Lazy<>(() -> facts.faultTree().outage(List.of()));
+    }
+
+    Outage healthy() {
+        return healthy.get();
+    }
+
+    /// Returns the groups that must all be open. The first leads to the device's hardware.
+    List<Group> of(FenceDevice device, Node target) {
+        Key key = new Key(device.name(), Optional.of(target.element()).filter(_ -> FencingFlows.differsByTarget(device)));
+        return groups.computeIfAbsent(key, _ -> {
+            Group hardware = new Group(node -> facts.flows().fencing(node, device, target).stream().toList(), 0);
+            if (device.behaviour().value(Verb.PINGS).isPresent()) {
+                return List.of(hardware, new Group(node -> facts.flows().pings(node, device), device.toleratedPingFailures()));
+            }
+            return device.agent() == FenceAgent.SBD ? List.of(hardware, toDisks) : List.of(hardware);
+        });
+    }
+
+    /// Returns the SBD disks to which a node has no path.
+    List<String> lostDisks(Node node, Outage outage, Optional<Map<String, String>> placement) {
+        List<Route> routes = toDisks.from(node, placement).toList();
+        return IntStream.range(0, disks.size()).filter(i -> !routes.get(i).isOpen(outage)).mapToObj(disks::get).toList();
+    }
+
+    /// Explains why none of some nodes can use a device. Empty: one can, or there is none.
+    Optional<FenceFailure> failure(FenceDevice device, Node target, List<Node> executors, Outage outage,
+            Optional<Map<String, String>> placement) {
+        List<Group> needed = of(device, target);
+        for (Node node : executors) {
+            if (needed.stream().allMatch(group -> group.isOpen(node, outage, placement))) {
+                return Optional.empty();
+            }
+        }
+        return executors.stream().findFirst().map(node -> explain(device.name(), outage,
+                needed.stream().filter(group -> !group.isOpen(node, outage, placement)).flatMap(group -> group.from(node, placement))
+                        .filter(route -> !route.isOpen(outage)).toList()));
+    }
+
+    private FenceFailure explain(String device, Outage outage, List<Route> cut) {
+        Route first = cut.getFirst();
+        Route.State state = first.state(outage);
+        Endpoint destination = first.paths().getFirst().to().endpoint();
+        List<Part> down = cut.stream().flatMap(route -> route.state(outage).cutBy().stream()).filter(part -> !outage.works(part)).toList();
+        if (state.unreachable().isPresent()) {
+            return FenceFailure.of(FenceFailure.Kind.NO_ANSWER, device, state.unreachable().get().address());
+        }
+        if (down.isEmpty()) {
+            return destination.resource().filter(resource -> state.cutBy().contains(Part.of(resource.id())))
+                    .map(resource -> FenceFailure.of(FenceFailure.Kind.RESOURCE_STOPPED, device, resource.name()))
+                    .orElseGet(() -> failure(FenceFailure.Kind.NO_PATH, device, state.cutBy()));
+        }
+        if (first.flow().purpose() == Flow.Purpose.SBD) {
+            return failure(FenceFailure.Kind.DISKS_LOST, device, down);
+        }
+        if (first.flow().purpose() == Flow.Purpose.CONNECTIVITY_TEST) {
+            return failure(FenceFailure.Kind.PING_FAILED, device, down);
+        }
+        return destination.needs().contains(down.getFirst()) ? FenceFailure.of(FenceFailure.Kind.UNIT_DEAD, name(down.getFirst()), device)
+                : failure(FenceFailure.Kind.DEVICE_CUT_OFF, device, down);
+    }
+
+    private FenceFailure failure(FenceFailure.Kind kind, String device, List<Part> parts) {
+        return new FenceFailure.Now(kind, Stream.concat(Stream.of(device), parts.stream().map(this::name).distinct()).toList());
+    }
+
+    private String name(Part part) {
+        return facts.topology().find(part.element()).map(Element::name).orElse(part.element().value()) + part.suffix();
+    }
+}

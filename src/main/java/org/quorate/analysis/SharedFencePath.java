@@ -1,0 +1,68 @@
+package org.quorate.analysis;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.model.ElementId;
+import org.quorate.model.SiteLink;
+import org.quorate.model.Switch;
+
+/// Finds the parts whose failure both isolates a node and cuts every path to its fence device.
+final class SharedFencePath {
+
+    private record Pair(ElementId node, ElementId peer) {}
+
+    private final Facts facts;
+    private final FenceRoutes routes;
+    private final Map<Pair, List<Route>> links = new ConcurrentHashMap<>();
+
+    SharedFencePath(Facts facts, FenceRoutes routes) {
+        this.facts = facts;
+        this.routes = routes;
+    }
+
+    Set<ElementId> parts(FenceDevice device, Node node) {
+        List<Node> peers = facts.nodes().clusterNodes().stream().filter(peer -> !peer.equals(node)).toList();
+        if (peers.isEmpty() || isIsolated(node, peers, routes.healthy())) {
+            return Set.of();
+        }
+        FenceRoutes.Group hardware = routes.of(device, node).getFirst();
+        Stream<NetworkPath> paths = hardware.from(peers.getFirst(), Optional.empty()).flatMap(route -> route.paths().stream());
+        return paths.flatMap(this::carriers).distinct().filter(carrier -> {
+            Outage outage = facts.faultTree().outage(Part.of(carrier));
+            return outage.works(node) && isIsolated(node, peers, outage)
+                    && peers.stream().noneMatch(peer -> hardware.isOpen(peer, outage, Optional.empty()));
+        }).collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    private boolean isIsolated(Node node, List<Node> peers, Outage outage) {
+        return peers.stream().allMatch(peer -> links(node, peer).stream().noneMatch(link -> link.isOpen(outage)));
+    }
+
+    private List<Route> links(Node node, Node peer) {
+        return links.computeIfAbsent(new Pair(node.element(), peer.element()),
+                _ -> facts.flows().membership(node, peer).stream().map(facts.routes()::of).toList());
+    }
+
+    /// Omits the executor's own switch: its failure isolates the executor, not the target.
+    private Stream<ElementId> carriers(NetworkPath path) {
+        Optional<ElementId> own = path.from().attachment().flatMap(Attachment::through);
+        Stream<ElementId> between = path.between().map(Part::element).filter(id -> !own.equals(Optional.of(id)))
+                .filter(id -> facts.topology().find(id).filter(each -> each instanceof Switch || each instanceof SiteLink).isPresent());
+        return Stream.concat(path.to().attachment().flatMap(this::carrier).stream(), between);
+    }
+
+    /// Empty: any of several switches may be used.
+    private Optional<ElementId> carrier(Attachment attachment) {
+        return attachment.through().or(() -> {
+            List<ElementId> switches =
+                    facts.topology().all(Switch.class).filter(each -> each.networks().contains(attachment.network())).map(Switch::id).toList();
+            return switches.size() > 1 ? Optional.empty() : Optional.of(switches.stream().findFirst().orElse(attachment.network()));
+        });
+    }
+}
