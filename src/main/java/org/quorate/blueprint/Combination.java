@@ -29,7 +29,7 @@ import org.quorate.model.Design;
 public record Combination(Blueprint workload, Blueprint platform, List<Blueprint> parts) {
 
     /// The design file format in which blueprints are written.
-    private static final int FORMAT = 3;
+    private static final int FORMAT = 4;
 
     /// @param adding whether the workload is added to an existing design
     public List<Parameter> parameters(boolean adding) {

@@ -72,7 +72,7 @@ public record Draft(Design design, Facts facts, Design spared, Optional<AgentNam
         return all(Primitive.class).filter(primitive -> primitive.machine().equals(Optional.of(machine.id()))).findFirst();
     }
 
-    /// The site or rack that something stands in; itself when it is one. A quorum device may run on a machine, where nothing else stands.
+    /// The site or rack that something stands in; itself when it is one. Empty for storage or a quorum device on a machine.
     Optional<Element> placeOf(Element element) {
         return switch (element) {
             case Site site -> Optional.of(site);
@@ -80,7 +80,7 @@ public record Draft(Design design, Facts facts, Design spared, Optional<AgentNam
             case Pdu pdu -> pdu.rack().flatMap(topology()::find);
             case PowerFeed feed -> feed.site().flatMap(topology()::find);
             case Switch device -> device.place().flatMap(topology()::find);
-            case SharedStorage storage -> storage.place().flatMap(topology()::find);
+            case SharedStorage storage -> storage.place().flatMap(topology()::find).flatMap(this::placeOf);
             case QuorumDevice device -> device.place().flatMap(topology()::find).flatMap(this::placeOf);
             default -> Optional.empty();
         };

@@ -62,7 +62,7 @@ public final class Relinking {
             case Constraint constraint -> resource(constraint, from, to);
             case SiteLink sites when to instanceof Site ->
                     changed(new SiteLink(sites.id(), sites.name(), sites.from().equals(from.id()) ? to.id() : sites.from(),
-                            sites.to().equals(from.id()) ? to.id() : sites.to(), sites.roundTrip()), to.name());
+                            sites.to().equals(from.id()) ? to.id() : sites.to(), sites.roundTrip(), sites.networks()), to.name());
             default -> Verdict.refused("This end of the line cannot be connected to " + Words.a(draft, to));
         };
     }

@@ -14,16 +14,19 @@ import org.quorate.model.SharedStorage;
 import org.quorate.model.SharedStorage.Lun;
 import org.quorate.model.edit.VolumeUse;
 
-/// Offers the links from shared storage to a host, which gets access to a volume, and to a file system, which is stored on one.
+/// Offers the links from shared storage to a host that accesses a volume, a file system on it, or a storage that mirrors it.
 record StorageLinking(Draft draft, SharedStorage storage) {
 
-    /// Returns empty unless one end is a storage and the other a host or a resource with a file system.
+    /// Returns empty unless one end is a storage and the other a storage, a host or a resource with a file system.
     static Optional<Verdict> of(Draft draft, Element from, Element to) {
         return from instanceof SharedStorage storage ? new StorageLinking(draft, storage).to(to)
                 : to instanceof SharedStorage storage ? new StorageLinking(draft, storage).to(from) : Optional.empty();
     }
 
     private Optional<Verdict> to(Element other) {
+        if (other instanceof SharedStorage copy) {
+            return Optional.of(mirrors(copy));
+        }
         if (other instanceof Host host) {
             return Optional.of(access(host));
         }
@@ -86,5 +89,15 @@ record StorageLinking(Draft draft, SharedStorage storage) {
                         .map(edit -> new Offer("%s is on volume %s%s".formatted(mount.name(), lun.name(),
                                 lun.device().map(", and its device becomes %s"::formatted).orElse("")), edit, List.of(mount.id()))));
         return Stream.concat(own.stream(), volumes);
+    }
+
+    private Verdict mirrors(SharedStorage copy) {
+        List<Offer> offers = storage.luns().stream().filter(lun -> !lun.mirrors().contains(copy.id())).map(lun -> {
+            Lun mirrored = lun.withMirrors(Stream.concat(lun.mirrors().stream(), Stream.of(copy.id())).toList());
+            return new Offer("Volume %s is mirrored on %s".formatted(lun.name(), copy.name()),
+                    VolumeUse.change("Mirror %s on %s".formatted(lun.name(), copy.name()), storage, lun, mirrored), List.of(storage.id()));
+        }).toList();
+        return offers.isEmpty() ? Verdict.refused("%s has no volume left to mirror on %s".formatted(storage.name(), copy.name()))
+                : new Verdict.Offers(offers);
     }
 }

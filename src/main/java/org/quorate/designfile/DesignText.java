@@ -183,7 +183,7 @@ public final class DesignText {
     /// The design as the program writes it.
     static Mapping tree(Design design) {
         Mapping written = written(design);
-        return inVersion(written, design, FormatVersion.of(written));
+        return inVersion(written, design, FormatVersion.of(written, design));
     }
 
     /// @param version in which it is written: the design's own or a later one

@@ -1,9 +1,17 @@
 package org.quorate.designfile;
 
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.quorate.designfile.form.Reading;
 import org.quorate.designfile.yaml.Node;
 import org.quorate.designfile.yaml.Problems;
 import org.quorate.model.Design;
+import org.quorate.model.Machine;
+import org.quorate.model.Primitive;
+import org.quorate.model.SharedStorage;
+import org.quorate.model.Topology;
 
 /// Chooses the format version of a design: the lowest one that has all its keys, so that older releases read every design that they can
 /// understand. Each key declares its version with [org.quorate.designfile.form.Field#since].
@@ -18,11 +26,17 @@ final class FormatVersion {
     /// From this version on a file may leave out what follows from the rest.
     static final int OF_SHORT_FORMS = 2;
 
+    /// From this version on, storage can be on a machine and an address can be unreachable.
+    private static final int OF_PATHS = 4;
+
+    /// Matches `return:` with a node, an IPv4 address, a domain name or an IPv6 address.
+    private static final Pattern ADDRESS_RETURN = Pattern.compile("return:(.+@.+|[^:/]+\\.[^:/]+|(\\p{XDigit}*:){2}.*)");
+
     private FormatVersion() {
     }
 
     static int of(Design design) {
-        return of(DocumentForms.DOCUMENT.write(DesignDocument.of(design)));
+        return of(DocumentForms.DOCUMENT.write(DesignDocument.of(design)), design);
     }
 
     /// The lowest version for a design in a text that keeps these short forms.
@@ -31,9 +45,24 @@ final class FormatVersion {
     }
 
     /// Reads a written design again, because reading visits every key, however it is nested.
-    static int of(Node written) {
+    static int of(Node written, Design design) {
         Reading reading = new Reading(new Problems(), LEAST, "");
         DocumentForms.DOCUMENT.read(written, "The design", reading);
-        return Math.max(LEAST, reading.neededVersion());
+        return Math.max(hasPathValues(design) ? OF_PATHS : LEAST, reading.neededVersion());
+    }
+
+    /// Finds new values of old keys. Their forms cannot tell, because the meaning depends on other objects.
+    private static boolean hasPathValues(Design design) {
+        Topology topology = design.topology();
+        Stream<String> events = design.scenarios().stream().flatMap(each -> each.steps().stream()).flatMap(List::stream);
+        return topology.all(SharedStorage.class).anyMatch(storage -> topology.find(storage.place(), Machine.class).isPresent())
+                || events.anyMatch(event -> event.startsWith("unreachable:") || returnsAddress(event, topology));
+    }
+
+    private static boolean returnsAddress(String event, Topology topology) {
+        Matcher address = ADDRESS_RETURN.matcher(event);
+        Stream<String> objects = topology.elements().stream().flatMap(each -> Stream.of(each.name(), each.id().value()));
+        Stream<String> guests = topology.all(Primitive.class).flatMap(each -> each.guestNode().stream());
+        return address.matches() && Stream.concat(objects, guests).noneMatch(address.group(1)::equals);
     }
 }

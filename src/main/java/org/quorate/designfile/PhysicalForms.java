@@ -1,9 +1,11 @@
 package org.quorate.designfile;
 
+import org.quorate.designfile.form.CheckedForm;
 import org.quorate.designfile.form.Field;
 import org.quorate.designfile.form.Form;
 import org.quorate.designfile.form.Forms;
 import org.quorate.designfile.form.RecordForm;
+import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Machine;
@@ -76,7 +78,7 @@ final class PhysicalForms {
     static final RecordForm<Switch> SWITCH = RecordForm.element(Switch.class, "name", "A network switch.",
             Field.optional("place", PLACE, "The rack or site where the object is located."),
             Field.list("networks", Forms.reference(Network.class), "The networks that the switch carries."),
-            Field.list("uplinks", Forms.reference(Switch.class),
+            Field.list("uplinks", another(Switch.class, "%s has an uplink to itself. List only other switches in uplinks."),
                     "The switches that this switch is connected to. Switches without uplinks are connected to each other.").since(4),
             SUPPLIES);
 
@@ -107,16 +109,16 @@ final class PhysicalForms {
             PORTS);
 
     private static final RecordForm<SharedStorage.Lun> LUN = RecordForm.of(SharedStorage.Lun.class, "a volume", "A volume on shared storage.",
-            Field.required("name", Forms.TEXT, "The name."),
+            Field.required("name", new CheckedForm<>(Forms.TEXT, (name, _, reading) -> reading.part("volume", name)), "The name."),
             Field.optional("device", Forms.TEXT, "The device path on the hosts. SBD disks are matched by this path."),
             Field.optional("size", Forms.size("GiB"), "The size, in GiB."),
             Field.list("users", Forms.reference(Machine.class), "The hosts and virtual machines that can access the volume. Default: all."),
-            Field.list("mirrors", Forms.reference(SharedStorage.class),
+            Field.list("mirrors", another(SharedStorage.class, "The volume is already on %s. List only other storage in mirrors."),
                     "The other storages that hold a copy of the volume. Any reachable copy serves.").since(4));
 
     static final RecordForm<SharedStorage> STORAGE = RecordForm.element(SharedStorage.class, "name", "Storage that several hosts share.",
             Field.optional("place", Forms.reference(Rack.class, Site.class, Machine.class),
-                    "The rack or site where the storage is located, or the host or virtual machine that serves it."),
+                    "The rack or site where the storage is located, or, since format version 4, the host or VM that serves it."),
             Field.optional("protocol", Forms.TEXT, "The protocol, such as iSCSI, FC or NFS."),
             Field.list("luns", LUN, "The volumes."),
             SUPPLIES, PORTS);
@@ -125,5 +127,10 @@ final class PhysicalForms {
             Field.withDefault("text", Forms.TEXT, "", "The text of the note."));
 
     private PhysicalForms() {
+    }
+
+    /// A reference to another object of the same kind.
+    private static Form<ElementId> another(Class<? extends Element> kind, String refusal) {
+        return new CheckedForm<>(Forms.reference(kind), (id, at, reading) -> reading.refuseOwnId(id, at, refusal.formatted(id)));
     }
 }

@@ -26,7 +26,8 @@ public final class ScenarioForms {
             Field.withDefault("description", Forms.TEXT, "", "A free-text description."),
             Field.list("steps", Forms.list(Forms.TEXT),
                     "The steps. Each lists simultaneous events in the syntax of `quorate simulate --do`: "
-                            + "`fail:NAME` (or `NAME` alone), `crash:`, `return:`, `standby:`, `shutdown:`, `split:A+B/C` and others."),
+                            + "`fail:NAME` (or `NAME` alone), `crash:`, `return:`, `standby:`, `shutdown:`, `split:A+B/C` and others. "
+                            + "Since format version 4: `unreachable:ADDRESS[@NODE]`."),
             Field.withDefault("expected", EXPECTATION, Scenario.Expectation.NONE, "The expected result.").as("expect"));
 
     private ScenarioForms() {

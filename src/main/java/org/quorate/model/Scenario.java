@@ -13,6 +13,9 @@ import java.util.stream.Stream;
 /// @param steps one after the other, each with the events of one instant, in the words of the command (`fail:rack-a`, `standby:node1`)
 public record Scenario(String name, String description, List<List<String>> steps, Expectation expected) {
 
+    /// The start of an event up to the end of its IPv6 address, whose groups are not names.
+    private static final Pattern IPV6_EVENT = Pattern.compile("^(unreachable|return):(\\p{XDigit}*:){2}[^@]*");
+
     public Scenario {
         steps = steps.stream().map(List::copyOf).toList();
     }
@@ -96,7 +99,7 @@ public record Scenario(String name, String description, List<List<String>> steps
     }
 
     private static boolean names(String words, Set<String> any) {
-        return Stream.of(words.split("[:+/@]")).anyMatch(any::contains);
+        return Stream.of(withoutAddress(words).split("[:+/@]")).anyMatch(any::contains);
     }
 
     private static List<String> swapped(List<String> words, String old, String name) {
@@ -105,6 +108,12 @@ public record Scenario(String name, String description, List<List<String>> steps
 
     /// names stand between the signs that part the words of events
     private static String swap(String words, String old, String name) {
-        return Pattern.compile("(?<![^:+/@])" + Pattern.quote(old) + "(?![^:+/@])").matcher(words).replaceAll(Matcher.quoteReplacement(name));
+        String rest = withoutAddress(words);
+        return words.substring(0, words.length() - rest.length()) + Pattern.compile("(?<![^:+/@])" + Pattern.quote(old) + "(?![^:+/@])")
+                .matcher(rest).replaceAll(Matcher.quoteReplacement(name));
+    }
+
+    private static String withoutAddress(String words) {
+        return IPV6_EVENT.matcher(words).replaceFirst("");
     }
 }

@@ -39,6 +39,10 @@ public record SharedStorage(ElementId id, String name, Optional<ElementId> place
             return device.filter(path::startsWith).filter(own -> path.equals(own) || path.substring(own.length()).matches("-part\\d+")).isPresent();
         }
 
+        public Lun withMirrors(List<ElementId> newMirrors) {
+            return new Lun(name, device, size, users, newMirrors);
+        }
+
         public Lun withUsers(List<ElementId> newUsers) {
             return new Lun(name, device, size, newUsers, mirrors);
         }

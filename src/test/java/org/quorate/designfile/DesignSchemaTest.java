@@ -21,6 +21,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.designfile.yaml.Comments;
 
@@ -41,11 +42,12 @@ class DesignSchemaTest {
         }
     }
 
-    @Test
-    void theSchemaThatReleasedDesignsNameStillAcceptsThem() throws IOException {
-        try (InputStream released = DesignSchema.class.getResourceAsStream("/schema/quorate-design-2.schema.json")) {
+    @ParameterizedTest
+    @CsvSource({"2, 697840f", "3, 85b3ee16"})
+    void theSchemaThatReleasedDesignsNameStillAcceptsThem(int version, String release) throws IOException {
+        try (InputStream released = DesignSchema.class.getResourceAsStream("/schema/quorate-design-%d.schema.json".formatted(version))) {
             JsonSchema schema = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(released);
-            String design = Files.readString(Path.of("src/test/resources/releases/697840f/format-2-keys.yaml"));
+            String design = Files.readString(Path.of("src/test/resources/releases/%s/format-%d-keys.yaml".formatted(release, version)));
             assertThat(schema.validate(YAML.readTree(design))).isEmpty();
             assertThat(problems(design)).isEmpty();
         }

@@ -67,6 +67,16 @@ class FormatVersionTest {
             2 | diagram: {a: {bends: {line: [1.5]}}}
             2 | scenarios: [{scenario: a, steps: [[a]], expect: {nobodyFenced: true}}]
             2 | scenarios: [{scenario: a, steps: [[a]], expect: {within: 60}}]
+            1 | topology: {racks: [{name: a}], storage: [{name: b, place: a}]}
+            1 | scenarios: [{scenario: a, steps: [["return:a", "return:host:a.example", "return:a.example/bmc"]]}]
+            4 | topology: {hosts: [{name: a}], storage: [{name: b, place: a}]}
+            4 | topology: {virtualMachines: [{name: a}], storage: [{name: b, place: a}]}
+            4 | topology: {storage: [{name: a}, {name: b, luns: [{name: c, mirrors: [a]}]}]}
+            4 | topology: {switches: [{name: a}, {name: b, uplinks: [a]}]}
+            4 | scenarios: [{scenario: a, steps: [["unreachable:gateway"]]}]
+            4 | scenarios: [{scenario: a, steps: [["return:10.0.0.1"]]}]
+            4 | scenarios: [{scenario: a, steps: [["return:fd00::1"]]}]
+            4 | scenarios: [{scenario: a, steps: [["return:gateway@a"]]}]
             3 | topology: {virtualMachines: [{name: a, disks: [/a]}]}
             3 | topology: {virtualMachines: [{name: a, disks: [/a]}], networks: [{name: b, purpose: cluster, openPorts: [22/tcp]}]}
             """)

@@ -60,6 +60,8 @@ final class RandomDesign {
     private final Map<Class<? extends Element>, List<ElementId>> ids = new LinkedHashMap<>();
     private final Map<ElementId, String> names = new LinkedHashMap<>();
     private int depth;
+    /// the latest element, which may not list itself
+    private Optional<ElementId> current = Optional.empty();
 
     RandomDesign(long seed) {
         random = new Random(seed);
@@ -68,10 +70,13 @@ final class RandomDesign {
     private static Map<String, List<Class<? extends Element>>> references() {
         Map<String, List<Class<? extends Element>>> map = new HashMap<>();
         Stream.of("SiteLink.from", "SiteLink.to", "Rack.site", "PowerFeed.site").forEach(each -> map.put(each, List.of(Site.class)));
-        Stream.of("Host.place", "Switch.place", "SharedStorage.place").forEach(each -> map.put(each, List.of(Site.class, Rack.class)));
+        Stream.of("Host.place", "Switch.place").forEach(each -> map.put(each, List.of(Site.class, Rack.class)));
         Stream.of("PowerSupply.source", "ManagementController.power", "Wiring.power").forEach(each -> map.put(each, List.of(Pdu.class, PowerFeed.class)));
-        Stream.of("Port.network", "Link.network", "Switch.networks").forEach(each -> map.put(each, List.of(Network.class)));
+        Stream.of("Port.network", "Link.network", "Switch.networks", "SiteLink.networks").forEach(each -> map.put(each, List.of(Network.class)));
         Stream.of("ClusterNode.machine", "Primitive.machine", "Lun.users").forEach(each -> map.put(each, List.of(Machine.class)));
+        map.put("SharedStorage.place", List.of(Site.class, Rack.class, Machine.class));
+        map.put("Switch.uplinks", List.of(Switch.class));
+        map.put("Lun.mirrors", List.of(SharedStorage.class));
         map.put("Pdu.rack", List.of(Rack.class));
         map.put("Pdu.feed", List.of(PowerFeed.class));
         map.put("Port.through", List.of(Switch.class));
@@ -116,6 +121,7 @@ final class RandomDesign {
     }
 
     private Element element(Class<? extends Element> kind, ElementId id) {
+        current = Optional.of(id);
         return (Element) record(kind, Map.of("id", id, "name", names.get(id)));
     }
 
@@ -162,6 +168,7 @@ final class RandomDesign {
             list.add(value(of, where));
         }
         depth--;
+        current.ifPresent(id -> list.removeIf(id::equals));
         return list;
     }
 

@@ -27,7 +27,7 @@ final class ElementForm<R extends Record> {
         this.form = form;
         this.session = session;
         ids = elements.stream().map(Element::id).toList();
-        editor = RecordEditor.of(form).create(context,
+        editor = RecordEditor.of(form).create(context.editing(ids),
                 change -> commit.accept(Naming.keptDescriptive(UnitAddresses.keptTogether(ElementEdits.of(form, present(), change, session.design())),
                         ids.stream().filter(session::isNew).toList())));
         editor.node().getStyleClass().add("element-form");

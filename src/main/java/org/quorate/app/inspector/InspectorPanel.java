@@ -116,7 +116,8 @@ public final class InspectorPanel implements Panel {
         agents = new LiveAgents(InstalledAgents.ofThisMachine(), tasks.background(), tasks.foreground(), show);
         WhenVisible.by(scroll, agents::list).run();
         context = new FormContext(() -> session.design().topology(), go, agents::catalogue,
-                () -> NewFeed.of(session.design(), session.facts(), List.copyOf(selection.ids())).ifPresent(session::commit), session::facts);
+                () -> NewFeed.of(session.design(), session.facts(), List.copyOf(selection.ids())).ifPresent(session::commit), session::facts,
+                Set.of());
         resources = new ResourceControls(new ResourceContext(session, selection, context));
         explanation = new WhySection(tasks, go);
         fencing = new FencingSummary(() -> actions.run(Command.FENCE_ALL));

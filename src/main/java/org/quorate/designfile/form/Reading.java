@@ -22,7 +22,11 @@ public final class Reading {
     private record Met(Class<? extends Element> kind, Node node) {
     }
 
-    private record Reference(ElementId id, String what, Place place, Kinds kinds) {
+    private record Reference(ElementId id, String what, Place place, Kinds kinds, @Nullable ElementId from) {
+    }
+
+    /// @param noun what the part is, such as "volume"
+    private record Owner(ElementId id, String noun) {
     }
 
     private final Problems problems;
@@ -34,6 +38,9 @@ public final class Reading {
     private final String leftOut;
     private final int version;
     private int neededVersion;
+    /// the element whose keys are being read
+    private @Nullable ElementId current;
+    private final Map<String, List<Owner>> partOwners = new HashMap<>();
 
     public Reading(Problems problems) {
         this(problems, 0, "");
@@ -69,6 +76,7 @@ public final class Reading {
     }
 
     void element(ElementId id, Class<? extends Element> kind, Node at) {
+        current = id;
         @Nullable Met other = elements.putIfAbsent(id, new Met(kind, at));
         if (other != null) {
             twins.put(id, kind);
@@ -81,7 +89,29 @@ public final class Reading {
     }
 
     void reference(ElementId id, String what, Node at, Kinds kinds) {
-        references.add(new Reference(id, what, at.place(), kinds));
+        references.add(new Reference(id, what, at.place(), kinds, current));
+    }
+
+    /// Reports a reference from the element that is being read to itself.
+    public void refuseOwnId(ElementId id, Node at, String message) {
+        if (id.equals(current)) {
+            problem(at, message);
+        }
+    }
+
+    /// Records a named part of the element that is being read, to explain references to that name.
+    public void part(String noun, String name) {
+        if (current != null) {
+            partOwners.computeIfAbsent(name, _ -> new ArrayList<>()).add(new Owner(current, noun));
+        }
+    }
+
+    private String hint(Reference reference) {
+        String name = reference.id().value();
+        return partOwners.getOrDefault(name, List.of()).stream()
+                .filter(owner -> !owner.id().equals(reference.from()) && reference.kinds().has(elements.get(owner.id()).kind())).findFirst()
+                .map(owner -> " %s is a %s of %s. Specify %3$s instead.".formatted(name, owner.noun(), owner.id()))
+                .orElseGet(() -> Similar.hint(name, idsOf(reference.kinds())));
     }
 
     /// Reports the references that lead nowhere or to the wrong kind; to be called when everything is read.
@@ -94,7 +124,7 @@ public final class Reading {
             }
             if (met == null) {
                 problems.error(reference.place(), "%s refers to %s, but no %s has that name.%s".formatted(reference.what(), reference.id(),
-                        reference.kinds().words(), Similar.hint(reference.id().value(), idsOf(reference.kinds()))));
+                        reference.kinds().words(), hint(reference)));
             } else if (!reference.kinds().has(met.kind())) {
                 problems.error(reference.place(), "%s refers to %s, which is a %s; expected a %s."
                         .formatted(reference.what(), reference.id(), Kinds.word(met.kind()), reference.kinds().words()));

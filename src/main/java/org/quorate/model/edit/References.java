@@ -103,7 +103,9 @@ public final class References {
     /// Whether an element cannot be without what goes.
     boolean isFatalFor(Element element) {
         return switch (element) {
-            case SiteLink link -> lost.test(link.from()) || lost.test(link.to());
+            // without its last network, a link would carry all the others
+            case SiteLink link -> lost.test(link.from()) || lost.test(link.to())
+                    || !link.networks().isEmpty() && kept(link.networks()).isEmpty();
             case ClusterNode node -> node.machine().filter(lost).isPresent();
             case RemoteNodeEntry entry -> nodes.contains(entry.name());
             case Primitive primitive -> primitive.machine().filter(lost).isPresent() || primitive.template().filter(resources::contains).isPresent()
@@ -158,13 +160,14 @@ public final class References {
             case Pdu pdu -> new Pdu(pdu.id(), pdu.name(), kept(pdu.rack()), kept(pdu.feed()), pdu.address(), keptPort(pdu.port()),
                     pdu.outlets(), pdu.amperes());
             case Switch device -> new Switch(device.id(), device.name(), kept(device.place()), kept(device.networks()),
-                    keptSupplies(device.supplies()));
+                    keptSupplies(device.supplies()), kept(device.uplinks()));
+            case SiteLink link -> new SiteLink(link.id(), link.name(), link.from(), link.to(), link.roundTrip(), kept(link.networks()));
             case Host host -> new Host(host.id(), host.name(), kept(host.place()), keptSupplies(host.supplies()), keptPorts(host.ports()),
                     host.controller().map(this::kept), host.watchdog(), host.cores(), host.memory(), host.hypervisor());
             case VirtualMachine vm -> vm.withHost(kept(vm.host())).withZone(kept(vm.zone())).withPorts(keptPorts(vm.ports()))
                     .withStorage(kept(vm.storage()));
             case SharedStorage storage -> new SharedStorage(storage.id(), storage.name(), kept(storage.place()), storage.protocol(),
-                    storage.luns().stream().map(lun -> lun.withUsers(kept(lun.users()))).toList(),
+                    storage.luns().stream().map(lun -> lun.withUsers(kept(lun.users())).withMirrors(kept(lun.mirrors()))).toList(),
                     keptSupplies(storage.supplies()), keptPorts(storage.ports()));
             case QuorumDevice device -> device.withPlace(kept(device.place()));
             case Primitive primitive -> (primitive.isFenceDevice() && !nodes.isEmpty() ? FenceTargetEditor.INSTANCE.without(primitive, nodes) : primitive).withWiring(primitive.wiring().map(wiring ->
@@ -176,7 +179,7 @@ public final class References {
             case Tag tag -> tag.withReferences(without(tag.references(), cibIds));
             case AclTarget user -> user.withRoles(without(user.roles(), roles));
             case AclGroup group -> group.withRoles(without(group.roles(), roles));
-            case Site _, SiteLink _, Network _, ClusterNode _, RemoteNodeEntry _, Bundle _, Template _, AclRole _, Alert _, Unmodelled _,
+            case Site _, Network _, ClusterNode _, RemoteNodeEntry _, Bundle _, Template _, AclRole _, Alert _, Unmodelled _,
                  Note _ -> element;
         };
     }

@@ -90,6 +90,6 @@ public final class VolumeUse {
     }
 
     private static Lun withDevice(Lun lun, String device) {
-        return new Lun(lun.name(), Optional.of(device), lun.size(), lun.users());
+        return new Lun(lun.name(), Optional.of(device), lun.size(), lun.users(), lun.mirrors());
     }
 }

@@ -73,6 +73,7 @@ final class AddLink implements Countermeasure {
 
     private static SiteLink second(SiteLink line, Trouble trouble) {
         String name = line.name() + "-2";
-        return new SiteLink(NaturalId.free(trouble.topology().elements(), SiteLink.class, name), name, line.from(), line.to(), line.roundTrip());
+        return new SiteLink(NaturalId.free(trouble.topology().elements(), SiteLink.class, name), name, line.from(), line.to(), line.roundTrip(),
+                line.networks());
     }
 }

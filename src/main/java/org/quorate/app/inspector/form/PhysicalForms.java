@@ -55,7 +55,8 @@ final class PhysicalForms {
                 section("Connection",
                         Field.of("from", "First site", Controls.required(Site.class)),
                         Field.of("to", "Second site", Controls.required(Site.class)),
-                        Field.of("roundTrip", "Round-trip time", Editors.optional(Codec.decimal("ms"), "unknown")))));
+                        Field.of("roundTrip", "Round-trip time", Editors.optional(Codec.decimal("ms"), "unknown"))),
+                section("Networks", Field.of("networks", "Carried networks (empty: all)", Editors.references("network", Network.class)))));
     }
 
     private static Form<Rack> rack() {
@@ -103,6 +104,8 @@ final class PhysicalForms {
         return new Form<>(Switch.class, List.of(Form.general(NAME),
                 section("Location", Field.of("place", "Location", Controls.reference("unknown", Rack.class, Site.class))),
                 section("Networks", Field.of("networks", "", Editors.references("network", Network.class))),
+                section("Uplinks", Field.of("uplinks", "Connected switches", Editors.references("uplink", Switch.class))
+                        .help("Switches that list no uplinks are connected to each other")),
                 section("Power", Field.of("supplies", "", supplies()))));
     }
 
@@ -141,7 +144,8 @@ final class PhysicalForms {
     private static Form<SharedStorage> storage() {
         return new Form<>(SharedStorage.class, List.of(Form.general(NAME),
                 section("Storage",
-                        Field.of("place", "Location", Controls.reference("unknown", Rack.class, Site.class)),
+                        Field.of("place", "Location", Controls.reference("unknown", Rack.class, Site.class, Machine.class))
+                                .help("Rack or site of an array, or the host or VM that serves this storage"),
                         Field.of("protocol", "Protocol", Editors.suggesting(Codec.TEXT.optional(), "unknown", "iSCSI", "FC", "NFS", "SAS"))),
                 section("Volumes", Field.of("luns", "", ListEditor.ofRecords("volume", lun(),
                         context -> Optional.of(new SharedStorage.Lun("", Optional.empty(), Optional.empty(), List.of())), lun -> !lun.name().isBlank()))),
@@ -158,7 +162,9 @@ final class PhysicalForms {
                 Field.inRow("name", "Name", Editors.line(Codec.required("A name"), "name")),
                 Field.inRow("size", "Size", Editors.optional(Quantities.STORAGE, "size")),
                 Field.inRow("device", "Device path", Editors.optionalText("unknown")),
-                Field.of("users", "Visible to (empty: all nodes)", Editors.references("host or VM", Machine.class)));
+                Field.of("users", "Visible to (empty: all nodes)", Editors.references("host or VM", Machine.class)),
+                Field.of("mirrors", "Mirrored on", Editors.references("mirror", SharedStorage.class))
+                        .help("Other storage that has a copy of this volume. Any reachable copy is enough."));
     }
 
     private static Form<PowerSupply> supply() {

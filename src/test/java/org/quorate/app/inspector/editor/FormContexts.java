@@ -1,5 +1,6 @@
 package org.quorate.app.inspector.editor;
 
+import java.util.Set;
 import java.util.function.Supplier;
 import org.quorate.agents.AgentCatalogue;
 import org.quorate.analysis.Facts;
@@ -16,6 +17,6 @@ public final class FormContexts {
     }
 
     public static FormContext of(Supplier<Topology> topology, Supplier<AgentCatalogue> agents) {
-        return new FormContext(topology, _ -> {}, agents, () -> {}, () -> Facts.of(topology.get()));
+        return new FormContext(topology, _ -> {}, agents, () -> {}, () -> Facts.of(topology.get()), Set.of());
     }
 }
