@@ -232,7 +232,7 @@ class ArchitectureTest {
     /// The empty name is the package that runs the stages.
     @ArchTest
     static void aPredictionStageUsesOnlyEarlierStages(JavaClasses classes) {
-        List<String> stages = Stream.of(".event", ".state", ".outage", ".membership", ".fencing", ".placement", ".timeline", "", ".impact", ".playback")
+        List<String> stages = Stream.of(".event", ".state", ".outage", ".membership", ".reach", ".fencing", ".placement", ".timeline", "", ".impact", ".playback")
                 .map("org.quorate.simulate.whatif"::concat).toList();
         for (int next = 1; next < stages.size(); next++) {
             noClasses().that().resideInAPackage(stages.get(next - 1)).should().dependOnClassesThat()

@@ -60,6 +60,8 @@ public enum Verb {
     CONNECTS(2, words(Traffic.Kind.values())),
     /// the block device that it writes to; only in the built-in catalogue
     WRITES(1),
+    /// how its monitor detects a cut path; only in the built-in catalogue
+    DETECTS(2, List.of("storage", "attempts", "pause", "timeout", "dampen", "minimum")),
     /// the SNMP version that a fence agent uses by default; only in the built-in catalogue
     SNMP(1, List.of("1", "2c", "3", "unset"));
 
@@ -92,6 +94,7 @@ public enum Verb {
 
     /// The verbs of the profile format.
     static List<String> ofProfiles() {
-        return Stream.of(values()).filter(verb -> verb != TARGET_LIST && verb != SNMP && verb != WRITES && verb != ROUTES && verb != CONNECTS).map(Identifiers::of).toList();
+        return Stream.of(values()).filter(verb -> verb != TARGET_LIST && verb != SNMP && verb != WRITES && verb != ROUTES && verb != CONNECTS
+                && verb != DETECTS).map(Identifiers::of).toList();
     }
 }

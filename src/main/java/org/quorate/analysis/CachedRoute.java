@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /// Keeps the route of a flow, and builds another for each placement of the resources at its ends.
-final class CachedRoute {
+public final class CachedRoute {
 
     private record Location(List<Part> needs, boolean isStopped) {}
 
@@ -16,14 +16,14 @@ final class CachedRoute {
     private final boolean moves;
     private final Map<List<Location>, Route> placed = new ConcurrentHashMap<>();
 
-    CachedRoute(Facts facts, Flow flow) {
+    public CachedRoute(Facts facts, Flow flow) {
         this.facts = facts;
         unplaced = facts.routes().of(flow);
-        moves = flow.destinations().stream().anyMatch(each -> each.resource().isPresent());
+        moves = flow.movesWithResources();
     }
 
     /// @param placement the node of each running resource; empty: not known
-    Route get(Optional<Map<String, String>> placement) {
+    public Route get(Optional<Map<String, String>> placement) {
         if (!moves || placement.isEmpty()) {
             return unplaced;
         }

@@ -83,7 +83,7 @@ public final class Flows {
     }
 
     /// Returns the nodes that can run a resource.
-    List<Node> places(Primitive resource) {
+    public List<Node> places(Primitive resource) {
         List<Node> nodes = facts.colocations().places(facts.resources().outermost(resource), facts.locations());
         return Preferences.runsOnClusterNodesOnly(resource) ? nodes.stream().filter(Node::isClusterNode).toList() : nodes;
     }

@@ -13,15 +13,17 @@ import org.quorate.text.Names;
 ///
 /// @param quorumLost whether nobody goes on
 /// @param unfenced   nodes that are lost and cannot be fenced
-/// @param lost       services that no longer run
-record Harm(boolean quorumLost, Set<String> unfenced, Set<String> lost) {
+/// @param lost       services that are down
+/// @param running    those of them that run, but are unavailable
+record Harm(boolean quorumLost, Set<String> unfenced, Set<String> lost, Set<String> running) {
 
-    static final Harm NONE = new Harm(false, Set.of(), Set.of());
+    static final Harm NONE = new Harm(false, Set.of(), Set.of(), Set.of());
 
     private static final int NAMED = 4;
 
     static Harm of(SweepResult.Failure failure) {
-        return new Harm(!failure.quorate(), new LinkedHashSet<>(failure.unfenceable()), new LinkedHashSet<>(failure.lost()));
+        return new Harm(!failure.quorate(), new LinkedHashSet<>(failure.unfenceable()), new LinkedHashSet<>(failure.down()),
+                failure.unavailable().keySet());
     }
 
     boolean isNone() {
@@ -29,19 +31,20 @@ record Harm(boolean quorumLost, Set<String> unfenced, Set<String> lost) {
     }
 
     Harm without(Harm other) {
-        return new Harm(quorumLost && !other.quorumLost, rest(unfenced, other.unfenced), rest(lost, other.lost));
+        return new Harm(quorumLost && !other.quorumLost, rest(unfenced, other.unfenced), rest(lost, other.lost), running);
     }
 
     /// Without the services that are not among these.
     Harm among(Set<String> services) {
         Set<String> known = new LinkedHashSet<>(lost);
         known.retainAll(services);
-        return new Harm(quorumLost, unfenced, known);
+        return new Harm(quorumLost, unfenced, known, running);
     }
 
     /// @param names new names of nodes, by their old ones
     Harm renamed(Map<String, String> names) {
-        return new Harm(quorumLost, new LinkedHashSet<>(unfenced.stream().map(node -> names.getOrDefault(node, node)).toList()), lost);
+        return new Harm(quorumLost, new LinkedHashSet<>(unfenced.stream().map(node -> names.getOrDefault(node, node)).toList()), lost,
+                running);
     }
 
     private static Set<String> rest(Set<String> all, Set<String> without) {
@@ -63,8 +66,13 @@ record Harm(boolean quorumLost, Set<String> unfenced, Set<String> lost) {
         if (!unfenced.isEmpty()) {
             texts.add(Names.first(List.copyOf(unfenced), NAMED) + " cannot be fenced");
         }
-        if (!lost.isEmpty()) {
-            texts.add(Names.first(List.copyOf(lost), NAMED) + Count.form(lost.size(), " stays stopped", " stay stopped"));
+        Set<String> stopped = rest(lost, running);
+        if (!stopped.isEmpty()) {
+            texts.add(Names.first(List.copyOf(stopped), NAMED) + Count.form(stopped.size(), " stays stopped", " stay stopped"));
+        }
+        List<String> cutOff = List.copyOf(rest(lost, stopped));
+        if (!cutOff.isEmpty()) {
+            texts.add(Names.first(cutOff, NAMED) + Count.form(cutOff.size(), " runs, but is unavailable", " run, but are unavailable"));
         }
         return String.join("; ", texts);
     }

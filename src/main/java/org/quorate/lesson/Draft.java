@@ -109,7 +109,7 @@ public record Draft(List<Scenario> scenarios, List<String> gone) {
     }
 
     private static Optional<Scenario> scenario(String failed, Failure failure, Failure better) {
-        List<String> saved = failure.lost().stream().filter(service -> !better.lost().contains(service)).sorted().toList();
+        List<String> saved = failure.down().stream().filter(service -> !better.down().contains(service)).sorted().toList();
         boolean isKept = better.quorate() && !failure.quorate();
         Map<String, String> runs = new LinkedHashMap<>();
         saved.forEach(service -> runs.put(service, Scenario.Expectation.ANY));

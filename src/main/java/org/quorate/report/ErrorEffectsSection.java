@@ -84,7 +84,7 @@ final class ErrorEffectsSection {
         return review.failures().failures().stream()
                 .filter(failure -> !failure.isHarmless())
                 .min(java.util.Comparator.comparingInt((Failure failure) -> -failure.unfenceable().size()).thenComparing(Failure::quorate)
-                        .thenComparingInt(failure -> -failure.lost().size()))
+                        .thenComparingInt(failure -> -failure.down().size()))
                 .map(failure -> new Event.Fail(failure.failed().getFirst()));
     }
 

@@ -47,7 +47,7 @@ final class Risks {
         this.review = review;
         this.recoveries = recoveries;
         words = new FailureWords(review);
-        pinged = review.isRefused() ? List.of() : Pinged.of(review.facts());
+        pinged = review.isRefused() ? List.of() : Pinged.of(review.whatIf());
     }
 
     /// Failures that come to the same.
@@ -70,11 +70,11 @@ final class Risks {
         List<Failure> harmful = review.failures().failures().stream()
                 .filter(failure -> !failure.isHarmless())
                 .sorted(Comparator.comparing(Failure::quorate)
-                        .thenComparingInt(failure -> -failure.lost().size() - failure.unfenceable().size()))
+                        .thenComparingInt(failure -> -failure.down().size() - failure.unfenceable().size()))
                 .toList();
         Map<Loss, List<Failure>> alike = new LinkedHashMap<>();
         harmful.forEach(failure -> alike.computeIfAbsent(
-                new Loss(failure.quorate(), failure.unfenceable(), failure.lost()), _ -> new ArrayList<>())
+                new Loss(failure.quorate(), failure.unfenceable(), failure.down()), _ -> new ArrayList<>())
                 .add(failure));
         Map<List<Object>, List<Loss>> ofOneKind = new LinkedHashMap<>();
         alike.forEach((loss, failures) -> {
@@ -203,9 +203,10 @@ final class Risks {
     /// Describes failures of one kind that each affect other services.
     private String stopsOneOf(List<Loss> losses, List<Part> parts) {
         List<String> names = parts.stream().flatMap(part -> recoveries.of(part).stopped().stream()).distinct().toList();
+        String state = parts.stream().allMatch(part -> recoveries.of(part).outcome().unavailable().isEmpty()) ? "stay stopped" : "are down";
         List<String> unfenced = losses.stream().flatMap(loss -> loss.unfenceable().stream()).distinct().toList();
         return Stream.of(losses.getFirst().quorate() ? "" : "the cluster has no quorum",
-                names.isEmpty() ? "" : "the resources that depend on the failed component stay stopped (%s)".formatted(Ranges.of(names)),
+                names.isEmpty() ? "" : "the resources that depend on the failed component %s (%s)".formatted(state, Ranges.of(names)),
                 unfenced.isEmpty() ? "" : "a failed node cannot be fenced (%s)".formatted(Ranges.of(unfenced)))
                 .filter(clause -> !clause.isEmpty()).collect(Collectors.joining("; "));
     }

@@ -34,16 +34,17 @@ record FailureTable(Facts facts, EventWords words, Set<String> services, TextOut
     void print(List<Failure> singles) {
         List<Failure> harmful = singles.stream().filter(failure -> !failure.isHarmless())
                 .sorted(Comparator.comparing(Failure::quorate)
-                        .thenComparingInt(failure -> -failure.lost().size() - failure.unfenceable().size()))
+                        .thenComparingInt(failure -> -failure.down().size() - failure.unfenceable().size()))
                 .toList();
-        Collection<List<Failure>> rows = grouped(harmful, failure -> List.of(failure.quorate(), failure.unfenceable(), failure.lost()));
-        TextTable table = new TextTable("FAILURE", "QUORUM", "STOPPED RESOURCES");
+        Collection<List<Failure>> rows = grouped(harmful, failure -> List.of(failure.quorate(), failure.unfenceable(), failure.lost(), failure.down()));
+        TextTable table = new TextTable("FAILURE", "QUORUM",
+                harmful.stream().allMatch(failure -> failure.unavailable().isEmpty()) ? "STOPPED RESOURCES" : "RESOURCES DOWN");
         for (List<List<Failure>> alike : grouped(rows, row -> pattern(row.getFirst()))) {
             if (alike.size() > MOST_ALIKE && !out.isVerbose()) {
                 row(table, alike.getFirst());
                 table.row("%d similar failures".formatted(alike.stream().skip(1).mapToInt(List::size).sum()),
                         quorum(alike.getFirst().getFirst()),
-                        Count.of(alike.getFirst().getFirst().lost().size(), "resource") + " each. Use --verbose to list them.");
+                        Count.of(alike.getFirst().getFirst().down().size(), "resource") + " each. Use --verbose to list them.");
             } else {
                 alike.forEach(row -> row(table, row));
             }
@@ -57,14 +58,22 @@ record FailureTable(Facts facts, EventWords words, Set<String> services, TextOut
 
     private Pattern pattern(Failure failure) {
         return new Pattern(facts.topology().find(failure.failed().getFirst().element()).map(Term::of), failure.quorate(),
-                failure.unfenceable().size(), failure.lost().size());
+                failure.unfenceable().size(), failure.down().size());
     }
 
     private void row(TextTable table, List<Failure> same) {
         Failure first = same.getFirst();
         String unfenced = first.unfenceable().isEmpty() ? "" : " (%s cannot be fenced)".formatted(listed(first.unfenceable()));
         table.row(same.stream().map(failure -> words.of(failure.failed().getFirst())).collect(Collectors.joining(" or ")), quorum(first),
-                stopped(first.lost()) + unfenced);
+                down(first) + unfenced);
+    }
+
+    private String down(Failure failure) {
+        List<String> running = List.copyOf(failure.unavailable().keySet());
+        if (running.isEmpty()) {
+            return stopped(failure.lost());
+        }
+        return (failure.lost().isEmpty() ? "" : stopped(failure.lost()) + "; ") + stopped(running) + " (running, but unavailable)";
     }
 
     private static String quorum(Failure failure) {

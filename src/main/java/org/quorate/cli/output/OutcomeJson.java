@@ -6,6 +6,7 @@ import java.io.PrintStream;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.quorate.simulate.explain.Explanation;
 import org.quorate.simulate.whatif.Outcome;
@@ -17,6 +18,7 @@ import org.quorate.simulate.whatif.outage.Death;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.FateReason;
 import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.reach.Unavailable;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
 import org.quorate.text.Identifiers;
@@ -86,6 +88,7 @@ public final class OutcomeJson {
         json.writeEndObject();
         texts(json, "promoted", outcome.fates().stream().filter(fate -> fate.role().after()).map(Fate::instance).toList());
         texts(json, "lost", outcome.lost().stream().map(Fate::instance).toList());
+        unavailable(json, Unavailable.reasons(outcome.unavailable()));
         resources(json, outcome);
         texts(json, "warnings", outcome.warnings().stream().map(Warning::text).toList());
         texts(json, "warningReasons", outcome.warnings().stream().map(Warning::word).toList());
@@ -183,5 +186,17 @@ public final class OutcomeJson {
         } else {
             json.writeNullField(name);
         }
+    }
+
+    /// @param reasons by resource
+    static void unavailable(JsonGenerator json, Map<String, String> reasons) throws IOException {
+        json.writeArrayFieldStart("unavailable");
+        for (Map.Entry<String, String> each : reasons.entrySet()) {
+            json.writeStartObject();
+            json.writeStringField("resource", each.getKey());
+            json.writeStringField("reason", each.getValue());
+            json.writeEndObject();
+        }
+        json.writeEndArray();
     }
 }

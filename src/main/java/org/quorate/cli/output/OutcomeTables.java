@@ -2,6 +2,7 @@ package org.quorate.cli.output;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -18,6 +19,7 @@ import org.quorate.simulate.whatif.impact.ServiceResult;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.FateReason;
 import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.reach.Unavailable;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
 import org.quorate.text.Names;
@@ -40,17 +42,20 @@ record OutcomeTables(WhatIf whatIf, Outcome outcome, ServiceImpact impact, TextO
     private void resources() {
         TextTable table = new TextTable("RESOURCE", "BEFORE", "AFTER", "DOWNTIME", "WORST CASE", "REASON");
         Set<String> down = impact.results().stream().flatMap(each -> each.down().stream()).collect(Collectors.toSet());
-        Predicate<Fate> isOutage = fate -> fate.to().isEmpty() && (down.contains(fate.resource()) || isStoppedAlone(fate));
+        Map<String, String> unavailable = Unavailable.reasons(outcome.unavailable());
+        Predicate<Fate> isOutage = fate -> unavailable.containsKey(fate.instance())
+                || (fate.to().isEmpty() && (down.contains(fate.resource()) || isStoppedAlone(fate)));
         List<Fate> changes = outcome.fates().stream().filter(fate -> fate.isListed() && (out.isVerbose() || whatIf.isTabulated(fate)))
-                .filter(fate -> fate.turn() == Turn.IDLE ? down.contains(fate.resource()) : fate.turn() != Turn.KEPT)
+                .filter(fate -> fate.turn() == Turn.IDLE ? down.contains(fate.resource()) : fate.turn() != Turn.KEPT || isOutage.test(fate))
                 .sorted(Comparator.comparing((Fate fate) -> !whatIf.isTabulated(fate)).thenComparing(isOutage.negate()::test)
                         .thenComparing(this::isGuestVm)
                         .thenComparingLong(fate -> -outcome.downtime(fate).map(Downtime::typical).orElse(0L)))
                 .toList();
         for (Fate fate : changes) {
-            Optional<Downtime> time = outcome.downtime(fate).filter(_ -> whatIf.isTabulated(fate));
+            Optional<Downtime> time = outcome.downtime(fate).filter(_ -> whatIf.isTabulated(fate) && !unavailable.containsKey(fate.instance()));
             String typical = isOutage.test(fate) ? "indefinite" : time.map(Downtime::brief).orElse("none");
-            row(table, fate, whatIf.isTabulated(fate) ? typical : NONE, time.map(each -> each.worstSeconds() + " s").orElse(NONE));
+            row(table, fate, whatIf.isTabulated(fate) ? typical : NONE, time.map(each -> each.worstSeconds() + " s").orElse(NONE),
+                    unavailable.getOrDefault(fate.instance(), reason(fate)));
         }
         table.print(out);
         List<String> unaffected = impact.services(ServiceResult.State.UNAFFECTED).stream().filter(each -> each.unit().isService())
@@ -69,9 +74,9 @@ record OutcomeTables(WhatIf whatIf, Outcome outcome, ServiceImpact impact, TextO
         return whatIf.facts().resources().find(fate.resource()).orElse(null) instanceof Primitive vm && vm.guestNode().isPresent();
     }
 
-    private void row(TextTable table, Fate fate, String downtime, String worst) {
+    private void row(TextTable table, Fate fate, String downtime, String worst, String reason) {
         table.row(fate.label(), place(fate.from(), fate.role().before()),
-                fate.turn() == Turn.BLOCKED ? "blocked" : place(fate.to(), fate.role().after()), downtime, worst, reason(fate));
+                fate.turn() == Turn.BLOCKED ? "blocked" : place(fate.to(), fate.role().after()), downtime, worst, reason);
     }
 
     private static String place(Optional<String> node, boolean isPromoted) {

@@ -36,7 +36,7 @@ public final class SweepReport {
     public SweepReport(Facts facts, WhatIf whatIf, Caveats caveats, List<NodeReturn> returns, Optional<Headroom> headroom) {
         this.headroom = headroom.map(HeadroomReport::new);
         this.returns = returns;
-        pinged = Pinged.of(facts);
+        pinged = Pinged.of(whatIf);
         this.whatIf = whatIf;
         this.caveats = caveats;
         this.facts = facts;
@@ -73,6 +73,7 @@ public final class SweepReport {
                 json.writeBooleanField("quorate", failure.quorate());
                 OutcomeJson.texts(json, "unfenceable", failure.unfenceable());
                 OutcomeJson.texts(json, "lost", failure.lost());
+                OutcomeJson.unavailable(json, failure.unavailable());
                 json.writeObjectFieldStart("capacityLeft");
                 for (Map.Entry<String, Integer> spare : failure.spare().entrySet()) {
                     json.writeNumberField(spare.getKey(), spare.getValue());
@@ -88,6 +89,7 @@ public final class SweepReport {
                 json.writeStringField("address", each.address());
                 OutcomeJson.texts(json, "by", each.by());
                 OutcomeJson.texts(json, "lost", each.lost());
+                OutcomeJson.unavailable(json, each.unavailable());
                 json.writeEndObject();
             }
             json.writeEndArray();

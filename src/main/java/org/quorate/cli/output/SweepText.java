@@ -106,12 +106,13 @@ final class SweepText {
             return "The design has no component that can fail.";
         }
         long stopping = singles.stream().filter(this::stopsServices).count();
-        long others = singles.stream().filter(failure -> !failure.lost().isEmpty()).count() - stopping;
+        long others = singles.stream().filter(failure -> !failure.down().isEmpty()).count() - stopping;
         long alsoQuorum = singles.stream().filter(failure -> stopsServices(failure) && !failure.quorate()).count();
         long onlyQuorum = singles.stream().filter(failure -> !stopsServices(failure) && !failure.quorate()).count();
         long unfenced = singles.stream().filter(failure -> !failure.unfenceable().isEmpty()).count();
-        return "%d of %s %s services stopped.".formatted(stopping, Count.of(singles.size(), "single failure"),
-                Count.form(stopping, "leaves", "leave"))
+        String state = singles.stream().allMatch(failure -> failure.unavailable().isEmpty()) ? "stopped" : "stopped or unavailable";
+        return "%d of %s %s services %s.".formatted(stopping, Count.of(singles.size(), "single failure"),
+                Count.form(stopping, "leaves", "leave"), state)
                 + sentence(alsoQuorum, "also causes", "also cause", "loss of quorum")
                 + sentence(onlyQuorum, "causes", "cause", "loss of quorum without stopping a service")
                 + sentence(others, "stops", "stop", "only guest VMs or supporting resources")
@@ -128,7 +129,7 @@ final class SweepText {
     }
 
     private boolean stopsServices(Failure failure) {
-        return failure.lost().stream().anyMatch(Services.of(facts).names()::contains);
+        return failure.down().stream().anyMatch(Services.of(facts).names()::contains);
     }
 
     private List<String> warnings(FencingReport fencing, List<SingleFailure> failovers) {

@@ -32,6 +32,7 @@ import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.playback.FencingProgress;
 import org.quorate.simulate.whatif.playback.Snapshot;
 import org.quorate.simulate.whatif.playback.Snapshot.Progress;
+import org.quorate.simulate.whatif.reach.Availability;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
@@ -55,7 +56,7 @@ public record ObservedStep(Facts facts, List<Outcome> past, Outcome predicted, L
         Outcome now = new Outcome(predicted.events(), Death.in(state.outage()), partitions,
                 targets.stream().map(Snapshot.Target::fencing).toList(), fates, List.of(), List.of(), downtimes(runs), false, "Pacemaker",
                 false,
-                condition(fates, stuck), predicted.decision(), Map.of());
+                condition(fates, stuck), predicted.decision(), Map.of(), Availability.after(facts, condition(fates, stuck)));
         return Snapshot.observed(facts, past, now, state.millis(), new Snapshot.Observed(state.isStable(), targets,
                 runs.stream().filter(run -> run.fate().turn() != Turn.IDLE).toList(),
                 targets.stream().map(Snapshot.Target::fencing).collect(Collectors.toMap(FencingOutcome::node, this::attempts))));
@@ -75,7 +76,7 @@ public record ObservedStep(Facts facts, List<Outcome> past, Outcome predicted, L
                 nodes(node -> node.isPowered() && node.status() == NodeStatus.MAINTENANCE), model.tickets(), model.split(), stuck,
                 nodes(node -> node.isPowered() && facts.nodes().find(node.name()).filter(Node::isClusterNode).isPresent()), votes,
                 model.running(),
-                placement, Set.of(), Map.of(), model.former(), model.replication(), state.outage().unreachable());
+                placement, Set.of(), Map.of(), model.former(), model.replication(), state.outage().unreachable(), model.paths());
     }
 
     /// Whether a node was fenced or shut down, and has not joined again.

@@ -23,7 +23,7 @@ import org.quorate.simulate.quorum.QuorumOutlook;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
 import org.quorate.simulate.whatif.membership.QuorumLoss;
-import org.quorate.simulate.whatif.outage.Upkeep;
+import org.quorate.simulate.whatif.reach.Reach;
 import org.quorate.text.Names;
 
 final class Dom02SurvivorsCanFence implements Rule {
@@ -110,9 +110,8 @@ final class Dom02SurvivorsCanFence implements Rule {
 
     /// Saves placing all resources: nothing is blocked if each partition that may act can fence every node that it loses.
     private static boolean needsPrediction(Facts facts, Outage outage) {
-        Upkeep upkeep = facts.keep(Upkeep.class, "", () -> new Upkeep(facts));
         List<Node> members = facts.nodes().clusterNodes();
-        List<Node> remotes = upkeep.withoutHardware(outage).stream().flatMap(name -> facts.nodes().find(name).stream()).toList();
+        List<Node> remotes = Reach.of(facts).remotesAtRisk(outage);
         return QuorumOutlook.of(facts).after(outage).partitions().stream()
                 .filter(partition -> partition.members().getFirst().quorate() || QuorumLoss.of(facts) == QuorumLoss.IGNORE)
                 .map(partition -> members.stream().filter(node -> partition.nodes().contains(node.name())).toList())

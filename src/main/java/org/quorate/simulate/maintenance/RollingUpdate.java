@@ -159,7 +159,8 @@ public record RollingUpdate(List<Step> steps, List<String> cautions) {
             }
         }
         List<String> unusable = ImpactStage.after(whatIf, out).stream()
-                .filter(each -> each.state() == ServiceResult.State.HANGING || each.state() == ServiceResult.State.UNPROMOTED)
+                .filter(each -> each.state() == ServiceResult.State.HANGING || each.state() == ServiceResult.State.UNPROMOTED
+                        || each.state() == ServiceResult.State.UNAVAILABLE)
                 .map(ServiceResult::name).toList();
         return new Step(node, out, back, changed(out, devices), out.fates(Turn.PROMOTED).toList(),
                 stopped(whatIf, node, before, out).filter(fate -> !devices.contains(fate.resource())).toList(),

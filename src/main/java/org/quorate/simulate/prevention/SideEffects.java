@@ -48,8 +48,8 @@ final class SideEffects {
         if (same == null) {
             return after.isHarmless();
         }
-        Set<String> lost = new HashSet<>(same.lost());
+        Set<String> lost = new HashSet<>(same.down());
         Set<String> unfenceable = new HashSet<>(same.unfenceable());
-        return (after.quorate() || !same.quorate()) && lost.containsAll(after.lost()) && (!same.quorate() || unfenceable.containsAll(after.unfenceable()));
+        return (after.quorate() || !same.quorate()) && lost.containsAll(after.down()) && (!same.quorate() || unfenceable.containsAll(after.unfenceable()));
     }
 }

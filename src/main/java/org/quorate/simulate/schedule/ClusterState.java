@@ -30,14 +30,16 @@ public final class ClusterState {
     private final Set<String> beyondFencing;
     /// nothing more follows from nodes and activities
     private final boolean isComplete;
+    private final PathLimits limits;
 
     ClusterState(SchedulingProblem problem, boolean quorum, List<NodeState> nodes, List<Activity> activities, Set<String> granted, Set<String> standbyTickets,
                  boolean hasRun) {
-        this(problem, quorum, nodes, activities, granted, standbyTickets, hasRun, Set.of(), false);
+        this(problem, quorum, nodes, activities, granted, standbyTickets, hasRun, Set.of(), false, PathLimits.NONE);
     }
 
     private ClusterState(SchedulingProblem problem, boolean quorum, List<NodeState> nodes, List<Activity> activities, Set<String> granted,
-                         Set<String> standbyTickets, boolean hasRun, Set<String> beyondFencing, boolean isComplete) {
+                         Set<String> standbyTickets, boolean hasRun, Set<String> beyondFencing, boolean isComplete, PathLimits limits) {
+        this.limits = limits;
         this.problem = problem;
         this.quorum = quorum;
         this.nodes = List.copyOf(nodes);
@@ -87,11 +89,11 @@ public final class ClusterState {
     /// The same with other nodes and activities, and what follows from them.
     ClusterState consistent(List<NodeState> changedNodes, List<Activity> changedActivities) {
         if (isComplete && changedNodes.equals(nodes) && changedActivities.equals(activities)) {
-            return new ClusterState(problem, quorum, nodes, activities, granted, standbyTickets, true, Set.of(), true);
+            return new ClusterState(problem, quorum, nodes, activities, granted, standbyTickets, true, Set.of(), true, limits);
         }
         Consequences consequences = new Consequences(problem, changedNodes, changedActivities);
         boolean complete = consequences.nodes().equals(changedNodes) && consequences.activities().equals(changedActivities);
-        return new ClusterState(problem, quorum, consequences.nodes(), consequences.activities(), granted, standbyTickets, true, Set.of(), complete);
+        return new ClusterState(problem, quorum, consequences.nodes(), consequences.activities(), granted, standbyTickets, true, Set.of(), complete, limits);
     }
 
     /// The state with some nodes changed; names that are none are ignored. What ran on a cluster node that is now down and need not
@@ -99,7 +101,7 @@ public final class ClusterState {
     public ClusterState with(Map<String, UnaryOperator<NodeState>> changes) {
         List<NodeState> changed = new ArrayList<>(nodes);
         changes.forEach((name, change) -> problem.node(name).ifPresent(node -> changed.set(node.index(), change.apply(changed.get(node.index())))));
-        return hasRun ? consistent(changed, activities) : new ClusterState(problem, quorum, changed, activities, granted, standbyTickets, false);
+        return hasRun ? consistent(changed, activities) : new ClusterState(problem, quorum, changed, activities, granted, standbyTickets, false, Set.of(), false, limits);
     }
 
     /// Cluster nodes vanish: where fencing is enabled they have to be fenced.
@@ -145,11 +147,11 @@ public final class ClusterState {
     }
 
     public ClusterState quorate(boolean now) {
-        return new ClusterState(problem, now, nodes, activities, granted, standbyTickets, hasRun);
+        return new ClusterState(problem, now, nodes, activities, granted, standbyTickets, hasRun, Set.of(), false, limits);
     }
 
     public ClusterState granting(Collection<String> tickets) {
-        return new ClusterState(problem, quorum, nodes, activities, Set.copyOf(tickets), standbyTickets, hasRun, Set.of(), isComplete);
+        return new ClusterState(problem, quorum, nodes, activities, Set.copyOf(tickets), standbyTickets, hasRun, Set.of(), isComplete, limits);
     }
 
     /// Resources that failed where they run: they are recovered.
@@ -203,7 +205,30 @@ public final class ClusterState {
         attributes.putAll(values);
         problem.node(node).ifPresent(found -> changed.set(found.index(), node(node).with(attributes)));
         return changed.equals(nodes) ? this
-                : new ClusterState(problem, quorum, changed, activities, granted, standbyTickets, hasRun, beyondFencing, false);
+                : new ClusterState(problem, quorum, changed, activities, granted, standbyTickets, hasRun, beyondFencing, false, limits);
+    }
+
+    /// Replaces the effects of cut paths. Running agents update their attributes.
+    public ClusterState limitedBy(PathLimits newLimits) {
+        if (newLimits.equals(limits)) {
+            return this;
+        }
+        List<NodeState> changed = new ArrayList<>(nodes);
+        problem.items.stream().filter(item -> !item.sets.isEmpty()).forEach(item -> activity(item).nodes().forEach(node -> {
+            String name = problem.nodes.get(node).name();
+            Map<String, String> values = new HashMap<>(changed.get(node).attributes());
+            ReplicaMeta.attributes(item, name).forEach((attribute, usual) -> {
+                if (limits.attributes(name).containsKey(attribute) || newLimits.attributes(name).containsKey(attribute)) {
+                    values.put(attribute, newLimits.attributes(name).getOrDefault(attribute, usual));
+                }
+            });
+            changed.set(node, changed.get(node).with(values));
+        }));
+        return new ClusterState(problem, quorum, changed, activities, granted, standbyTickets, hasRun, beyondFencing, false, newLimits);
+    }
+
+    PathLimits limits() {
+        return limits;
     }
 
     /// The agent of a resource refuses to start it on a node.
@@ -324,12 +349,12 @@ public final class ClusterState {
     public ClusterState banning(Collection<String> resources) {
         List<Activity> changed = new ArrayList<>(activities);
         resources.forEach(id -> problem.item(id).ifPresent(item -> changed.set(item.index, changed.get(item.index).marked(Activity.Mark.NOWHERE))));
-        return new ClusterState(problem, quorum, nodes, changed, granted, standbyTickets, hasRun, beyondFencing, false);
+        return new ClusterState(problem, quorum, nodes, changed, granted, standbyTickets, hasRun, beyondFencing, false, limits);
     }
 
     /// Lost nodes whose fencing fails: what may still run on them runs nowhere else, and starts wait for it. To be said last.
     public ClusterState beyondFencing(Collection<String> names) {
-        return new ClusterState(problem, quorum, nodes, activities, granted, standbyTickets, hasRun, Set.copyOf(names), isComplete);
+        return new ClusterState(problem, quorum, nodes, activities, granted, standbyTickets, hasRun, Set.copyOf(names), isComplete, limits);
     }
 
     /// The nodes that run what needs a ticket, with `loss-policy` fence, that is not among some that are granted.

@@ -101,7 +101,8 @@ final class Feasibility {
 
     /// a live migration is no start
     boolean migrates(Rsc rsc) {
-        return rsc.item.migratable && !rsc.stop && rsc.runningOn.length == 1 && work.standing.online[rsc.runningOn[0]] && !work.standing.unclean[rsc.runningOn[0]];
+        return rsc.item.migratable && !rsc.stop && rsc.runningOn.length == 1 && work.standing.online[rsc.runningOn[0]] && !work.standing.unclean[rsc.runningOn[0]]
+                && !work.state.limits().restarted().contains(rsc.item.base);
     }
 
     boolean isHere(Rsc rsc) {

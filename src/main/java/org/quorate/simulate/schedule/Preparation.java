@@ -37,6 +37,15 @@ final class Preparation {
         if (hasFailures()) {
             work.top.forEach(this::countFailures);
         }
+        state.limits().refused().forEach(this::refuse);
+    }
+
+    /// Bans a primitive from some nodes, as failed starts do.
+    private void refuse(String primitive, Set<String> nodes) {
+        work.problem.instances(primitive).stream().flatMap(instance -> work.problem.item(instance).stream()).map(work::rsc)
+                .map(rsc -> rsc.item.unique ? rsc : rsc.top()).distinct()
+                .forEach(rsc -> nodes.stream().flatMap(name -> work.problem.node(name).stream())
+                        .forEach(node -> work.score(rsc, node.index(), -Scores.INFINITY, ScoreOrigin.FAILURE)));
     }
 
     /// Pacemaker colocates only a managed resource with its container.

@@ -103,7 +103,8 @@ final class Settling {
                 boolean isBlocked = was.marks().contains(Activity.Mark.BLOCKED) && was.nodes().contains(node);
                 running[item.index] = isBlocked ? Activity.running(node, role).marked(Activity.Mark.BLOCKED) : Activity.running(node, role);
                 String name = problem.nodes.get(node).name();
-                ReplicaMeta.attributes(item, name).forEach((attribute, usual) -> set(told, item, node, node, attribute, usual));
+                ReplicaMeta.attributes(item, name).forEach((attribute, usual) -> set(told, item, node, node, attribute,
+                        before.limits().attributes(name).getOrDefault(attribute, usual)));
                 if (item.top().promotable && !item.withoutRoles) {
                     set(told, item, node, scored(item, node, assignment), item.scoreAttribute(),
                             role == Role.PROMOTED ? item.scores.promoted() : ReplicaMeta.score(item, name));

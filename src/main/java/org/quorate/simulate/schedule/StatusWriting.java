@@ -203,15 +203,15 @@ public final class StatusWriting {
         for (String resource : problem.items.stream().filter(isBanned).map(item -> item.base).distinct().toList()) {
             List<List<Integer>> kept = problem.items.stream().filter(item -> item.base.equals(resource) && !item.orphan)
                     .filter(isBanned.negate()).map(item -> state.activity(item).nodes()).toList();
-            // A constraint on a cloned primitive reaches its clone only while an instance is active.
-            Item first = problem.item(problem.instances(resource).getFirst()).orElseThrow();
-            String target = first.top().variant == Variant.CLONE && !first.isBundled() ? first.top().id : resource;
+            String target = banTarget(problem, resource);
             if (!kept.contains(List.of())) {
                 problem.nodes.stream().filter(node -> kept.stream().noneMatch(nodes -> nodes.contains(node.index()))).forEach(node -> bans
                         .add(element("rsc_location", "id", "nowhere-" + bans.size(), "rsc", target, "node", node.name(), "score", "-INFINITY")));
             }
         }
-        return with(cib, "configuration", configuration -> with(configuration, "constraints", constraints -> {
+        new TreeMap<>(state.limits().refused()).forEach((resource, nodes) -> nodes.stream().sorted().forEach(node -> bans.add(element(
+                "rsc_location", "id", "nowhere-" + bans.size(), "rsc", banTarget(problem, resource), "node", node, "score", "-INFINITY"))));
+        return with(withoutMigration(cib, state.limits().restarted()), "configuration", configuration -> with(configuration, "constraints", constraints -> {
             List<XmlElement> all = new ArrayList<>(constraints.children());
             all.addAll(bans);
             return new XmlElement("constraints", constraints.attributes(), all);
@@ -220,5 +220,23 @@ public final class StatusWriting {
 
     private static XmlElement with(XmlElement parent, String child, java.util.function.UnaryOperator<XmlElement> change) {
         return new XmlElement(parent.name(), parent.attributes(), parent.children().stream().map(each -> each.name().equals(child) ? change.apply(each) : each).toList());
+    }
+
+    /// A constraint on a cloned primitive reaches its clone only while an instance is active.
+    private static String banTarget(SchedulingProblem problem, String primitive) {
+        Item first = problem.item(problem.instances(primitive).getFirst()).orElseThrow();
+        return first.top().variant == Variant.CLONE && !first.isBundled() ? first.top().id : primitive;
+    }
+
+    private static XmlElement withoutMigration(XmlElement parent, Set<String> primitives) {
+        if (primitives.isEmpty()) {
+            return parent;
+        }
+        List<XmlElement> children = new ArrayList<>(parent.children());
+        children.replaceAll(child -> withoutMigration(child, primitives));
+        parent.attribute("id").filter(id -> parent.name().equals("primitive") && primitives.contains(id))
+                .ifPresent(id -> children.addFirst(new XmlElement("meta_attributes", Map.of("id", id + "-no-path", "score", "INFINITY"),
+                        List.of(element("nvpair", "id", id + "-no-path-migrate", "name", "allow-migrate", "value", "false")))));
+        return new XmlElement(parent.name(), parent.attributes(), children);
     }
 }

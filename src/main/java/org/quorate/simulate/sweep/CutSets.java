@@ -47,7 +47,7 @@ final class CutSets {
             addTo(quorum, set);
         }
         effect.unfenceable().stream().forEach(node -> addTo(fencing.computeIfAbsent(node, _ -> new ArrayList<>()), set));
-        effect.lost().stream().forEach(service -> addTo(services.computeIfAbsent(service, _ -> new ArrayList<>()), set));
+        effects.down(effect).forEach(service -> addTo(services.computeIfAbsent(service, _ -> new ArrayList<>()), set));
     }
 
     /// {rack A, host in rack A} is {rack A}

@@ -1,20 +1,23 @@
 package org.quorate.simulate.sweep;
 
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FaultTree;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.Votes;
 import org.quorate.model.Constraint;
 import org.quorate.model.LocationConstraint;
-import org.quorate.model.Network;
 import org.quorate.model.Primitive;
 import org.quorate.model.Rack;
 import org.quorate.model.Site;
@@ -29,6 +32,7 @@ import org.quorate.simulate.whatif.impact.ActiveMembers;
 import org.quorate.simulate.whatif.impact.ImpactStage;
 import org.quorate.simulate.whatif.impact.ServiceResult;
 import org.quorate.simulate.whatif.impact.Services;
+import org.quorate.simulate.whatif.reach.PathWatch;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.simulate.whatif.state.Situation;
 import org.quorate.simulate.whatif.state.Warning;
@@ -57,6 +61,7 @@ final class Effects {
     private final Map<BitSet, Effect> known = new ConcurrentHashMap<>();
     private final Map<Situation, BitSet> placed = new ConcurrentHashMap<>();
     private final LoneNodes lone;
+    private final PathWatch paths;
 
     /// @param findsUnfenceable whether an effect says which nodes could not be fenced next, and what capacity is left
     Effects(Facts facts, WhatIf whatIf, boolean findsUnfenceable) {
@@ -76,6 +81,7 @@ final class Effects {
         units = Services.of(facts).units().stream().filter(unit -> unit.members().stream().anyMatch(expected::runs)).toList();
         services = units.stream().map(Services.Unit::name).toList();
         capacity = new SpareCapacity(facts, units.stream().map(Services.Unit::resource).toList());
+        paths = new PathWatch(facts);
         isLoose = LoneNodes.isLoose(facts);
         lone = new LoneNodes(facts, services, this::planned);
     }
@@ -84,8 +90,7 @@ final class Effects {
         return switch (part.aspect()) {
             case SUPPLY, POWER -> false;
             case CONTROLLER, PORT, LINK, SWITCHES, API -> true;
-            case WHOLE -> facts.topology().find(part.element()).filter(element -> element instanceof Site || element instanceof Rack
-                    || element instanceof Network).isEmpty();
+            case WHOLE -> facts.topology().find(part.element()).filter(element -> element instanceof Site || element instanceof Rack).isEmpty();
         };
     }
 
@@ -127,11 +132,17 @@ final class Effects {
         }
         List<String> stuck = plan.duties().stream().filter(duty -> !duty.isPossible()).map(duty -> duty.target().name()).toList();
         boolean mayHang = plan.warnings().stream().anyMatch(each -> each instanceof Warning.StorageWaits || each instanceof Warning.LocksAwaitFencing);
-        BitSet lost = needsOutcome || mayHang ? lost(whatIf.next(start, plan.failures().outage().failed().stream().<Event>map(Event.Fail::new).toList()))
-                : lost(plan.situation());
+        Outage outage = plan.failures().outage();
+        Optional<Outcome> outcome = needsOutcome || mayHang || paths.mayCut(outage, plan.failures().condition().paths())
+                ? Optional.of(whatIf.next(start, outage.failed().stream().<Event>map(Event.Fail::new).toList())) : Optional.empty();
+        List<ServiceResult> results = outcome.map(known -> ImpactStage.after(whatIf, known)).orElse(List.of());
+        BitSet lost = outcome.isPresent() ? lost(results) : lost(plan.situation());
+        Map<String, String> unavailable = new LinkedHashMap<>();
+        results.forEach(result -> result.cause().ifPresent(cause -> unavailable.put(result.name(), cause.reason())));
         List<Node> nodes = plan.winner().stream().mapToObj(winner -> whatIf.fencingStage().nodes(plan.membership().partitions().get(winner))).flatMap(List::stream).toList();
-        return new Effect(plan.isQuorate(), unfenceable, stuck, lost,
-                nodes.isEmpty() || !findsUnfenceable ? Map.of() : capacity.of(nodes, lost, () -> whatIf.place(start, plan.situation())));
+        return new Effect(plan.isQuorate(), unfenceable, stuck, lost, unavailable,
+                nodes.isEmpty() || !findsUnfenceable ? Map.of() : capacity.of(nodes, lost,
+                        () -> outcome.map(known -> known.decision().assignment()).orElseGet(() -> whatIf.place(start, plan.situation()))));
     }
 
     /// Who takes the quorum along cannot be fenced either, but that is another question.
@@ -172,8 +183,14 @@ final class Effects {
         return numbers(unit -> !active.missing(unit, expected).isEmpty());
     }
 
-    private BitSet lost(Outcome outcome) {
-        return numbers(ImpactStage.after(whatIf, outcome).stream().filter(ServiceResult::isDown).map(ServiceResult::unit).collect(Collectors.toSet())::contains);
+    private BitSet lost(List<ServiceResult> results) {
+        return numbers(results.stream().filter(each -> each.isDown() && each.cause().isEmpty())
+                .map(ServiceResult::unit).collect(Collectors.toSet())::contains);
+    }
+
+    /// Returns the services that are stopped or unavailable, by number.
+    IntStream down(Effect effect) {
+        return IntStream.concat(effect.lost().stream(), effect.unavailable().keySet().stream().mapToInt(services::indexOf));
     }
 
     private BitSet numbers(Predicate<Services.Unit> which) {
@@ -185,6 +202,7 @@ final class Effects {
     }
 
     SweepResult.Failure described(List<Part> failed, Effect effect) {
-        return new SweepResult.Failure(failed, effect.quorate(), effect.stuck(), effect.lost().stream().mapToObj(services::get).toList(), effect.spare());
+        return new SweepResult.Failure(failed, effect.quorate(), effect.stuck(), effect.lost().stream().mapToObj(services::get).toList(),
+                effect.unavailable(), effect.spare());
     }
 }

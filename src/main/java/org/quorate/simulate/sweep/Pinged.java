@@ -1,56 +1,47 @@
 package org.quorate.simulate.sweep;
 
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.Set;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
-import org.quorate.model.NvSet;
-import org.quorate.model.Primitive;
-import org.quorate.model.Topology;
-import org.quorate.model.Value;
-import org.quorate.simulate.Idle;
-import org.quorate.simulate.Placement;
+import org.quorate.analysis.Unreachable;
+import org.quorate.model.Ordered;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.impact.ImpactStage;
+import org.quorate.simulate.whatif.reach.Unavailable;
 
-/// An address that the cluster pings. It is no part of the design, and yet a single failure: its silence looks to every node like the
-/// loss of the node's own network.
+/// The impact when one ping target is unreachable. A target is a single failure even if it is not an object of the design.
 ///
-/// @param by   the resources that ask it
-/// @param lost what has nowhere to run while it alone is silent
-public record Pinged(String address, List<String> by, List<String> lost) {
-
-    private static final String HOSTS = "host_list";
+/// @param by          the resources that ping it
+/// @param lost        the resources that stay stopped
+/// @param unavailable the instances that run but cannot serve, each with the reason
+public record Pinged(String address, List<String> by, List<String> lost, Map<String, String> unavailable) {
 
     public Pinged {
         by = List.copyOf(by);
         lost = List.copyOf(lost);
+        unavailable = Ordered.copyOf(unavailable);
     }
 
-    public static List<Pinged> of(Facts facts) {
-        List<Primitive> pings = facts.primitives(AgentTrait.PING).toList();
-        return pings.stream().flatMap(Pinged::hosts).distinct().map(address -> {
-            List<Primitive> asking = pings.stream().filter(ping -> hosts(ping).anyMatch(address::equals)).toList();
-            Topology silent = facts.topology()
-                    .withElements(facts.topology().elements().with(asking.stream().map(ping -> without(ping, address)).toList()));
-            List<String> lost = new ArrayList<>(idle(Facts.of(silent)));
-            lost.removeAll(idle(facts));
-            return new Pinged(address, asking.stream().map(Primitive::name).toList(), lost);
-        }).toList();
+    public static List<Pinged> of(WhatIf whatIf) {
+        Facts facts = whatIf.facts();
+        Map<String, Set<String>> targets = new LinkedHashMap<>();
+        facts.primitives(AgentTrait.PING).forEach(ping -> facts.nodes().all().stream().limit(1)
+                .flatMap(node -> facts.flows().of(ping, node).stream()).flatMap(flow -> flow.destinations().getFirst().address().stream())
+                .forEach(address -> targets.computeIfAbsent(address, _ -> new LinkedHashSet<>()).add(ping.name())));
+        return targets.entrySet().stream().map(each -> simulate(whatIf, each.getKey(), List.copyOf(each.getValue()))).toList();
     }
 
-    private static Stream<String> hosts(Primitive ping) {
-        return ping.parameter(HOSTS).stream().flatMap(list -> Stream.of(list.strip().split("\\s+"))).filter(host -> !host.isEmpty());
-    }
-
-    /// The agent counts the hosts that answer, so one that is silent is as one that is not asked.
-    private static Primitive without(Primitive ping, String address) {
-        String others = hosts(ping).filter(host -> !host.equals(address)).collect(Collectors.joining(" "));
-        return ping.withInstanceAttributes(NvSet.with(ping.instanceAttributes(), HOSTS, Optional.of(Value.of(others))));
-    }
-
-    private static List<String> idle(Facts facts) {
-        return Placement.estimate(facts).idle().stream().map(Idle::resource).toList();
+    private static Pinged simulate(WhatIf whatIf, String address, List<String> by) {
+        Outcome outcome = whatIf.next(whatIf.running(), List.of(new Event.Reachability(new Unreachable(address, Optional.empty()), true)));
+        List<String> lost = ImpactStage.after(whatIf, outcome).stream().filter(each -> each.cause().isEmpty())
+                .flatMap(each -> each.down().stream()).toList();
+        return new Pinged(address, by, lost, Unavailable.reasons(outcome.unavailable()));
     }
 }

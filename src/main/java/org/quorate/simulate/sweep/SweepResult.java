@@ -2,6 +2,7 @@ package org.quorate.simulate.sweep;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.quorate.analysis.Part;
 import org.quorate.model.Ordered;
 
@@ -27,19 +28,27 @@ public record SweepResult(List<Failure> failures, int tried, int distinct, List<
     ///
     /// @param unfenceable nodes that are lost and cannot be fenced
     /// @param lost        services that no longer run
+    /// @param unavailable services that run but cannot serve, each with the reason
     /// @param spare       what the nodes that go on offer beyond what the virtual machines that run ask of them, by its name, memory in MiB; less than nothing: they are given
     ///                    more than they have; empty: not known, or nobody goes on
-    public record Failure(List<Part> failed, boolean quorate, List<String> unfenceable, List<String> lost, Map<String, Integer> spare) {
+    public record Failure(List<Part> failed, boolean quorate, List<String> unfenceable, List<String> lost, Map<String, String> unavailable,
+            Map<String, Integer> spare) {
 
         public Failure {
             failed = List.copyOf(failed);
             unfenceable = List.copyOf(unfenceable);
             lost = List.copyOf(lost);
+            unavailable = Ordered.copyOf(unavailable);
             spare = Ordered.copyOf(spare);
         }
 
         public boolean isHarmless() {
-            return quorate && unfenceable.isEmpty() && lost.isEmpty();
+            return quorate && unfenceable.isEmpty() && lost.isEmpty() && unavailable.isEmpty();
+        }
+
+        /// Returns the services that are stopped or unavailable.
+        public List<String> down() {
+            return unavailable.isEmpty() ? lost : Stream.concat(lost.stream(), unavailable.keySet().stream()).toList();
         }
     }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.simulate.schedule.Action;
 import org.quorate.simulate.schedule.Decision;
@@ -15,6 +16,9 @@ import org.quorate.simulate.whatif.membership.PartitionOutcome;
 import org.quorate.simulate.whatif.outage.Death;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.reach.CutFlow;
+import org.quorate.simulate.whatif.reach.CutFlows;
+import org.quorate.simulate.whatif.reach.Unavailable;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.simulate.whatif.timeline.Downtime;
@@ -36,9 +40,10 @@ import org.quorate.simulate.whatif.timeline.TimelineStep;
 /// @param after      how the cluster stands then
 /// @param decision   the scheduler's input and result
 /// @param actions    the actions that the fates and the timeline show
+/// @param unavailable the instances that run afterwards, but cannot serve
 public record Outcome(List<Event> events, List<Death> dead, List<PartitionOutcome> partitions, List<FencingOutcome> fenced, List<Fate> fates, List<Warning> warnings,
                       List<TimelineStep> timeline, Map<String, Downtime> downtimes, boolean isTimePartial, String engine, boolean loopsEstimated,
-                      ClusterCondition after, Decision decision, Map<Action, Action.Wait> actions) {
+                      ClusterCondition after, Decision decision, Map<Action, Action.Wait> actions, List<Unavailable> unavailable) {
 
     public Outcome {
         events = List.copyOf(events);
@@ -84,6 +89,15 @@ public record Outcome(List<Event> events, List<Death> dead, List<PartitionOutcom
     /// The instances that ran and run nowhere afterwards, those that are blocked among them.
     public List<Fate> lost() {
         return fates.stream().filter(fate -> fate.turn() == Turn.LOST || fate.turn() == Turn.BLOCKED).toList();
+    }
+
+    /// Computes the flows that have no path afterwards, those of resources first.
+    public List<CutFlow> cutFlows(Facts facts) {
+        CutFlows flows = new CutFlows(facts, after);
+        fates.forEach(fate -> flows.addInstance(fate.instance(), Stream.concat(fate.from().stream(), fate.to().stream()).toList()));
+        fenced.forEach(fencing -> fencing.attempts().forEach(attempt -> flows.addFencing(fencing.node(), attempt.devices())));
+        flows.addNodes();
+        return flows.all();
     }
 
     /// When the last step is done, in ms after the events.

@@ -49,7 +49,10 @@ import org.quorate.simulate.whatif.placement.Engine;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.PlacementStage;
 import org.quorate.simulate.whatif.placement.StableCondition;
+import org.quorate.simulate.whatif.reach.Availability;
+import org.quorate.simulate.whatif.reach.ReachStage;
 import org.quorate.simulate.whatif.state.ClusterCondition;
+import org.quorate.simulate.whatif.state.PathEffects;
 import org.quorate.simulate.whatif.state.Replication;
 import org.quorate.simulate.whatif.state.Situation;
 import org.quorate.simulate.whatif.state.Warning;
@@ -121,7 +124,7 @@ public final class WhatIf {
         up.removeAll(present.off());
         return new ClusterCondition(Set.of(), present.off(), present.standby(), present.maintenance(), present.granted(), List.of(), Set.of(), up,
                 VoteState.running(VoteRules.of(facts)).without(present.off()), present.start().state(), placement(present.start().assignment().places()),
-                Set.of(), Map.of(), Set.of(), Replication.at(facts, present.start().state()), Set.of());
+                Set.of(), Map.of(), Set.of(), Replication.at(facts, present.start().state()), Set.of(), PathEffects.NONE);
     }
 
     private ClusterCondition start(Startup startup) {
@@ -136,7 +139,7 @@ public final class WhatIf {
             }
         });
         return new ClusterCondition(Set.of(), Set.of(), standby, maintenance, Set.of(), List.of(), Set.of(), names(facts.nodes().clusterNodes()), VoteState.running(VoteRules.of(facts)),
-                startup.state(), placement(startup.assignment().places()), Set.of(), Map.of(), Set.of(), Replication.at(facts, startup.state()), Set.of());
+                startup.state(), placement(startup.assignment().places()), Set.of(), Map.of(), Set.of(), Replication.at(facts, startup.state()), Set.of(), PathEffects.NONE);
     }
 
     private static Map<String, String> placement(Map<String, Placed> places) {
@@ -187,8 +190,12 @@ public final class WhatIf {
 
     /// Predicts membership and fencing after exactly this outage. Nothing is placed.
     public FencingPlan plan(ClusterCondition before, Outage outage) {
-        Failures failures = Failures.of(before, outage);
-        return fencingStage.after(failures, membershipStage.after(failures));
+        return plan(before, Failures.of(before.withPaths(PathEffects.NONE), outage));
+    }
+
+    private FencingPlan plan(ClusterCondition before, Failures failures) {
+        Membership membership = membershipStage.after(failures);
+        return fencingStage.after(failures.withPaths(new ReachStage(facts, before.paths(), failures, membership).effects()), membership);
     }
 
     /// Where everything runs in a situation. What has just been started is promoted only by the next plan, when its agent has set promotion scores;
@@ -245,28 +252,35 @@ public final class WhatIf {
         }
         Outcome real = follow(before, Stream.concat(events.stream(), failures.stream()).toList());
         return new Outcome(events, real.dead(), real.partitions(), real.fenced(), real.fates(), real.warnings(), real.timeline(), real.downtimes(), real.isTimePartial(), real.engine(),
-                real.loopsEstimated(), real.after(), real.decision(), real.actions());
+                real.loopsEstimated(), real.after(), real.decision(), real.actions(), real.unavailable());
     }
 
     /// Predicts only the fencing after failures in the running cluster. This is much faster than [#next], because nothing is placed.
     public FencingPrediction fencingAfter(List<Event> events) {
-        Failures failures = outageStage.after(running, events);
-        FencingPlan plan = fencingStage.after(failures, membershipStage.after(failures));
+        FencingPlan plan = plan(running, outageStage.after(running, events));
         FencingSteps steps = new FencingSteps(facts, order);
         return new FencingPrediction(!plan.acting().isEmpty(), plan.duties().stream()
                 .map(duty -> new FencingPrediction.Target(fencingStage.result(duty), steps.after(When.EVENTS, plan, List.of(duty)).steps())).toList());
     }
 
-    /// The pipeline. Each stage reads only the results of earlier stages.
+    /// The pipeline. Each stage reads only the results of earlier stages. It is repeated if the placement needs a cut path.
     private Outcome follow(ClusterCondition before, List<Event> events) {
-        Failures failures = outageStage.after(before, events);
+        Failures failures = outageStage.after(before.withPaths(PathEffects.NONE), events);
         Membership membership = membershipStage.after(failures);
-        FencingPlan required = fencingStage.after(failures, membership);
-        Decision decision = placementStage.decide(failures.condition(), required.situation());
+        ReachStage reach = new ReachStage(facts, before.paths(), failures, membership);
+        FencingPlan required;
+        Decision decision;
+        do {
+            PathEffects paths = reach.effects();
+            Failures all = paths.failedMonitors().isEmpty() ? failures.withPaths(paths) : outageStage.after(before.withPaths(paths), events);
+            required = fencingStage.after(all, membership);
+            decision = placementStage.decide(all.condition(), required.situation());
+        } while (reach.rejects(decision.assignment()));
         FencingPlan plan = fencingStage.withStranded(required, decision.assignment().fenced());
         Course course = placementStage.course(events, plan, plan.duties().stream().map(fencingStage::result).toList(), decision);
         Timeline.Result timeline = timeline(before, course);
-        return placementStage.afterAbort(course, timeline.postponed()).map(second -> outcome(before, second, timeline(before, second)))
+        return placementStage.afterAbort(course, timeline.postponed()).filter(second -> !reach.rejects(second.decision().assignment()))
+                .map(second -> outcome(before, second, timeline(before, second)))
                 .orElseGet(() -> outcome(before, course, timeline));
     }
 
@@ -292,6 +306,6 @@ public final class WhatIf {
         Assignment assignment = course.decision().assignment();
         return new Outcome(course.events(), Death.in(plan.failures().outage()), plan.partitions(), course.fenced(), course.allFates(), warnings, timeline.steps(),
                 timeline.downtimes(), timeline.isPartial(), assignment.engine(), assignment.loopsEstimated(), after, course.decision(),
-                timeline.actions());
+                timeline.actions(), Availability.after(facts, after));
     }
 }

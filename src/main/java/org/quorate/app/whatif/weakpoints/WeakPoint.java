@@ -93,9 +93,9 @@ record WeakPoint(List<Culprit> culprits, Gravity gravity, Toll toll) {
     static List<WeakPoint> single(SweepResult result, Function<Part, Culprit> naming) {
         return result.failures().stream().filter(failure -> failure.failed().size() == 1 && !failure.isHarmless())
                 .sorted(Comparator.comparing(SweepResult.Failure::quorate).thenComparing(failure -> -failure.unfenceable().size())
-                        .thenComparing(failure -> -failure.lost().size()))
+                        .thenComparing(failure -> -failure.down().size()))
                 .map(failure -> new WeakPoint(failure.failed().stream().map(naming).toList(), gravity(failure),
-                        new Toll(!failure.quorate(), failure.unfenceable(), failure.lost()))).toList();
+                        new Toll(!failure.quorate(), failure.unfenceable(), failure.down()))).toList();
     }
 
     /// Those of one part that stop nothing, and take the last way to fence a node along.

@@ -16,6 +16,7 @@ import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.impact.ServiceResult.State;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.reach.Unavailable;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.simulate.whatif.timeline.Downtime;
 
@@ -29,12 +30,17 @@ public final class ImpactStage {
     private final ActiveMembers active;
     private final Map<String, List<Fate>> byMember;
     private final Set<String> hanging;
+    private final ActiveMembers serving;
+    private final Map<String, Unavailable> unavailable;
 
     private ImpactStage(WhatIf whatIf, Outcome outcome) {
         this.outcome = outcome;
         expected = ActiveMembers.in(whatIf.running());
         active = new ActiveMembers(whatIf.running().running().problem());
+        serving = new ActiveMembers(whatIf.running().running().problem());
+        unavailable = outcome.unavailable().stream().collect(Collectors.toMap(Unavailable::instance, each -> each));
         for (Fate fate : outcome.fates()) {
+            fate.to().filter(_ -> !unavailable.containsKey(fate.instance())).ifPresent(_ -> serving.add(fate.instance(), fate.role().after()));
             fate.from().ifPresent(_ -> expected.add(fate.instance(), fate.role().before()));
             fate.to().ifPresent(_ -> active.add(fate.instance(), fate.role().after()));
         }
@@ -55,6 +61,11 @@ public final class ImpactStage {
         List<String> waiting = unit.members().stream().filter(hanging::contains).toList();
         if (!waiting.isEmpty()) {
             return new ServiceResult(unit, State.HANGING, waiting, Optional.empty());
+        }
+        List<String> cutOff = serving.missing(unit, expected);
+        if (!cutOff.isEmpty()) {
+            return new ServiceResult(unit, State.UNAVAILABLE, cutOff, Optional.empty(),
+                    fates(cutOff.getFirst()).map(Fate::instance).filter(unavailable::containsKey).findFirst().map(unavailable::get));
         }
         Optional<Downtime> downtime = unit.members().stream().flatMap(member -> downtime(member).stream()).reduce(Downtime::max);
         return new ServiceResult(unit, downtime.isPresent() ? State.INTERRUPTED : stateWithoutDowntime(unit), List.of(), downtime);
@@ -78,7 +89,8 @@ public final class ImpactStage {
         if (unit.members().stream().anyMatch(member -> turns(List.of(member)).equals(Set.of(Turn.STARTED)))) {
             return State.STARTED;
         }
-        return turns.equals(Set.of(Turn.KEPT)) ? State.UNAFFECTED : State.CONTINUED;
+        boolean allServe = unit.members().stream().flatMap(this::fates).map(Fate::instance).noneMatch(unavailable::containsKey);
+        return allServe && turns.equals(Set.of(Turn.KEPT)) ? State.UNAFFECTED : State.CONTINUED;
     }
 
     private Set<Turn> turns(List<String> members) {

@@ -14,6 +14,7 @@ import org.quorate.simulate.whatif.PredictionCaveats;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Prose;
 import org.quorate.simulate.whatif.impact.ServiceResult.State;
+import org.quorate.simulate.whatif.reach.Unavailable;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
@@ -164,7 +165,13 @@ public final class ServiceImpact {
                 clause(down.getOrDefault(State.STOPPED, List.of()), "stays stopped", "stay stopped"),
                 clause(down.getOrDefault(State.BLOCKED, List.of()), "is blocked", "are blocked"),
                 clause(down.getOrDefault(State.UNPROMOTED, List.of()), "has no promoted instance", "have no promoted instance"),
-                clause(down.getOrDefault(State.HANGING, List.of()), "hangs", "hang")).flatMap(Optional::stream).toList();
+                clause(down.getOrDefault(State.HANGING, List.of()), "hangs", "hang"),
+                unavailable(Unavailable.Kind.STORAGE), unavailable(Unavailable.Kind.UNREACHABLE)).flatMap(Optional::stream).toList();
+    }
+
+    private Optional<String> unavailable(Unavailable.Kind kind) {
+        return clause(down().stream().filter(each -> each.cause().filter(cause -> cause.kind() == kind).isPresent()).toList(),
+                kind.text(1), kind.text(2));
     }
 
     private Optional<String> interruption() {

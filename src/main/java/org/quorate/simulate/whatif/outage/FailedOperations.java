@@ -19,6 +19,7 @@ import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.schedule.FailureResponse;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.state.ClusterCondition;
+import org.quorate.simulate.whatif.state.PathEffects;
 
 /// What starts and stops that fail do to a condition, by `on-fail`, `start-failure-is-fatal` and `migration-threshold`.
 ///
@@ -31,6 +32,7 @@ public final class FailedOperations {
     private final Map<String, String> placement;
     private final Set<Part> failed;
     private final Set<String> standby;
+    private final PathEffects paths;
     private ClusterState running;
 
     /// @param failed  is given the resources that stay stopped
@@ -38,6 +40,7 @@ public final class FailedOperations {
     FailedOperations(Facts facts, ClusterCondition before, Set<Part> failed, Set<String> standby) {
         this.facts = facts;
         placement = before.placement();
+        paths = before.paths();
         this.failed = failed;
         this.standby = standby;
         running = before.running().later();
@@ -78,7 +81,7 @@ public final class FailedOperations {
     /// Something dies where it runs, and its monitor tells.
     void crash(Collection<String> instances) {
         for (String instance : instances) {
-            Optional<Long> interval = interval(facts, instance);
+            Optional<Long> interval = interval(facts, paths, instance);
             String node = placement.get(instance);
             if (interval.isEmpty() || node == null) {
                 continue;
@@ -93,11 +96,12 @@ public final class FailedOperations {
         }
     }
 
-    /// that of its first monitor, in ms; empty: nobody notices
-    private static Optional<Long> interval(Facts facts, String instance) {
+    /// that of the monitor that detects a cut path, or else of its first one, in ms; empty: nobody notices
+    private static Optional<Long> interval(Facts facts, PathEffects paths, String instance) {
         return facts.resources().find(Assignment.resource(instance)).filter(Primitive.class::isInstance).map(Primitive.class::cast)
                 .filter(primitive -> !primitive.isRemoteConnection())
-                .flatMap(primitive -> Actions.monitors(primitive).findFirst()).flatMap(monitor -> Durations.millis(monitor.interval()));
+                .flatMap(primitive -> Optional.ofNullable(paths.failedMonitors().get(instance)).or(() -> Actions.monitors(primitive).findFirst()))
+                .flatMap(monitor -> Durations.millis(monitor.interval()));
     }
 
     void cleanUp(String resource) {
@@ -141,7 +145,7 @@ public final class FailedOperations {
     /// @param crashed instances that have died
     public static Map<String, String> fenced(Facts facts, ClusterCondition before, List<Event> events, Collection<String> crashed) {
         Map<String, String> fenced = new LinkedHashMap<>();
-        crashed.stream().filter(before.placement()::containsKey).filter(instance -> interval(facts, instance).filter(interval ->
+        crashed.stream().filter(before.placement()::containsKey).filter(instance -> interval(facts, before.paths(), instance).filter(interval ->
                 before.running().problem().response(instance, MONITOR, interval) == FailureResponse.FENCED).isPresent())
                 .forEach(instance -> fenced.put(before.placement().get(instance), Assignment.resource(instance)));
         for (Event event : events) {

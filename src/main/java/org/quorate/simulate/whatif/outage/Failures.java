@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.Set;
 import org.quorate.analysis.Outage;
 import org.quorate.simulate.whatif.state.ClusterCondition;
+import org.quorate.simulate.whatif.state.PathEffects;
 
 /// The direct result of some events, before the cluster reacts.
 ///
@@ -19,6 +20,10 @@ public record Failures(ClusterCondition condition, Outage outage, Set<String> le
     /// Returns an outage without other events. It replaces the failed parts of the condition.
     public static Failures of(ClusterCondition condition, Outage outage) {
         return new Failures(condition, outage, Set.of(), Set.of(), Set.of(), Map.of());
+    }
+
+    public Failures withPaths(PathEffects effects) {
+        return new Failures(condition.withPaths(effects), outage, left, crashed, unstarted, unstoppable);
     }
 
     /// Whether the cluster was already in this state.

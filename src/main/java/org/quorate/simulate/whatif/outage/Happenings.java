@@ -111,7 +111,7 @@ final class Happenings {
                 case Event.Shutdown _, Event.Reachability _ -> { }
             }
         }
-        return new ClusterCondition(failed, down, standby, maintenance, tickets, split, stuck(before, down), before.up(), before.votes().without(before.down()), operations.running(), before.placement(), silent, owed, former, replication, unreachable);
+        return new ClusterCondition(failed, down, standby, maintenance, tickets, split, stuck(before, down), before.up(), before.votes().without(before.down()), operations.running(), before.placement(), silent, owed, former, replication, unreachable, before.paths());
     }
 
     /// The first node of a cluster that was down altogether knows nothing of the others, and takes those that stay away for lost.

@@ -37,7 +37,7 @@ public final class OutageStage {
     }
 
     private Set<String> crashed(ClusterCondition before, List<Event> events) {
-        Set<String> crashed = new HashSet<>();
+        Set<String> crashed = new HashSet<>(before.paths().failedMonitors().keySet());
         for (Event event : events) {
             if (event instanceof Event.Crash(Part part, Optional<String> node) && happenings.isRecovered(part)) {
                 upkeep.crashed(part, before).stream()

@@ -14,6 +14,13 @@ public sealed interface FateReason {
     record Unplaced(Reason reason) implements FateReason {
     }
 
+    /// A path that it needs is cut.
+    ///
+    /// @param chain from the resource to the failed part
+    /// @param seen  the reason as the cluster sees it
+    record NoPath(String chain, Optional<FateReason> seen) implements FateReason {
+    }
+
     /// It fits nowhere, and the scheduler does not say why.
     record NowhereLeft() implements FateReason {
     }
@@ -140,6 +147,7 @@ public sealed interface FateReason {
     default String word() {
         return switch (this) {
             case Unplaced(Reason reason) -> SchedulerWords.of(reason);
+            case NoPath cut -> cut.seen().map(FateReason::word).orElse("no-path");
             case NowhereLeft _ -> "nowhere-left";
             case NoClusterNode _ -> "no-cluster-node";
             case QuorumLost _ -> "no-quorum";
@@ -180,6 +188,7 @@ public sealed interface FateReason {
     private Phrase phrase() {
         return switch (this) {
             case Unplaced(Reason reason) -> Phrase.of(reason.text());
+            case NoPath cut -> Phrase.of("%s", cut.chain());
             case NowhereLeft _ -> Phrase.of("no eligible node remains");
             case NoClusterNode _ -> Phrase.of("all cluster nodes are down");
             case QuorumLost(QuorumLoss policy) -> Phrase.of("the partition has no quorum, so %s", policy.text());

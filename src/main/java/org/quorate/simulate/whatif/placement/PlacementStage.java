@@ -17,6 +17,7 @@ import org.quorate.simulate.whatif.fencing.FencingPlan;
 import org.quorate.simulate.whatif.membership.QuorumLoss;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.simulate.whatif.state.FormerPrimary;
+import org.quorate.simulate.whatif.state.PathEffects;
 import org.quorate.simulate.whatif.state.Situation;
 
 /// Asks the scheduler where resources run after fencing, and derives the change for each instance.
@@ -76,7 +77,8 @@ public final class PlacementStage {
         ClusterCondition before = plan.failures().condition();
         Fates turns = new Fates(facts, problem, before.placement(), before::isBlocked, plan, decision.assignment(), QuorumLoss.of(facts));
         Promotions promotions = new Promotions(problem, before.running(), plan, decision.assignment(), turns.places());
-        List<Fate> fates = withLostReplicas(promotions.in(turns.all()).stream().map(fate -> withRefusal(before.former(), fate)).toList());
+        List<Fate> fates = withLostReplicas(promotions.in(turns.all()).stream().map(fate -> withRefusal(before.former(), fate))
+                .map(fate -> withCutPath(before.paths(), fate)).toList());
         return new Course(events, plan, fenced, decision, fates, fates.stream().filter(fate -> !fate.isUnnoticed()).toList());
     }
 
@@ -96,5 +98,17 @@ public final class PlacementStage {
         return all.stream().filter(each -> isRefused && each.resource().equals(fate.resource())).findFirst()
                 .map(each -> fate.with(Turn.LOST, Optional.of(new FateReason.NotRejoined(each.node(), each.until())), fate.role()))
                 .orElse(fate);
+    }
+
+    /// Names the cut path where the scheduler sees only a failure or a ban.
+    private static Fate withCutPath(PathEffects paths, Fate fate) {
+        boolean isSymptom = switch (fate.reason().orElse(null)) {
+            case null -> fate.turn() == Turn.MOVED || fate.turn() == Turn.MIGRATED;
+            case FateReason.Unplaced(Reason why) -> Set.of(Reason.BANNED, Reason.FAILED, Reason.NO_NODE, Reason.COLOCATION).contains(why);
+            case FateReason.Failed _, FateReason.MachineUnreachable _, FateReason.NowhereLeft _, FateReason.StartedInVain _ -> true;
+            default -> false;
+        };
+        return !isSymptom ? fate : paths.cause(fate.resource())
+                .map(chain -> fate.with(fate.turn(), Optional.of(new FateReason.NoPath(chain, fate.reason())), fate.role())).orElse(fate);
     }
 }

@@ -52,7 +52,7 @@ public final class StableCondition {
         // fenced nodes leave the votes at the next event
         return new ClusterCondition(changed.failed(), down, changed.standby(), changed.maintenance(), changed.tickets(), changed.split(),
                 plan.situation().stuck(), up, plan.membership().state(), replication.scored(stable), placement, silent, owed, former,
-                replication, changed.unreachable());
+                replication, changed.unreachable(), changed.paths());
     }
 
     /// A plan without what does not come about, since it waits for a fencing that fails. The built-in engine does not plan it.

@@ -31,9 +31,10 @@ import org.quorate.simulate.whatif.WhatIf;
 /// @param former      where a database was the primary, and does not start by itself
 /// @param replication the state of the replicas
 /// @param unreachable the destinations that do not answer
+/// @param paths       the effects of cut paths, which `running` and `replication` include
 public record ClusterCondition(Set<Part> failed, Set<String> down, Set<String> standby, Set<String> maintenance, Set<String> tickets,
                                List<Set<String>> split, Set<String> stuck, Set<String> up, VoteState votes, ClusterState running, Map<String, String> placement, Set<String> silent,
-                               Map<String, String> owed, Set<FormerPrimary> former, Replication replication, Set<Unreachable> unreachable) {
+                               Map<String, String> owed, Set<FormerPrimary> former, Replication replication, Set<Unreachable> unreachable, PathEffects paths) {
 
     public ClusterCondition {
         failed = ordered(failed);
@@ -57,6 +58,16 @@ public record ClusterCondition(Set<Part> failed, Set<String> down, Set<String> s
         Set<String> members = new LinkedHashSet<>(up);
         members.removeIf(name -> running.node(name).isOff());
         return members;
+    }
+
+    /// Replaces the effects of cut paths.
+    public ClusterCondition withPaths(PathEffects effects) {
+        if (effects.equals(paths)) {
+            return this;
+        }
+        Replication linked = replication.withLinks(paths.cutLinks(), false).withLinks(effects.cutLinks(), true);
+        return new ClusterCondition(failed, down, standby, maintenance, tickets, split, stuck, up, votes,
+                running.limitedBy(effects.limits()), placement, silent, owed, former, linked, unreachable, effects);
     }
 
     public Outage outage(Facts facts) {

@@ -1,5 +1,6 @@
 package org.quorate.simulate.whatif.state;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,6 +44,18 @@ public final class Replication {
     public Replication with(Facts facts, Event.Cut event) {
         return new Replication(states.stream()
                 .map(each -> event.affects(facts, each.set()) ? each.withLink(event.node(), event.on()) : each).toList());
+    }
+
+    Replication withLinks(Set<Link> links, boolean isCut) {
+        List<ReplicaState> changed = new ArrayList<>(states);
+        for (Link link : links) {
+            changed.replaceAll(each -> each.resource().equals(link.resource()) ? each.withLink(link.node(), isCut) : each);
+        }
+        return new Replication(List.copyOf(changed));
+    }
+
+    public List<ReplicaState> states() {
+        return states;
     }
 
     public Replication after(ClusterState stable, Situation situation) {

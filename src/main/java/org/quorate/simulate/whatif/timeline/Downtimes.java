@@ -3,10 +3,14 @@ package org.quorate.simulate.whatif.timeline;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
 import org.quorate.simulate.whatif.placement.Course;
 import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.reach.Availability;
+import org.quorate.simulate.whatif.reach.Unavailable;
 import org.quorate.simulate.whatif.state.Situation;
 import org.quorate.simulate.whatif.timeline.RecoveryAction.Deed;
 
@@ -18,15 +22,19 @@ final class Downtimes {
 
     private final RecoveryOrder order;
     private final Course course;
+    /// The instances that lose their storage or clients with the events.
+    private final Set<String> cutOff;
 
-    private Downtimes(RecoveryOrder order, Course course) {
+    private Downtimes(RecoveryOrder order, Course course, Set<String> cutOff) {
+        this.cutOff = cutOff;
         this.order = order;
         this.course = course;
     }
 
     /// @return by instance; an instance that was stopped before, or that migrates live, has no entry
-    static Map<String, Downtime> of(List<RecoveryAction> actions, RecoveryOrder order, Course course) {
-        Downtimes times = new Downtimes(order, course);
+    static Map<String, Downtime> of(Facts facts, List<RecoveryAction> actions, RecoveryOrder order, Course course) {
+        Downtimes times = new Downtimes(order, course,
+                Availability.after(facts, course.before()).stream().map(Unavailable::instance).collect(Collectors.toSet()));
         Map<String, Downtime> all = new HashMap<>();
         for (List<RecoveryAction> ofResource : actions.stream().collect(Collectors.groupingBy(each -> each.fate().resource())).values()) {
             ofResource.forEach(end -> causes(end, ofResource).mapToLong(times::downSince).min()
@@ -47,7 +55,7 @@ final class Downtimes {
     private long downSince(RecoveryAction stop) {
         Situation situation = course.plan().situation();
         String instance = stop.fate().instance();
-        boolean hasFailed = stop.isImplied() || situation.failing().contains(instance)
+        boolean hasFailed = stop.isImplied() || cutOff.contains(instance) || situation.failing().contains(instance)
                 || stop.fate().turn() == Turn.LOST && situation.banned().contains(instance);
         return hasFailed ? 0 : order.begin(stop).typical();
     }

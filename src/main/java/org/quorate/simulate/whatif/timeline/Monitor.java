@@ -27,7 +27,7 @@ record Monitor(long interval, long timeout) {
         return of(actions, resource, Operations.of(resource, "monitor").orElseGet(() -> Actions.advisedMonitor(resource)));
     }
 
-    private static Monitor of(Actions actions, Primitive resource, Operation monitor) {
+    static Monitor of(Actions actions, Primitive resource, Operation monitor) {
         return new Monitor(Durations.millis(monitor.interval()).orElse(GUESSED.interval), actions.timeout(resource, monitor).orElse(GUESSED.timeout));
     }
 

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -59,6 +60,11 @@ final class NoticingSteps {
             steps.add(quorum(noticed, course));
             noticed = new When(steps.getLast().typical(), steps.getLast().bound());
         }
+        List<TimelineStep> tests = new ConnectivitySteps(facts).after(start, course);
+        if (steps.isEmpty() && !tests.isEmpty()) {
+            noticed = new When(tests.getLast().typical(), tests.getLast().bound());
+        }
+        steps.addAll(tests);
         return new Phase(steps, noticed);
     }
 
@@ -119,7 +125,9 @@ final class NoticingSteps {
         if (failed.isEmpty()) {
             return Optional.empty();
         }
-        List<Primitive> watched = failed.stream().filter(primitive -> Operations.of(primitive, "monitor").isPresent()).toList();
+        // The monitor of a VM that still runs succeeds; that of its connection fails.
+        List<Primitive> watched = failed.stream().filter(primitive -> Operations.of(primitive, "monitor").isPresent())
+                .filter(each -> each.guestNode().isEmpty() || !course.before().paths().failedMonitors().containsKey(each.name())).toList();
         List<String> names = (watched.isEmpty() ? failed : watched).stream().map(Primitive::name).toList();
         List<String> guests = failed.stream().flatMap(primitive -> primitive.guestNode().stream()).toList();
         if (watched.isEmpty() && !guests.isEmpty()) {
@@ -128,13 +136,19 @@ final class NoticingSteps {
                     failed.stream().filter(primitive -> primitive.guestNode().isPresent()).map(Primitive::id).toList(), Monitor.OF_GUEST.origin()).asMilestone(connectionLost(guests)));
         }
         // what is known to have no monitor is not noticed at all; to the others pcs adds the agent's own
-        Monitor monitor = (watched.isEmpty() ? failed : watched).stream().map(each -> Monitor.orAdvised(facts.actions(), each)).max(Comparator.comparingLong(Monitor::interval)).orElseThrow();
+        Monitor monitor = (watched.isEmpty() ? failed : watched).stream().map(each -> detecting(each, course)).max(Comparator.comparingLong(Monitor::interval)).orElseThrow();
         String detected = "%s the failure of %s".formatted(Count.form(names.size(), "The monitor detects", "Monitors detect"), Names.listed(names, Prose.MOST));
         return Optional.of(step(Kind.DETECTION, start, start.plus(monitor.interval() / 2, monitor.interval() + monitor.timeout()),
                 "%s failed: monitor %s".formatted(Names.listed(names, Prose.MOST), Durations.seconds(monitor.interval())),
                 detected + ".",
                 failed.stream().map(Primitive::id).toList(), "half of the %s monitor interval%s; monitor timeout %s at worst".formatted(Durations.seconds(monitor.interval()),
                         watched.isEmpty() ? " (pcs adds this monitor by default)" : "", Durations.seconds(monitor.timeout()))).asMilestone(detected));
+    }
+
+    private Monitor detecting(Primitive failed, Course course) {
+        return course.before().running().problem().instances(failed.name()).stream().map(course.before().paths().failedMonitors()::get)
+                .filter(Objects::nonNull).findFirst().map(monitor -> Monitor.of(facts.actions(), failed, monitor))
+                .orElseGet(() -> Monitor.orAdvised(facts.actions(), failed));
     }
 
     /// the machines that the cluster starts anew because of what ran in them

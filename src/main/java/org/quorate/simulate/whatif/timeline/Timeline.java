@@ -56,7 +56,7 @@ public final class Timeline {
         String end = course.events().isEmpty() ? "No event has occurred yet." : end(course, following.isEmpty(),
                 isUnchanged, isStorageUnknown);
         return new Result(Stream.concat(Stream.of(new Timeline(facts, words).event(course.events(), end)), following.stream()).toList(),
-                Downtimes.of(actions.actions(), actions, course), actions.actions().stream().anyMatch(actions::awaitsUnmeasuredDatabase),
+                Downtimes.of(facts, actions.actions(), actions, course), actions.actions().stream().anyMatch(actions::awaitsUnmeasuredDatabase),
                 transitions.postponed(), PredictedActions.of(course, actions, transitions.fencingWaits()));
     }
 

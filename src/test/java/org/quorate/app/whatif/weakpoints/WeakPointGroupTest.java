@@ -26,7 +26,7 @@ class WeakPointGroupTest {
     }
 
     private static Failure failure(boolean quorate, List<String> unfenceable, List<String> lost, Part... failed) {
-        return new Failure(List.of(failed), quorate, unfenceable, lost, Map.of());
+        return new Failure(List.of(failed), quorate, unfenceable, lost, Map.of(), Map.of());
     }
 
     private static List<WeakPointGroup> groups(SweepResult result) {

@@ -1,0 +1,93 @@
+package org.quorate.simulate.whatif.reach;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Flow.Purpose;
+import org.quorate.analysis.Outage;
+import org.quorate.analysis.Route;
+import org.quorate.model.Primitive;
+import org.quorate.simulate.schedule.Assignment;
+import org.quorate.simulate.schedule.SchedulingProblem;
+import org.quorate.simulate.whatif.reach.Unavailable.Kind;
+import org.quorate.simulate.whatif.state.ClusterCondition;
+
+/// Finds the instances that run without their storage or their clients, and those that need them.
+public final class Availability {
+
+    private final Facts facts;
+    private final Reach reach;
+    private final SchedulingProblem problem;
+    private final Map<String, String> placement;
+    private final Map<String, Unavailable> found = new HashMap<>();
+
+    private Availability(Facts facts, ClusterCondition condition) {
+        this.facts = facts;
+        reach = Reach.of(facts);
+        problem = condition.running().problem();
+        placement = new LinkedHashMap<>(condition.placement());
+        placement.keySet().removeAll(condition.silent());
+    }
+
+    /// Returns them in the order of the placement.
+    public static List<Unavailable> after(Facts facts, ClusterCondition condition) {
+        return new Availability(facts, condition).find(condition.outage(facts));
+    }
+
+    private List<Unavailable> find(Outage outage) {
+        placement.forEach((instance, node) -> own(instance, node, outage).ifPresent(each -> found.put(instance, each)));
+        int known = 0;
+        while (found.size() > known) {
+            known = found.size();
+            placement.forEach((instance, node) -> {
+                if (!found.containsKey(instance)) {
+                    inherited(instance, node).ifPresent(cause -> found.put(instance, cause.passedTo(instance, node)));
+                }
+            });
+        }
+        return placement.keySet().stream().filter(found::containsKey).map(found::get).toList();
+    }
+
+    private Optional<Unavailable> own(String instance, String node, Outage outage) {
+        return reach.user(instance).filter(user -> user.has(Purpose.STORAGE) || user.has(Purpose.CLIENTS))
+                .filter(_ -> facts.nodes().find(node).filter(outage::works).isPresent())
+                .flatMap(user -> reach.routes(instance, node, placement).stream().filter(route -> !route.isOpen(outage)).findFirst()
+                        .map(cut -> new Unavailable(instance, node, cut.flow().purpose() == Purpose.STORAGE ? Kind.STORAGE : Kind.UNREACHABLE,
+                                user.name(), CutText.of(facts).chain(user.primitive(), cut, outage))));
+    }
+
+    private Optional<Unavailable> inherited(String instance, String node) {
+        String primitive = Assignment.resource(instance);
+        ResourceNeeds needs = ResourceNeeds.of(facts);
+        return problem.container(node).map(found::get)
+                .or(() -> needs.needed(primitive).stream().flatMap(needed -> ofAll(nearest(needed, node)).stream()).findFirst())
+                .or(() -> ofAll(needs.addresses(primitive).stream().flatMap(address -> on(address, node).stream()).toList())
+                        .filter(cause -> cause.kind() == Kind.UNREACHABLE))
+                .or(() -> ofStorageServer(instance, node));
+    }
+
+    /// A VM or service of this cluster that has lost its own storage serves none.
+    private Optional<Unavailable> ofStorageServer(String instance, String node) {
+        return reach.routes(instance, node, placement).stream().map(Route::flow).filter(flow -> flow.purpose() == Purpose.STORAGE)
+                .map(flow -> flow.destinations().stream().map(copy -> copy.resource().map(Primitive::name).orElse("")).toList())
+                .flatMap(servers -> ofAll(servers).stream()).filter(cause -> cause.kind() == Kind.STORAGE).findFirst();
+    }
+
+    /// Returns the instances of a primitive on a node, or else all that run.
+    private List<String> nearest(String primitive, String node) {
+        List<String> local = on(primitive, node);
+        return local.isEmpty() ? problem.instances(primitive).stream().filter(placement::containsKey).toList() : local;
+    }
+
+    private List<String> on(String primitive, String node) {
+        return problem.instances(primitive).stream().filter(instance -> node.equals(placement.get(instance))).toList();
+    }
+
+    /// Returns a cause if none of some alternatives is available.
+    private Optional<Unavailable> ofAll(List<String> instances) {
+        return instances.stream().findFirst().filter(_ -> found.keySet().containsAll(instances)).map(found::get);
+    }
+}

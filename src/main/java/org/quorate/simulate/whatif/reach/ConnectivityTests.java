@@ -1,0 +1,109 @@
+package org.quorate.simulate.whatif.reach;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.agents.Verb;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Outage;
+import org.quorate.analysis.Route;
+import org.quorate.analysis.ToldAttributes;
+import org.quorate.model.Numbers;
+import org.quorate.model.Primitive;
+import org.quorate.simulate.schedule.Assignment;
+import org.quorate.simulate.schedule.PathLimits;
+import org.quorate.simulate.whatif.state.PathEffects.TestChange;
+
+/// Computes the node attributes that ping and ethmonitor set during an outage. Each target adds an equal share of the usual value.
+///
+/// Source: ocf:pacemaker:ping (`ping_update`); ocf:heartbeat:ethmonitor (`if_monitor`)
+final class ConnectivityTests {
+
+    private record Result(TestChange change, String usual, List<Route> cut) {}
+
+    private final Facts facts;
+    private final Outage outage;
+    private final PathLimits earlier;
+    /// By node and attribute. It omits the tests that passed before and pass now.
+    private final Map<String, Map<String, Result>> results = new LinkedHashMap<>();
+
+    ConnectivityTests(Facts facts, Outage outage, PathLimits earlier) {
+        this.facts = facts;
+        this.outage = outage;
+        this.earlier = earlier;
+    }
+
+    /// Records the result on a node, unless a worse one is known.
+    void run(Primitive test, Node node, List<Route> routes) {
+        for (Result result : evaluate(test, node.name(), routes)) {
+            results.computeIfAbsent(node.name(), _ -> new LinkedHashMap<>()).merge(result.change().attribute(), result,
+                    (known, later) -> later.cut().size() > known.cut().size() ? later : known);
+        }
+    }
+
+    /// Whether the value is so low that the agent reports its own failure.
+    boolean fails(Primitive test, List<Route> routes) {
+        int minimum = facts.agent(test).value(Verb.DETECTS, "minimum").flatMap(Numbers::integer).orElse(0);
+        return minimum > 0 && evaluate(test, "", routes).stream().anyMatch(result -> Long.parseLong(result.change().value()) < minimum);
+    }
+
+    private List<Result> evaluate(Primitive test, String node, List<Route> routes) {
+        List<Route> cut = routes.stream().filter(route -> !route.isOpen(outage)).toList();
+        if (cut.isEmpty() && earlier.attributes(node).isEmpty()) {
+            return List.of();
+        }
+        List<Result> found = new ArrayList<>();
+        facts.agent(test).attributes().forEach((attribute, usual) -> Numbers.integer(usual).ifPresent(full -> {
+            String value = Long.toString((long) full * (routes.size() - cut.size()) / routes.size());
+            found.add(new Result(new TestChange(test, node, attribute, value, cut.size(), routes.size()), usual, cut));
+        }));
+        return found;
+    }
+
+    Map<String, Map<String, String>> attributes() {
+        return all().filter(result -> !result.cut().isEmpty()).map(Result::change)
+                .collect(Collectors.groupingBy(TestChange::node, Collectors.toMap(TestChange::attribute, TestChange::value)));
+    }
+
+    List<TestChange> changes() {
+        return all().filter(this::isChanged).map(Result::change).toList();
+    }
+
+    private boolean isChanged(Result result) {
+        TestChange now = result.change();
+        return !earlier.attributes(now.node()).getOrDefault(now.attribute(), result.usual()).equals(now.value());
+    }
+
+    /// Returns the cause for each primitive whose location rules read a lowered attribute of its node.
+    Map<String, Supplier<String>> causes(Map<String, String> placement) {
+        Map<String, Supplier<String>> causes = new HashMap<>();
+        if (results.isEmpty()) {
+            return causes;
+        }
+        placement.forEach((instance, node) -> results.getOrDefault(node, Map.of()).values().stream()
+                .filter(result -> !result.cut().isEmpty() && reads(instance, result.change().attribute()))
+                .forEach(result -> causes.putIfAbsent(Assignment.resource(instance), () -> text(result))));
+        return causes;
+    }
+
+    private boolean reads(String instance, String attribute) {
+        return facts.resources().find(Assignment.resource(instance)).stream().flatMap(each -> facts.locations().of(each).stream())
+                .flatMap(ToldAttributes::asked).anyMatch(attribute::equals);
+    }
+
+    private String text(Result result) {
+        TestChange change = result.change();
+        return "%s is %s on %s: %s".formatted(change.attribute(), change.value(), change.node(),
+                CutText.of(facts).chain(change.test(), result.cut().getFirst(), outage));
+    }
+
+    private Stream<Result> all() {
+        return results.values().stream().flatMap(ofNode -> ofNode.values().stream());
+    }
+}

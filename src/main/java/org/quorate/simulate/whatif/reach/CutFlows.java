@@ -1,0 +1,97 @@
+package org.quorate.simulate.whatif.reach;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Flow;
+import org.quorate.analysis.Flow.Purpose;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Outage;
+import org.quorate.analysis.Route;
+import org.quorate.model.Primitive;
+import org.quorate.model.VirtualMachine;
+import org.quorate.simulate.schedule.Assignment;
+import org.quorate.simulate.whatif.state.ClusterCondition;
+
+/// Lists the cut flows of an outcome. It omits the flows of nodes that are down, except those that fence them.
+public final class CutFlows {
+
+    private final Facts facts;
+    private final ClusterCondition after;
+    private final Outage outage;
+    private final Map<Flow, CutFlow> found = new LinkedHashMap<>();
+
+    public CutFlows(Facts facts, ClusterCondition after) {
+        this.facts = facts;
+        this.after = after;
+        outage = after.outage(facts);
+    }
+
+    /// Adds the flows of an instance on its nodes before and after the events.
+    public void addInstance(String instance, List<String> nodeNames) {
+        if (!(facts.resources().find(Assignment.resource(instance)).orElse(null) instanceof Primitive primitive)) {
+            return;
+        }
+        List<Node> nodes = running(nodeNames.stream());
+        List<Route> routes = new ArrayList<>();
+        for (Node node : nodes) {
+            routes.addAll(Reach.of(facts).routes(instance, node.name(), after.placement()));
+            after.replication().states().stream().filter(state -> state.resource().equals(primitive.name()))
+                    .flatMap(state -> running(state.members().stream().sorted()).stream()).filter(peer -> !peer.equals(node))
+                    .forEach(peer -> facts.flows().replication(primitive, node, peer).map(this::route).ifPresent(routes::add));
+        }
+        if (nodes.size() == 2) {
+            facts.flows().liveMigration(primitive, nodes.getFirst(), nodes.getLast()).forEach(flow -> routes.add(route(flow)));
+        }
+        routes.removeIf(route -> route.flow().purpose() == Purpose.REMOTE_CONNECTION && running(Stream.of(route.flow().subject())).isEmpty());
+        routes.forEach(route -> add(primitive.name(), route, () -> CutText.of(facts).chain(primitive, route, outage)));
+    }
+
+    /// Adds the flows of the devices that failed to fence a node.
+    public void addFencing(String target, List<String> devices) {
+        facts.nodes().find(target).ifPresent(node -> devices.stream().flatMap(name -> facts.fencing().device(name).stream())
+                .forEach(device -> facts.fencePaths().executors(device).stream()
+                        .filter(executor -> after.up().contains(executor.name()) && !executor.equals(node))
+                        .forEach(executor -> facts.flows().fencing(executor, device, node).ifPresent(flow -> add(device.name(), flow)))));
+    }
+
+    /// Adds the flows of Corosync, SBD and the disks of unmanaged VMs.
+    public void addNodes() {
+        List<Node> members = facts.nodes().clusterNodes().stream().filter(outage::works).toList();
+        for (int i = 0; i < members.size(); i++) {
+            Node node = members.get(i);
+            members.stream().skip(i + 1L).flatMap(peer -> facts.flows().membership(node, peer).stream()).forEach(flow -> add(node.name(), flow));
+            facts.flows().quorumDevice(node).ifPresent(flow -> add(node.name(), flow));
+            facts.sbd().disks().value().orElse(List.of()).forEach(disk -> add(node.name(), facts.flows().sbd(node, disk)));
+        }
+        facts.topology().all(VirtualMachine.class).filter(vm -> vm.host().filter(outage::works).isPresent())
+                .forEach(vm -> facts.flows().disks(vm).forEach(flow -> add(vm.name(), flow)));
+    }
+
+    public List<CutFlow> all() {
+        return List.copyOf(found.values());
+    }
+
+    private List<Node> running(Stream<String> names) {
+        return names.distinct().flatMap(name -> facts.nodes().find(name).stream()).filter(outage::works).toList();
+    }
+
+    private Route route(Flow flow) {
+        return facts.routes().of(flow, after.placement());
+    }
+
+    private void add(String user, Flow flow) {
+        Route route = route(flow);
+        add(user, route, () -> CutText.of(facts).chain(user, route, outage));
+    }
+
+    private void add(String user, Route route, Supplier<String> reason) {
+        if (!route.isOpen(outage)) {
+            found.computeIfAbsent(route.flow(), _ -> new CutFlow(user, route, route.state(outage), reason.get()));
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package org.quorate.simulate.whatif.reach;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.analysis.Endpoint;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Flow;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Outage;
+import org.quorate.analysis.Route;
+import org.quorate.model.Primitive;
+import org.quorate.simulate.whatif.state.PathEffects;
+
+/// Tells without a placement whether an outage may cut a path of a service. If not, a sweep can use its shortcuts.
+///
+/// Resources with the same destinations share their routes, so that the number of routes does not grow with resources times nodes.
+public final class PathWatch {
+
+    /// @param nodes the node of the resource, and its host if it is a guest node
+    private record Watched(List<Node> nodes, Route route) {}
+
+    private record Alike(List<String> users, List<Watched> routes) {}
+
+    private final Facts facts;
+    private final List<Alike> groups = new ArrayList<>();
+    private final boolean needsPlacement;
+
+    public PathWatch(Facts facts) {
+        this.facts = facts;
+        Reach reach = Reach.of(facts);
+        Map<List<?>, List<Reach.User>> byDestinations = reach.users().stream().filter(user -> !user.example().isEmpty())
+                .collect(Collectors.groupingBy(user -> user.example().stream().map(PathWatch::farEnds).toList()));
+        byDestinations.values().forEach(users -> groups.add(new Alike(users.stream().map(Reach.User::name).toList(), routes(users))));
+        Stream<Endpoint> servers = reach.users().stream().flatMap(user -> user.example().stream()).flatMap(flow -> farEnds(flow).stream());
+        needsPlacement = Stream.concat(servers, facts.nodes().of(Node.Kind.REMOTE).map(facts.endpoints()::of))
+                .anyMatch(end -> end.resource().isPresent());
+    }
+
+    private static List<Endpoint> farEnds(Flow flow) {
+        return flow.purpose() == Flow.Purpose.CLIENTS ? List.of(flow.source()) : flow.destinations();
+    }
+
+    private List<Watched> routes(List<Reach.User> users) {
+        List<Watched> routes = new ArrayList<>();
+        users.stream().flatMap(user -> facts.flows().places(user.primitive()).stream()).distinct().forEach(node -> {
+            Optional<Primitive> vm = facts.endpoints().of(node).resource();
+            for (Flow flow : facts.flows().of(users.getFirst().primitive(), node)) {
+                routes.add(new Watched(List.of(node), facts.routes().of(flow)));
+                vm.ifPresent(own -> facts.flows().places(own).forEach(
+                        host -> routes.add(new Watched(List.of(node, host), facts.routes().of(flow, Map.of(own.name(), host.name()))))));
+            }
+        });
+        return routes;
+    }
+
+    /// @param effects those that hold for any placement
+    public boolean mayCut(Outage outage, PathEffects effects) {
+        return needsPlacement || !effects.failedMonitors().isEmpty()
+                || groups.stream().anyMatch(group -> !effects.stranded().containsAll(group.users()) && isCut(group, outage));
+    }
+
+    private static boolean isCut(Alike group, Outage outage) {
+        for (Watched each : group.routes()) {
+            if (outage.works(each.nodes().getFirst()) && outage.works(each.nodes().getLast()) && !each.route().isOpen(outage)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

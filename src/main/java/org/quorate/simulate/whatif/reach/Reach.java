@@ -1,0 +1,139 @@
+package org.quorate.simulate.whatif.reach;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.quorate.analysis.CachedRoute;
+import org.quorate.analysis.Endpoint;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Flow;
+import org.quorate.analysis.Flow.Purpose;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Outage;
+import org.quorate.analysis.Part;
+import org.quorate.analysis.Remote;
+import org.quorate.analysis.Route;
+import org.quorate.model.Network;
+import org.quorate.model.Primitive;
+import org.quorate.model.SiteLink;
+import org.quorate.model.Switch;
+import org.quorate.simulate.schedule.Assignment;
+
+/// Keeps the routes that each resource needs on each node. They are built on first use. Safe for several threads.
+public final class Reach {
+
+    /// A primitive that has flows.
+    static final class User {
+
+        private final Primitive primitive;
+        private final Optional<Remote> remote;
+        private final List<Flow> example;
+        private final Set<Purpose> purposes = EnumSet.noneOf(Purpose.class);
+        private final Map<String, List<CachedRoute>> routes = new ConcurrentHashMap<>();
+
+        private User(Primitive primitive, Optional<Remote> remote, List<Flow> example) {
+            this.primitive = primitive;
+            this.remote = remote;
+            this.example = example;
+            example.forEach(flow -> purposes.add(flow.purpose()));
+            remote.ifPresent(_ -> purposes.add(Purpose.REMOTE_CONNECTION));
+        }
+
+        Primitive primitive() {
+            return primitive;
+        }
+
+        String name() {
+            return primitive.name();
+        }
+
+        /// Returns its flows on one node, without its connection.
+        List<Flow> example() {
+            return example;
+        }
+
+        boolean has(Purpose purpose) {
+            return purposes.contains(purpose);
+        }
+    }
+
+    private final Facts facts;
+    private final Map<String, User> users = new LinkedHashMap<>();
+
+    private Reach(Facts facts) {
+        this.facts = facts;
+        Map<String, Remote> remotes = new HashMap<>();
+        facts.remotes().forEach(remote -> remotes.putIfAbsent(remote.resource().name(), remote));
+        facts.nodes().all().stream().limit(1).forEach(node -> facts.topology().all(Primitive.class)
+                .map(each -> new User(each, Optional.ofNullable(remotes.get(each.name())), facts.flows().of(each, node)))
+                .filter(user -> !user.purposes.isEmpty()).forEach(user -> users.putIfAbsent(user.name(), user)));
+    }
+
+    public static Reach of(Facts facts) {
+        return facts.keep(Reach.class, () -> new Reach(facts));
+    }
+
+    Collection<User> users() {
+        return users.values();
+    }
+
+    Optional<User> user(String instance) {
+        return Optional.ofNullable(users.get(Assignment.resource(instance)));
+    }
+
+    /// @param placement the node of each running resource; empty: VMs and floating IP addresses are on a connected host
+    List<Route> routes(User user, Node node, Optional<Map<String, String>> placement) {
+        List<Route> routes = new ArrayList<>();
+        for (CachedRoute route : user.routes.computeIfAbsent(node.name(), _ -> build(user, node))) {
+            routes.add(route.get(placement));
+        }
+        return routes;
+    }
+
+    /// Returns the routes of an instance on a node; none if either is not in the design.
+    List<Route> routes(String instance, String node, Map<String, String> placement) {
+        return user(instance).flatMap(user -> facts.nodes().find(node).map(found -> routes(user, found, Optional.of(placement))))
+                .orElse(List.of());
+    }
+
+    private List<CachedRoute> build(User user, Node node) {
+        Stream<Flow> connection = user.remote.stream().map(remote -> facts.flows().remoteConnection(node, remote));
+        return Stream.concat(facts.flows().of(user.primitive, node).stream(), connection).map(flow -> new CachedRoute(facts, flow)).toList();
+    }
+
+    /// Returns the remote nodes that are down, or that some cluster node may not reach. This needs no placement.
+    public List<Node> remotesAtRisk(Outage outage) {
+        Map<List<?>, Node> holders = new LinkedHashMap<>();
+        if (affectsNetwork(facts, outage)) {
+            facts.nodes().clusterNodes().stream().filter(outage::works).forEach(node -> holders.putIfAbsent(cabling(node), node));
+        }
+        return facts.nodes().of(Node.Kind.REMOTE)
+                .filter(remote -> !outage.works(remote) || holders.values().stream().anyMatch(holder -> isCut(holder, remote, outage)))
+                .toList();
+    }
+
+    private boolean isCut(Node holder, Node remote, Outage outage) {
+        return user(remote.name()).filter(user -> !routes(user, holder, Optional.empty()).getLast().isOpen(outage)).isPresent();
+    }
+
+    /// Nodes in one site on the same switches reach the same destinations.
+    private List<?> cabling(Node node) {
+        Endpoint endpoint = facts.endpoints().of(node);
+        return List.of(endpoint.site(), endpoint.attachments().stream().map(each -> List.of(each.network(), each.through())).toList());
+    }
+
+    /// Whether a port, switch, network or site link is down.
+    static boolean affectsNetwork(Facts facts, Outage outage) {
+        return outage.deadParts().stream().anyMatch(part -> part.aspect() == Part.Aspect.PORT || facts.topology().find(part.element())
+                .filter(each -> each instanceof Switch || each instanceof Network || each instanceof SiteLink)
+                .filter(each -> !outage.works(each.id())).isPresent());
+    }
+}

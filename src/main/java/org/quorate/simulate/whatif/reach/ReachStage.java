@@ -1,0 +1,218 @@
+package org.quorate.simulate.whatif.reach;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Flow.Purpose;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Outage;
+import org.quorate.analysis.Route;
+import org.quorate.model.Operation;
+import org.quorate.model.Primitive;
+import org.quorate.simulate.quorum.PartitionVotes;
+import org.quorate.simulate.schedule.Assignment;
+import org.quorate.simulate.schedule.PathLimits;
+import org.quorate.simulate.schedule.Placed;
+import org.quorate.simulate.whatif.membership.Membership;
+import org.quorate.simulate.whatif.outage.Failures;
+import org.quorate.simulate.whatif.reach.Reach.User;
+import org.quorate.simulate.whatif.state.ClusterCondition;
+import org.quorate.simulate.whatif.state.PathEffects;
+import org.quorate.simulate.whatif.state.Replication;
+
+/// Finds the effects of cut paths for one step of a prediction.
+///
+/// Paths depend on the placement, and the placement on paths. The stage therefore begins with what holds for any placement, and then
+/// checks each plan of the scheduler. Effects are only added, so this ends.
+public final class ReachStage {
+
+    private final Facts facts;
+    private final Reach reach;
+    private final ClusterCondition before;
+    private final Outage outage;
+    private final Set<String> survivors;
+    private final ConnectivityTests tests;
+    private final Set<Replication.Link> cutLinks;
+    private final Map<String, Set<String>> refused = new HashMap<>();
+    private final Set<String> stranded = new HashSet<>();
+    private final Set<String> restarted = new HashSet<>();
+    private final Set<String> lostRemotes = new HashSet<>();
+    private final Map<String, Operation> failedMonitors = new HashMap<>();
+    private final Map<String, Supplier<String>> causes = new HashMap<>();
+    private Optional<Map<String, String>> placement = Optional.empty();
+
+    /// @param earlier the effects after the previous step
+    public ReachStage(Facts facts, PathEffects earlier, Failures failures, Membership membership) {
+        this.facts = facts;
+        reach = Reach.of(facts);
+        before = failures.condition();
+        outage = failures.outage();
+        survivors = survivors(membership);
+        survivors.addAll(failures.left());
+        tests = new ConnectivityTests(facts, outage, earlier.limits());
+        reach.users().forEach(this::checkRunning);
+        cutLinks = new ReplicationLinks(facts, outage, before.placement()).cut(before.replication(), this::isUp, earlier.cutLinks());
+    }
+
+    /// Returns the nodes of the partitions with quorum, or else of all partitions.
+    private static Set<String> survivors(Membership membership) {
+        boolean hasQuorum = membership.votes().stream().anyMatch(PartitionVotes::quorate);
+        return membership.votes().stream().filter(partition -> partition.quorate() || !hasQuorum)
+                .flatMap(partition -> partition.nodes().stream()).collect(Collectors.toCollection(HashSet::new));
+    }
+
+    public PathEffects effects() {
+        Map<String, Supplier<String>> allCauses = tests.causes(before.placement());
+        allCauses.putAll(causes);
+        return new PathEffects(new PathLimits(refused, tests.attributes(), restarted), stranded, lostRemotes, failedMonitors,
+                tests.changes(), cutLinks, allCauses);
+    }
+
+    /// Checks the paths of a plan, and returns whether the scheduler must plan again with the new effects.
+    public boolean rejects(Assignment plan) {
+        List<?> known = schedulerInput();
+        Map<String, String> nodes = new HashMap<>();
+        plan.places().forEach((instance, placed) -> placed.runsOn().ifPresent(node -> nodes.put(instance, node)));
+        placement = Optional.of(nodes);
+        // A server that moves can restore the paths of its clients, so these are checked last.
+        for (boolean isClient : List.of(false, true)) {
+            plan.places().forEach((instance, placed) -> placed.runsOn().flatMap(facts.nodes()::find).filter(this::isUp)
+                    .filter(node -> usesClusterService(instance, node) == isClient).ifPresent(node -> checkPlanned(instance, placed, node)));
+            if (!known.equals(schedulerInput())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private List<?> schedulerInput() {
+        return List.of(new PathLimits(refused, tests.attributes(), restarted), stranded.size(), lostRemotes.size(), failedMonitors.size());
+    }
+
+    private boolean usesClusterService(String instance, Node node) {
+        return reach.user(instance).filter(
+                user -> reach.routes(user, node, Optional.empty()).stream().anyMatch(route -> route.flow().movesWithResources())).isPresent();
+    }
+
+    private void checkRunning(User user) {
+        if (user.primitive().machine().filter(machine -> !outage.works(machine)).isPresent()) {
+            stranded.add(user.name());
+            return;
+        }
+        boolean runs = false;
+        for (String instance : before.running().problem().instances(user.name())) {
+            Optional<Node> node = Optional.ofNullable(before.placement().get(instance)).flatMap(facts.nodes()::find).filter(this::isUp);
+            node.ifPresent(own -> check(user, own, false));
+            runs |= node.isPresent();
+        }
+        if (!runs) {
+            eligible(user).findFirst().flatMap(node -> obstacle(user, node)).filter(_ -> hasNoPath(user)).ifPresent(cut -> strand(user, cut));
+        }
+    }
+
+    private void checkPlanned(String instance, Placed placed, Node node) {
+        boolean moves = !placed.before().contains(node.name());
+        reach.user(instance).ifPresent(user -> check(user, node, placed.starts() || moves));
+        if (moves && !placed.starts() && facts.resources().find(instance).orElse(null) instanceof Primitive migrating
+                && !refused.getOrDefault(instance, Set.of()).contains(node.name())) {
+            placed.before().stream().flatMap(name -> facts.nodes().find(name).stream()).filter(this::isUp)
+                    .flatMap(from -> facts.flows().liveMigration(migrating, from, node).stream()).map(facts.routes()::of)
+                    .filter(route -> !route.isOpen(outage)).findFirst().ifPresent(cut -> {
+                        restarted.add(instance);
+                        explain(migrating, cut);
+                    });
+        }
+    }
+
+    private void check(User user, Node node, boolean starts) {
+        if (user.has(Purpose.CONNECTIVITY_TEST)) {
+            tests.run(user.primitive(), node, reach.routes(user, node, placement));
+        }
+        if (refused.getOrDefault(user.name(), Set.of()).contains(node.name())) {
+            return;
+        }
+        obstacle(user, node).ifPresent(cut -> {
+            boolean isDetected = !starts && detect(user, node, cut);
+            if (stranded.contains(user.name()) || hasNoPath(user)) {
+                strand(user, cut);
+            } else if (starts || isDetected) {
+                refuse(user, node);
+                explain(user.primitive(), cut);
+            }
+        });
+    }
+
+    /// Returns a cut route without which a resource cannot start on a node.
+    private Optional<Route> obstacle(User user, Node node) {
+        List<Route> routes = reach.routes(user, node, placement);
+        for (Route route : routes) {
+            Purpose purpose = route.flow().purpose();
+            if (purpose != Purpose.CLIENTS && !route.isOpen(outage)
+                    && (purpose != Purpose.CONNECTIVITY_TEST || tests.fails(user.primitive(), routes))) {
+                return Optional.of(route);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// Records the failure of a monitor, if one tests the route. A remote node is fenced even if another node can reach it.
+    ///
+    /// Source: lib/pengine/unpack.c (`action_fail_reset_remote`)
+    private boolean detect(User user, Node node, Route cut) {
+        Primitive primitive = user.primitive();
+        if (before.maintenance().contains(node.name())) {
+            return false;
+        }
+        if (primitive.isRemoteConnection()) {
+            lostRemotes.add(user.name());
+            return true;
+        }
+        Optional<Operation> monitor = PathMonitors.of(facts, primitive, cut.flow().purpose());
+        monitor.ifPresent(operation -> before.running().problem().instances(user.name()).stream()
+                .filter(instance -> node.name().equals(before.placement().get(instance)))
+                .forEach(instance -> failedMonitors.put(instance, operation)));
+        return monitor.isPresent();
+    }
+
+    /// Bans a resource from a node, and from the other nodes where its start would fail.
+    private void refuse(User user, Node node) {
+        Set<String> nodes = new HashSet<>(refused.getOrDefault(user.name(), Set.of()));
+        if (nodes.isEmpty()) {
+            eligible(user).filter(other -> obstacle(user, other).isPresent()).forEach(other -> nodes.add(other.name()));
+            before.running().problem().instances(user.name()).stream().map(before.placement()::get).forEach(nodes::remove);
+        }
+        nodes.add(node.name());
+        refused.put(user.name(), Set.copyOf(nodes));
+    }
+
+    private void strand(User user, Route cut) {
+        stranded.add(user.name());
+        explain(user.primitive(), cut);
+        if (user.primitive().isRemoteConnection()) {
+            lostRemotes.add(user.name());
+        }
+    }
+
+    private void explain(Primitive primitive, Route cut) {
+        causes.putIfAbsent(primitive.name(), () -> CutText.of(facts).chain(primitive, cut, outage));
+    }
+
+    private boolean hasNoPath(User user) {
+        return eligible(user).allMatch(node -> obstacle(user, node).isPresent());
+    }
+
+    private Stream<Node> eligible(User user) {
+        return facts.flows().places(user.primitive()).stream().filter(node -> isUp(node) && !before.standby().contains(node.name()));
+    }
+
+    private boolean isUp(Node node) {
+        return node.isClusterNode() ? survivors.contains(node.name()) : outage.works(node);
+    }
+}
