@@ -20,6 +20,7 @@ import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.membership.PartitionOutcome;
 import org.quorate.simulate.whatif.outage.Death;
+import org.quorate.simulate.whatif.reach.MissingMonitor;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -102,6 +103,8 @@ public final class OutcomeText {
         if (outcome.events().isEmpty()) {
             PlacementText placement = new PlacementText(whatIf, outcome, out);
             placement.printVerdict();
+            outcome.unavailable().stream().filter(each -> each.origin().equals(each.resource()))
+                    .forEach(each -> Caveats.warn(out, "%s %s: %s.".formatted(each.instance(), each.kind().text(1), each.reason())));
             warnings.run();
             quorum(outcome, "held by ");
             placement.printTables();
@@ -124,6 +127,8 @@ public final class OutcomeText {
         if (!impact.hanging().isEmpty()) {
             out.field("Hangs:  ", Names.first(impact.hanging(), out.isVerbose() ? impact.hanging().size() : 2 * NAMED));
         }
+        MissingMonitor.of(facts, outcome.after(), outcome.unavailable()).stream().limit(out.isVerbose() ? Long.MAX_VALUE : NAMED)
+                .forEach(missing -> out.field("Fix:    ", missing.fix() + "."));
         new OutcomeTables(whatIf, outcome, impact, out).print();
     }
 

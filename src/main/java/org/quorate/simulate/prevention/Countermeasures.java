@@ -6,7 +6,7 @@ import java.util.List;
 final class Countermeasures {
 
     static final List<Countermeasure> ALL = List.of(new BreakTies(), new KeepLastMan(), new DelayFencing(), new FenceTogether(), new UseSpareDevice(), new AddFenceDevice(), new AllowElsewhere(),
-            new AwaitWatchdog(), new AddLink(), new PowerController(), new SecondFeed(), new FenceByWatchdog(),
+            new MonitorPath(), new AwaitWatchdog(), new AddLink(), new PowerController(), new SecondFeed(), new FenceByWatchdog(),
             new MoveHost(), new AddRoom(), new AddQuorumDevice(), new MoveQuorumDevice());
 
     private Countermeasures() {

@@ -227,7 +227,7 @@ public final class ClusterState {
         return new ClusterState(problem, quorum, changed, activities, granted, standbyTickets, hasRun, beyondFencing, false, newLimits);
     }
 
-    PathLimits limits() {
+    public PathLimits limits() {
         return limits;
     }
 

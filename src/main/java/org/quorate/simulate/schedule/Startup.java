@@ -14,7 +14,11 @@ import org.quorate.cib.XmlElement;
 public record Startup(ClusterState state, Assignment assignment) {
 
     public static Startup of(SchedulingProblem problem) {
-        return new Settling(problem).settled(ClusterState.fresh(problem));
+        return of(problem, PathLimits.NONE);
+    }
+
+    public static Startup of(SchedulingProblem problem, PathLimits limits) {
+        return new Settling(problem).settled(ClusterState.fresh(problem).limitedBy(limits));
     }
 
     /// Settles a state in which agents change nothing unless their resource starts or stops.

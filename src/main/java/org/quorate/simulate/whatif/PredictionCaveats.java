@@ -18,8 +18,6 @@ import org.quorate.analysis.RemoteWatchdogs;
 import org.quorate.analysis.StorageUse;
 import org.quorate.model.Element;
 import org.quorate.model.Equipment;
-import org.quorate.model.Machine;
-import org.quorate.model.Network;
 import org.quorate.model.Pdu;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.Primitive;
@@ -27,9 +25,9 @@ import org.quorate.model.SharedStorage;
 import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
-import org.quorate.simulate.whatif.outage.Death;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.reach.PathCaveats;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -43,12 +41,7 @@ public final class PredictionCaveats {
         Stream<Gap> ofAgents = outcome.fates().stream().flatMap(fate -> facts.resources().find(fate.resource()).stream()
                 .flatMap(
                         resource -> resource instanceof Primitive primitive ? ofAgent(outcome, primitive, fate).stream() : Stream.empty()));
-        Stream<Gap> ofClients = outcome.dead().stream().filter(death -> death.cause().isEmpty()).map(Death::part)
-                .flatMap(part -> network(facts, part).stream()).filter(network -> network.purpose() == Network.Purpose.SERVICE)
-                .map(network -> new Gap("whether clients reach the services without " + network.name(),
-                        "yes; the cluster moves nothing for it unless ping or ethmonitor watches that network",
-                        ("Clients may not reach the services without network %s. "
-                                + "Pacemaker moves resources only if ping or ethmonitor monitors that network").formatted(network.name())));
+        Stream<Gap> ofClients = PathCaveats.ofClients(facts, outcome.after());
         Stream<Gap> ofOperators = outcome.after().former().stream().filter(each -> outcome.after().up().contains(each.node()))
                 .map(each -> new Gap(
                         "whether an administrator has recovered the former primary of %s on %s".formatted(each.resource(), each.node()),
@@ -148,13 +141,6 @@ public final class PredictionCaveats {
         return primitive.parameter("nic").filter(_ -> fate.turn() == Turn.MOVED).flatMap(nic -> fate.to()
                 .map(node -> new Gap("whether %s has the interface %s of %s".formatted(node, nic, primitive.name()), "yes",
                         "%s needs network interface %s: assuming that %s has it".formatted(primitive.name(), nic, node))));
-    }
-
-    /// The network that a part is, or is a port to.
-    private static Optional<Network> network(Facts facts, Part part) {
-        return part.aspect() != Part.Aspect.PORT ? facts.topology().find(part.element(), Network.class)
-                : facts.topology().find(part.element(), Machine.class)
-                        .flatMap(machine -> facts.topology().find(machine.ports().get(part.number() - 1).network(), Network.class));
     }
 
     /// A CIB does not say what the virtual machines of its nodes are called.

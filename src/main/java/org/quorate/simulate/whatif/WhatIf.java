@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAvailability;
@@ -27,6 +28,7 @@ import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.Decision;
 import org.quorate.simulate.schedule.FreshStart;
 import org.quorate.simulate.schedule.LiveClusterState;
+import org.quorate.simulate.schedule.PathLimits;
 import org.quorate.simulate.schedule.Placed;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.schedule.Startup;
@@ -49,7 +51,9 @@ import org.quorate.simulate.whatif.placement.Engine;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.PlacementStage;
 import org.quorate.simulate.whatif.placement.StableCondition;
+import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.reach.Availability;
+import org.quorate.simulate.whatif.reach.PathCaveats;
 import org.quorate.simulate.whatif.reach.ReachStage;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.simulate.whatif.state.PathEffects;
@@ -100,7 +104,7 @@ public final class WhatIf {
         return StartState.of(facts).imported().map(live -> now(facts, engine, live))
                 .orElseGet(() -> {
                     FreshStart fresh = FreshStart.of(facts);
-                    return new WhatIf(facts, fresh.problem(), engine, whatIf -> whatIf.start(fresh.startup()));
+                    return new WhatIf(facts, fresh.problem(), engine, whatIf -> whatIf.startWithPaths(fresh.startup()));
                 });
     }
 
@@ -125,6 +129,25 @@ public final class WhatIf {
         return new ClusterCondition(Set.of(), present.off(), present.standby(), present.maintenance(), present.granted(), List.of(), Set.of(), up,
                 VoteState.running(VoteRules.of(facts)).without(present.off()), present.start().state(), placement(present.start().assignment().places()),
                 Set.of(), Map.of(), Set.of(), Replication.at(facts, present.start().state()), Set.of(), PathEffects.NONE);
+    }
+
+    /// Nothing starts where it has no path. A resource that could then run nowhere keeps its place, so that every outcome reports it.
+    private ClusterCondition startWithPaths(Startup startup) {
+        ClusterCondition plain = start(startup);
+        Failures none = Failures.of(plain, plain.outage(facts));
+        ReachStage reach = new ReachStage(facts, PathEffects.NONE, none, membershipStage.after(none));
+        Startup limited = startup;
+        while (reach.rejectsFreshStart(limited.assignment(), limited.state().limits())) {
+            limited = Startup.of(problem, reach.effects().limits());
+        }
+        if (limited.state().limits().equals(PathLimits.NONE) || !runningResources(limited).equals(runningResources(startup))) {
+            return plain;
+        }
+        return start(limited).withPaths(PathEffects.of(limited.state().limits()));
+    }
+
+    private static Set<String> runningResources(Startup startup) {
+        return placement(startup.assignment().places()).keySet().stream().map(Assignment::resource).collect(Collectors.toSet());
     }
 
     private ClusterCondition start(Startup startup) {
@@ -224,8 +247,11 @@ public final class WhatIf {
         List<List<FencingOutcome>> fenced = outcomes.stream().map(Outcome::fenced).toList();
         Stream<List<FenceAvailability.Attempt>> beforeWatchdog = fenced.stream().flatMap(List::stream)
                 .filter(each -> each.level().isPresent() && WatchdogWait.isWatchdog(each.devices())).map(FencingOutcome::attempts);
+        Set<String> moved = outcomes.stream().flatMap(outcome -> Stream.concat(outcome.fates(Turn.MOVED), outcome.fates(Turn.MIGRATED)))
+                .map(Fate::resource).collect(Collectors.toSet());
         return Stream.of(facts.gaps().stream(), order.gap(fenced).stream(), new WatchdogWait(facts).gap(beforeWatchdog).stream(), machines,
                 PredictionCaveats.ofRemoteSbd(facts, outcomes).stream(),
+                PathCaveats.ofCabling(facts, outcomes.stream().map(Outcome::after).toList()).stream(), PathCaveats.ofDisks(facts, moved).stream(),
                 versions.of(outcomes.stream().filter(outcome -> outcome.engine().equals(Assignment.BUILT_IN)).map(Outcome::decision).toList()),
                 outcomes.stream().flatMap(outcome -> Stream.concat(PredictionCaveats.machineNames(facts, outcome), PredictionCaveats.in(facts, outcome))).distinct())
                 .flatMap(gaps -> gaps).toList();

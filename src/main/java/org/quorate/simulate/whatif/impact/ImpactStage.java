@@ -16,6 +16,7 @@ import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.impact.ServiceResult.State;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.reach.Reach;
 import org.quorate.simulate.whatif.reach.Unavailable;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.simulate.whatif.timeline.Downtime;
@@ -26,6 +27,7 @@ public final class ImpactStage {
     private static final Set<Turn> UNINTERRUPTED = Set.of(Turn.KEPT, Turn.MIGRATED, Turn.PROMOTED, Turn.DEMOTED);
 
     private final Outcome outcome;
+    private final Reach reach;
     private final ActiveMembers expected;
     private final ActiveMembers active;
     private final Map<String, List<Fate>> byMember;
@@ -35,6 +37,7 @@ public final class ImpactStage {
 
     private ImpactStage(WhatIf whatIf, Outcome outcome) {
         this.outcome = outcome;
+        reach = Reach.of(whatIf.facts());
         expected = ActiveMembers.in(whatIf.running());
         active = new ActiveMembers(whatIf.running().running().problem());
         serving = new ActiveMembers(whatIf.running().running().problem());
@@ -67,7 +70,8 @@ public final class ImpactStage {
             return new ServiceResult(unit, State.UNAVAILABLE, cutOff, Optional.empty(),
                     fates(cutOff.getFirst()).map(Fate::instance).filter(unavailable::containsKey).findFirst().map(unavailable::get));
         }
-        Optional<Downtime> downtime = unit.members().stream().flatMap(member -> downtime(member).stream()).reduce(Downtime::max);
+        Optional<Downtime> downtime = unit.members().stream().filter(active::runs)
+                .flatMap(member -> Stream.concat(Stream.of(member), reach.storageServers(member))).flatMap(member -> downtime(member).stream()).reduce(Downtime::max);
         return new ServiceResult(unit, downtime.isPresent() ? State.INTERRUPTED : stateWithoutDowntime(unit), List.of(), downtime);
     }
 

@@ -109,10 +109,17 @@ public final class Reach {
         return Stream.concat(facts.flows().of(user.primitive, node).stream(), connection).map(flow -> new CachedRoute(facts, flow)).toList();
     }
 
+    /// Returns the resources of this cluster that alone serve a volume or share of a primitive.
+    public Stream<String> storageServers(String primitive) {
+        return user(primitive).stream().flatMap(user -> user.example.stream())
+                .filter(flow -> flow.purpose() == Purpose.STORAGE && flow.destinations().size() == 1)
+                .flatMap(flow -> flow.destinations().getFirst().resource().stream()).map(Primitive::name);
+    }
+
     /// Returns the remote nodes that are down, or that some cluster node may not reach. This needs no placement.
     public List<Node> remotesAtRisk(Outage outage) {
         Map<List<?>, Node> holders = new LinkedHashMap<>();
-        if (affectsNetwork(facts, outage)) {
+        if (affectsNetwork(outage)) {
             facts.nodes().clusterNodes().stream().filter(outage::works).forEach(node -> holders.putIfAbsent(cabling(node), node));
         }
         return facts.nodes().of(Node.Kind.REMOTE)
@@ -131,7 +138,7 @@ public final class Reach {
     }
 
     /// Whether a port, switch, network or site link is down.
-    static boolean affectsNetwork(Facts facts, Outage outage) {
+    private boolean affectsNetwork( Outage outage) {
         return outage.deadParts().stream().anyMatch(part -> part.aspect() == Part.Aspect.PORT || facts.topology().find(part.element())
                 .filter(each -> each instanceof Switch || each instanceof Network || each instanceof SiteLink)
                 .filter(each -> !outage.works(each.id())).isPresent());

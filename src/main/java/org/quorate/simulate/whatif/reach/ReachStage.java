@@ -92,6 +92,15 @@ public final class ReachStage {
         return false;
     }
 
+    /// The same for a plan in which everything starts.
+    ///
+    /// @param known the limits with which it was planned
+    public boolean rejectsFreshStart(Assignment plan, PathLimits known) {
+        plan.places().forEach((instance, placed) -> reach.user(instance)
+                .ifPresent(user -> placed.runsOn().flatMap(facts.nodes()::find).ifPresent(node -> check(user, node, true))));
+        return !effects().limits().equals(known);
+    }
+
     private List<?> schedulerInput() {
         return List.of(new PathLimits(refused, tests.attributes(), restarted), stranded.size(), lostRemotes.size(), failedMonitors.size());
     }

@@ -20,7 +20,7 @@ import org.quorate.simulate.schedule.PathLimits;
 public record PathEffects(PathLimits limits, Set<String> stranded, Set<String> lostRemotes, Map<String, Operation> failedMonitors,
         List<TestChange> changedTests, Set<Replication.Link> cutLinks, Map<String, Supplier<String>> causes) {
 
-    public static final PathEffects NONE = new PathEffects(PathLimits.NONE, Set.of(), Set.of(), Map.of(), List.of(), Set.of(), Map.of());
+    public static final PathEffects NONE = of(PathLimits.NONE);
 
     /// A new value of the attribute that a connectivity test sets on a node.
     ///
@@ -34,6 +34,10 @@ public record PathEffects(PathLimits limits, Set<String> stranded, Set<String> l
         changedTests = List.copyOf(changedTests);
         cutLinks = Set.copyOf(cutLinks);
         causes = Map.copyOf(causes);
+    }
+
+    public static PathEffects of(PathLimits limits) {
+        return new PathEffects(limits, Set.of(), Set.of(), Map.of(), List.of(), Set.of(), Map.of());
     }
 
     /// Returns the chain from a primitive to the part that cuts its path. A sweep never needs the text.

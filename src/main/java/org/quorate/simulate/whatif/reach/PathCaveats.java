@@ -1,0 +1,133 @@
+package org.quorate.simulate.whatif.reach;
+
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Flow;
+import org.quorate.analysis.Flow.Purpose;
+import org.quorate.analysis.Gap;
+import org.quorate.analysis.Outage;
+import org.quorate.analysis.Part;
+import org.quorate.analysis.PathAssumption;
+import org.quorate.analysis.PathAssumption.Kind;
+import org.quorate.analysis.Route;
+import org.quorate.model.ElementId;
+import org.quorate.model.Machine;
+import org.quorate.model.Network;
+import org.quorate.model.Primitive;
+import org.quorate.model.SiteLink;
+import org.quorate.model.Switch;
+import org.quorate.model.Topology;
+import org.quorate.simulate.whatif.state.ClusterCondition;
+import org.quorate.text.Names;
+
+/// Names the missing cabling and disks on which an answer depends.
+public final class PathCaveats {
+
+    private static final int NAMED = 3;
+
+    private PathCaveats() {
+    }
+
+    /// Returns one assumption for the paths of running resources that may use a failed port, switch, network or site link.
+    public static Optional<Gap> ofCabling(Facts facts, List<ClusterCondition> conditions) {
+        Map<Kind, Set<String>> subjects = new EnumMap<>(Kind.class);
+        for (ClusterCondition condition : conditions) {
+            Outage outage = condition.outage(facts);
+            Set<ElementId> networks = damagedNetworks(facts, outage);
+            boolean isLinkDown = facts.topology().all(SiteLink.class).anyMatch(link -> !outage.works(link.id()));
+            if (networks.isEmpty() && !isLinkDown) {
+                continue;
+            }
+            condition.placement().forEach((instance, node) -> {
+                for (Route route : Reach.of(facts).routes(instance, node, condition.placement())) {
+                    route.state(outage).assumptions().stream()
+                            .filter(each -> each.kind() == Kind.NO_SITE_LINK ? isLinkDown : mayUse(facts, route, networks))
+                            .map(each -> subjectOf(route, each))
+                            .forEach(each -> subjects.computeIfAbsent(each.kind(), _ -> new TreeSet<>()).add(each.subject()));
+                }
+            });
+        }
+        String missing = subjects.entrySet().stream().map(each -> each.getKey().text(Names.listed(List.copyOf(each.getValue()), NAMED)))
+                .collect(Collectors.joining("; "));
+        return subjects.isEmpty() ? Optional.empty()
+                : Optional.of(new Gap("whether paths with missing cabling work", "yes; " + missing, "Some paths are assumed to work: " + missing));
+    }
+
+    /// Without the network of the destination, a path uses no port of its node, even if the design lists some.
+    private static PathAssumption subjectOf(Route route, PathAssumption assumption) {
+        Flow flow = route.flow();
+        return assumption.kind() != Kind.NO_PORT || route.paths().stream().anyMatch(path -> path.to().network().isPresent()) ? assumption
+                : new PathAssumption(Kind.NO_PORT, flow.purpose() == Purpose.CLIENTS ? flow.subject() : flow.destinations().getFirst().name());
+    }
+
+    private static Set<ElementId> damagedNetworks(Facts facts, Outage outage) {
+        Topology topology = facts.topology();
+        return outage.deadParts().stream().flatMap(part -> switch (topology.find(part.element()).orElse(null)) {
+            case Machine machine when part.aspect() == Part.Aspect.PORT -> Stream.of(machine.ports().get(part.number() - 1).network());
+            case Switch device when part.aspect() == Part.Aspect.WHOLE -> device.networks().stream();
+            case Network network -> Stream.of(network.id());
+            case null, default -> Stream.<ElementId>empty();
+        }).collect(Collectors.toSet());
+    }
+
+    /// A path on an unknown network may use any network that is not meant for Corosync or management.
+    private static boolean mayUse(Facts facts, Route route, Set<ElementId> networks) {
+        List<ElementId> used = route.paths().stream().flatMap(path -> Stream.of(path.from(), path.to()))
+                .flatMap(end -> end.network().stream()).toList();
+        if (!used.isEmpty()) {
+            return !Collections.disjoint(used, networks);
+        }
+        return networks.stream().flatMap(id -> facts.topology().find(id, Network.class).stream()).map(Network::purpose)
+                .anyMatch(purpose -> purpose != Network.Purpose.CLUSTER && purpose != Network.Purpose.MANAGEMENT);
+    }
+
+    /// Returns one assumption for the VMs among some moved resources whose disks are on no known storage.
+    public static Optional<Gap> ofDisks(Facts facts, Set<String> moved) {
+        List<String> unknown = moved.isEmpty() ? List.of() : facts.primitives(AgentTrait.MACHINE).map(Primitive::name)
+                .filter(vm -> moved.contains(vm) && !hasStorage(facts, vm)).toList();
+        String names = Names.listed(unknown, NAMED);
+        return unknown.isEmpty() ? Optional.empty() : Optional.of(new Gap("the storage of " + names, "reachable from every host",
+                "The disks of %s are unknown: assuming that every host can reach them".formatted(names)));
+    }
+
+    private static boolean hasStorage(Facts facts, String vm) {
+        return Reach.of(facts).user(vm).filter(user -> user.has(Purpose.STORAGE)).isPresent()
+                || ResourceNeeds.of(facts).needed(vm).stream().flatMap(name -> facts.resources().find(name).stream())
+                        .flatMap(facts.resources()::primitives).anyMatch(each -> facts.agent(each).is(AgentTrait.STORAGE));
+    }
+
+    /// Returns the service networks that have lost a part, and whose clients are not known because no floating IP address is on them.
+    public static Stream<Gap> ofClients(Facts facts, ClusterCondition condition) {
+        Set<ElementId> networks = new HashSet<>();
+        Outage outage = condition.outage(facts);
+        facts.topology().all(Machine.class).filter(machine -> outage.works(machine.id())).forEach(machine -> {
+            Map<ElementId, Boolean> isConnected = new HashMap<>();
+            for (int i = 0; i < machine.ports().size(); i++) {
+                isConnected.merge(machine.ports().get(i).network(), outage.works(Part.port(machine.id(), i + 1)), Boolean::logicalOr);
+            }
+            isConnected.values().removeIf(works -> works);
+            networks.addAll(isConnected.keySet());
+        });
+        return facts.topology().all(Network.class).filter(each -> each.purpose() == Network.Purpose.SERVICE)
+                .filter(each -> (networks.contains(each.id()) || !outage.works(each.id())) && !hasClients(facts, each))
+                .map(network -> new Gap("whether clients reach the services without " + network.name(),
+                        "yes; the cluster moves nothing for it unless ping or ethmonitor watches that network",
+                        "Network %s has no known floating IP address: assuming that clients do not need the network".formatted(network.name())));
+    }
+
+    private static boolean hasClients(Facts facts, Network network) {
+        return Reach.of(facts).users().stream().flatMap(user -> user.example().stream()).filter(flow -> flow.purpose() == Purpose.CLIENTS)
+                .flatMap(flow -> flow.source().attachments().stream()).anyMatch(each -> each.network().equals(network.id()));
+    }
+}
