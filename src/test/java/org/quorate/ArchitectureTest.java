@@ -84,7 +84,8 @@ class ArchitectureTest {
             .whereLayer("profile").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "formats", "analysis", "rules")
             .whereLayer("layout").mayOnlyAccessLayers("text", "model", "fencing", "finding", "analysis", "simulate")
             .whereLayer("drawing").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "analysis", "simulate", "layout")
-            .whereLayer("export").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "formats", "analysis", "simulate", "layout", "drawing")
+            .whereLayer("export").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "formats", "analysis", "simulate", "layout", "drawing",
+                    "spreadsheet")
             .whereLayer("diff").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "formats", "analysis", "simulate", "rules", "export")
             .whereLayer("report").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "analysis", "simulate", "rules", "export", "diff")
             .whereLayer("lesson").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "formats", "analysis",

@@ -73,6 +73,12 @@ public final class AgentDescriptions {
         return new AgentDescriptions(Stream.concat(added, lines.stream()).toList());
     }
 
+    /// Whether the well-formed statements of a profile use a verb or filter that format 4 introduced.
+    public static boolean needsFormat4(String statements) {
+        return AgentStatement.parseAll(statements, Verb.ofProfiles()).stream()
+                .anyMatch(each -> each.verb() == Verb.CONNECTS || each.words().stream().anyMatch(ResourceValues::needsFormat4));
+    }
+
     private Stream<AgentStatement> expanded(AgentStatement statement) {
         if (statement.verb() != Verb.LIKE) {
             return Stream.of(statement);

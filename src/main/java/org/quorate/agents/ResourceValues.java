@@ -33,6 +33,11 @@ record ResourceValues(AgentName agent, String id, Function<String, Optional<Stri
         }
     }
 
+    /// Whether a word has a filter that format 4 introduced.
+    static boolean needsFormat4(String word) {
+        return PLACEHOLDER.matcher(word).results().anyMatch(found -> "server".equals(found.group(3)) || "port".equals(found.group(3)));
+    }
+
     Optional<String> value(String parameter) {
         return parameters.apply(parameter).filter(value -> !value.isEmpty());
     }

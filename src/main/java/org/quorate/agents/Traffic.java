@@ -27,7 +27,7 @@ public record Traffic(List<String> ports, List<String> hosts) {
         DLM,
         CLIENTS,
         FENCING,
-        /// from the hardware behind a fence device to the executing node
+        /// from the hardware behind a fence device to the executing node; its host is the multicast address of the request
         FENCING_CALLBACK,
         /// from the target to the executing node
         FENCING_NOTICE

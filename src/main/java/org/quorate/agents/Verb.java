@@ -56,7 +56,7 @@ public enum Verb {
     TARGET_LIST(2, List.of("single", "binding", "node:vm", "node=vm")),
     /// the address that it routes to its node; only in the built-in catalogue
     ROUTES(1),
-    /// the purpose, ports and hosts of its traffic; only in the built-in catalogue
+    /// the purpose, ports and hosts of its traffic; in profiles since format 4
     CONNECTS(2, words(Traffic.Kind.values())),
     /// the block device that it writes to; only in the built-in catalogue
     WRITES(1),
@@ -94,7 +94,7 @@ public enum Verb {
 
     /// The verbs of the profile format.
     static List<String> ofProfiles() {
-        return Stream.of(values()).filter(verb -> verb != TARGET_LIST && verb != SNMP && verb != WRITES && verb != ROUTES && verb != CONNECTS
+        return Stream.of(values()).filter(verb -> verb != TARGET_LIST && verb != SNMP && verb != WRITES && verb != ROUTES
                 && verb != DETECTS).map(Identifiers::of).toList();
     }
 }

@@ -29,31 +29,38 @@ public final class Flows {
         peers = new PeerFlows(facts);
     }
 
-    /// Returns every flow that any placement needs.
+    /// Returns the flows of every possible placement, and those that only firewalls need to know.
     public Stream<Flow> all() {
-        return facts.nodes().all().stream().flatMap(node -> {
-            Stream<Flow> ofResources = facts.topology().all(Primitive.class)
-                    .filter(each -> facts.locations().allows(facts.resources().outermost(each), node))
-                    .flatMap(each -> of(each, node).stream());
-            return Stream.concat(of(node).stream(), ofResources);
-        }).distinct();
+        return new FlowInventory(facts, peers).all();
     }
 
     /// Returns the flows that a node needs, and those that fence it.
     public List<Flow> of(Node node) {
-        List<Flow> flows = new ArrayList<>();
-        List<Node> members = facts.nodes().clusterNodes();
-        if (node.isClusterNode()) {
-            members.stream().filter(peer -> !peer.equals(node)).forEach(peer -> flows.addAll(membership(node, peer)));
-            quorumDevice(node).ifPresent(flows::add);
-            facts.sbd().disks().value().orElse(List.of()).forEach(disk -> flows.add(sbd(node, disk)));
-        }
-        facts.remotes().stream().filter(remote -> remote.node().equals(node)).forEach(remote -> facts.locations()
-                .allowedClusterNodes(remote.resource()).forEach(holder -> flows.add(remoteConnection(holder, remote))));
+        List<Flow> flows = new ArrayList<>(node.isClusterNode() ? ofMember(node) : List.of());
+        facts.topology().find(node.element(), Primitive.class).ifPresent(
+                resource -> holders(resource).forEach(holder -> flows.add(remoteConnection(holder, new Remote(node, resource)))));
         facts.topology().find(node.machine(), VirtualMachine.class).ifPresent(vm -> flows.addAll(disks(vm)));
-        facts.fencing().devices().stream().filter(device -> device.reach(node.name()) != FenceDevice.Reach.NO).forEach(device -> facts
-                .fencePaths().executors(device).forEach(executor -> fencing(executor, device, node).ifPresent(flows::add)));
+        if (node.kind() != Node.Kind.GUEST) {
+            facts.fencing().steps(node.name()).stream().flatMap(step -> step.devices().stream()).distinct()
+                    .flatMap(name -> facts.fencing().device(name).stream()).filter(FenceDevice::enabled)
+                    .forEach(device -> holders(device.primitive()).filter(executor -> !executor.equals(node))
+                            .forEach(executor -> fencing(executor, device, node).ifPresent(flows::add)));
+        }
         return flows;
+    }
+
+    /// Returns the membership, quorum device and SBD flows of a cluster node.
+    List<Flow> ofMember(Node node) {
+        List<Flow> flows = new ArrayList<>();
+        facts.nodes().clusterNodes().stream().filter(peer -> !peer.equals(node)).forEach(peer -> flows.addAll(membership(node, peer)));
+        quorumDevice(node).ifPresent(flows::add);
+        facts.sbd().disks().value().orElse(List.of()).forEach(disk -> flows.add(sbd(node, disk)));
+        return flows;
+    }
+
+    /// Returns the cluster nodes that can run a connection or fence device, without visiting the remote nodes.
+    Stream<Node> holders(Primitive resource) {
+        return facts.nodes().clusterNodes().stream().filter(node -> facts.locations().allows(resource, node));
     }
 
     /// Returns the storage, connectivity and client flows of a resource that runs on a node.
@@ -82,6 +89,12 @@ public final class Flows {
                 .flatMap(exchange -> peers.of(resource, exchange, endpoints.of(from), to).stream());
     }
 
+    /// Returns the replicated resources that have no replication flows, because the design lacks the addresses of their peers.
+    public List<Primitive> withUnknownPeers() {
+        return facts.topology().all(Primitive.class)
+                .filter(resource -> peers.exchanges(resource).stream().anyMatch(exchange -> exchange.traffic().hosts().isEmpty())).toList();
+    }
+
     /// Returns the nodes that can run a resource.
     public List<Node> places(Primitive resource) {
         List<Node> nodes = facts.colocations().places(facts.resources().outermost(resource), facts.locations());
@@ -91,7 +104,7 @@ public final class Flows {
     /// Returns one flow for each Corosync link. Any of them is enough.
     public List<Flow> membership(Node from, Node to) {
         return IntStream.range(0, Math.max(1, facts.links().count())).mapToObj(link -> new Flow(Purpose.MEMBERSHIP, "link " + link,
-                linkEnd(from, link), List.of(linkEnd(to, link)), List.of(facts.links().port(link) + "/udp"))).toList();
+                linkEnd(from, link), List.of(linkEnd(to, link)), List.of(linkPort(link)))).toList();
     }
 
     public Optional<Flow> quorumDevice(Node node) {
@@ -100,7 +113,7 @@ public final class Flows {
     }
 
     public Flow remoteConnection(Node holder, Remote remote) {
-        Endpoint node = endpoints.at(endpoints.of(remote.node()), remote.writtenAddress().orElse(remote.node().name()));
+        Endpoint node = remoteEnd(remote);
         boolean runsOnHolder = node.resource().equals(Optional.of(remote.resource()));
         return new Flow(Purpose.REMOTE_CONNECTION, remote.node().name(), endpoints.of(holder),
                 List.of(runsOnHolder ? node.hostedOn(endpoints.of(holder)) : node), List.of(remote.port() + "/tcp"));
@@ -127,7 +140,7 @@ public final class Flows {
                 .map(host -> resources.toDisks(vm, endpoints.of(Part.of(host)))).orElse(List.of());
     }
 
-    private Endpoint linkEnd(Node node, int link) {
+    Endpoint linkEnd(Node node, int link) {
         Optional<String> address = facts.topology().find(node.element(), ClusterNode.class).map(ClusterNode::addresses)
                 .filter(all -> link < all.size()).map(all -> all.get(link)).filter(own -> !own.isEmpty());
         Endpoint end = endpoints.of(node).needing(Part.link(node.element(), link)).withAddress(address);
@@ -139,7 +152,15 @@ public final class Flows {
         return isRouted ? end : end.on(network.get());
     }
 
-    private Endpoint qnetd(QuorumDevice device) {
+    Endpoint remoteEnd(Remote remote) {
+        return endpoints.at(endpoints.of(remote.node()), remote.writtenAddress().orElse(remote.node().name()));
+    }
+
+    private String linkPort(int link) {
+        return facts.links().port(link) + "/" + facts.links().protocol(link);
+    }
+
+    Endpoint qnetd(QuorumDevice device) {
         String address = device.host().orElse(device.name());
         Endpoint host =
                 device.place().map(place -> endpoints.at(endpoints.of(Part.of(place)), address)).orElseGet(() -> endpoints.at(address));

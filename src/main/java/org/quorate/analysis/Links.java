@@ -90,6 +90,12 @@ public final class Links {
                 .flatMap(options -> Numbers.integer(options.get("mcastport")).stream()).findFirst().orElse(FIRST_PORT + (isKnet() ? number : 2 * number));
     }
 
+    /// Returns `udp` or `sctp`.
+    public String protocol(int number) {
+        return topology.cluster().corosync().links().stream()
+                .anyMatch(link -> link.number() == number && "sctp".equals(link.options().get("knet_transport"))) ? "sctp" : "udp";
+    }
+
     /// The network of a link. Empty: not known.
     public Optional<ElementId> network(int number) {
         return topology.cluster().corosync().links().stream().filter(link -> link.number() == number).findFirst().flatMap(Corosync.Link::network);

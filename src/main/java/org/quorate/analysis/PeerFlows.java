@@ -47,7 +47,7 @@ final class PeerFlows {
     }
 
     /// Returns a node at one of its addresses. An address on an unknown network may use a port that the design omits.
-    Endpoint at(Node node, String address) {
+    private Endpoint at(Node node, String address) {
         Endpoint whole = facts.endpoints().of(node);
         boolean isOnKnownNetwork = whole.attachments().stream().anyMatch(each -> each.hasAddress(address))
                 || facts.endpoints().network(address).isPresent();

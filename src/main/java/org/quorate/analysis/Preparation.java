@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Verb;
@@ -30,14 +29,9 @@ import org.quorate.text.Ranges;
 /// @param leftAlone systemd services that only the cluster may start, each with its machines
 public record Preparation(List<String> machines, Needs needs, Map<String, List<String>> software, Map<String, List<String>> leftAlone) {
 
-    /// where the lock manager of cluster file systems listens
-    public static final String LOCK_MANAGER = "21064/tcp";
-
     /// The command that prepares a remote or guest node for pcs, which refuses a node on which the daemon runs.
     public static final String STOP_REMOTE = "systemctl disable --now pacemaker_remote";
 
-    private static final String PCSD = "2224/tcp";
-    private static final String QNETD = "5403/tcp";
     private static final String WATCHDOG = "/dev/watchdog";
 
     public Preparation {
@@ -71,8 +65,12 @@ public record Preparation(List<String> machines, Needs needs, Map<String, List<S
     /// Of each node, and of the host of the quorum device.
     public static List<Preparation> of(Facts facts) {
         Map<Needs, List<Node>> alike = new LinkedHashMap<>();
-        facts.nodes().all().forEach(node -> alike
-                .computeIfAbsent(node.isClusterNode() ? member(facts, node) : remote(facts, node), _ -> new ArrayList<>()).add(node));
+        ListeningPorts listening = new ListeningPorts(facts);
+        for (Node node : facts.nodes().all()) {
+            Map<String, String> ports = listening.of(node.element());
+            alike.computeIfAbsent(node.isClusterNode() ? member(facts, node, ports) : remote(facts, node, ports), _ -> new ArrayList<>())
+                    .add(node);
+        }
         List<Preparation> all = new ArrayList<>();
         alike.forEach((needs, nodes) -> {
             Map<String, List<String>> software = new TreeMap<>();
@@ -83,7 +81,7 @@ public record Preparation(List<String> machines, Needs needs, Map<String, List<S
                             .computeIfAbsent(agent.type(), _ -> new ArrayList<>()).add(node.name())));
             all.add(new Preparation(nodes.stream().map(Node::name).toList(), needs, software, units));
         });
-        facts.topology().quorumDevice().ifPresent(device -> all.add(arbiter(Tool.of(facts), device)));
+        facts.topology().quorumDevice().ifPresent(device -> all.add(arbiter(Tool.of(facts), device, listening.of(device.id()))));
         return all;
     }
 
@@ -98,7 +96,7 @@ public record Preparation(List<String> machines, Needs needs, Map<String, List<S
         items.add(
                 new Item("Services", "enabled: " + String.join(", ", needs.services()) + (joinsByPcs() ? "; stopped: pacemaker_remote" : "")
                         + (leftAlone.isEmpty() ? "" : "; disabled, because the cluster starts them: " + where(leftAlone))));
-        items.add(new Item("Open ports", needs.ports().entrySet().stream()
+        items.add(new Item("Open ports", needs.ports().isEmpty() ? "none" : needs.ports().entrySet().stream()
                 .map(port -> "%s (%s)".formatted(port.getKey(), port.getValue())).collect(Collectors.joining(", "))));
         needs.watchdog().ifPresent(device -> items.add(new Item("Watchdog",
                 device + (needs.disks().isEmpty() ? "" : "; SBD disks: " + String.join(", ", needs.disks())))));
@@ -110,7 +108,7 @@ public record Preparation(List<String> machines, Needs needs, Map<String, List<S
 
     /// Whether pcs logs in to these machines.
     public boolean usesPcsd() {
-        return needs.ports().containsKey(PCSD);
+        return needs.services().contains("pcsd");
     }
 
     /// Whether these are remote or guest nodes on which pcs starts pacemaker_remote.
@@ -128,17 +126,17 @@ public record Preparation(List<String> machines, Needs needs, Map<String, List<S
     /// In a line what a setup by pcs does not do itself.
     public String sentence() {
         return "%s: %s; ports %s%s".formatted(Ranges.of(machines), String.join(" ", needs.packages()),
-                String.join(" ", needs.ports().keySet()), needs.watchdog().map(device -> "; " + device).orElse(""));
+                needs.ports().isEmpty() ? "none" : String.join(" ", needs.ports().keySet()),
+                needs.watchdog().map(device -> "; " + device).orElse(""));
     }
 
     // ---- by role
 
     /// What configures the cluster: pcs by its daemon on each machine, crmsh over ssh.
-    private record Tool(String program, List<String> services, Map<String, String> ports) {
+    private record Tool(String program, List<String> services) {
 
         static Tool of(Facts facts) {
-            return facts.software().usesCrmsh() ? new Tool("crmsh", List.of(), Map.of())
-                    : new Tool("pcs", List.of("pcsd"), Map.of(PCSD, "pcsd"));
+            return facts.software().usesCrmsh() ? new Tool("crmsh", List.of()) : new Tool("pcs", List.of("pcsd"));
         }
     }
 
@@ -162,7 +160,7 @@ public record Preparation(List<String> machines, Needs needs, Map<String, List<S
         return packages;
     }
 
-    private static Needs member(Facts facts, Node node) {
+    private static Needs member(Facts facts, Node node, Map<String, String> ports) {
         List<Primitive> resources = resources(facts, node);
         Tool tool = Tool.of(facts);
         List<String> packages = packages(resources, "pacemaker", "corosync", tool.program());
@@ -182,11 +180,6 @@ public record Preparation(List<String> machines, Needs needs, Map<String, List<S
             packages.add("sbd");
             services.add("sbd");
         }
-        Map<String, String> ports = new LinkedHashMap<>(tool.ports());
-        IntStream.range(0, Math.max(1, facts.links().count())).forEach(link -> ports.put(facts.links().port(link) + "/udp", "corosync"));
-        if (resources.stream().anyMatch(primitive -> facts.agent(primitive).is(AgentTrait.LOCK_MANAGER))) {
-            ports.put(LOCK_MANAGER, "the lock manager");
-        }
         return new Needs(Term.CLUSTER_NODE, packages, services, ports,
                 facts.sbd().isRunning() ? Optional.of(watchdog(facts, node)) : Optional.empty(),
                 facts.sbd().isRunning() ? facts.sbd().disks().value().orElse(List.of()) : List.of(),
@@ -199,11 +192,8 @@ public record Preparation(List<String> machines, Needs needs, Map<String, List<S
                 .orElse(WATCHDOG);
     }
 
-    private static Needs remote(Facts facts, Node node) {
+    private static Needs remote(Facts facts, Node node, Map<String, String> ports) {
         Tool tool = Tool.of(facts);
-        Map<String, String> ports = new LinkedHashMap<>(tool.ports());
-        facts.remotes().stream().filter(remote -> remote.node().equals(node))
-                .forEach(remote -> ports.put(remote.port() + "/tcp", "pacemaker_remote"));
         List<String> packages = packages(resources(facts, node), "pacemaker-remote", tool.program());
         List<String> services = tool.services().isEmpty() ? List.of("pacemaker_remote") : tool.services();
         boolean sbd = node.kind() == Node.Kind.REMOTE && facts.fencing().isByWatchdog(node);
@@ -212,9 +202,7 @@ public record Preparation(List<String> machines, Needs needs, Map<String, List<S
                 List.of(), List.of("/etc/pacemaker/authkey"));
     }
 
-    private static Preparation arbiter(Tool tool, QuorumDevice device) {
-        Map<String, String> ports = new LinkedHashMap<>(tool.ports());
-        ports.put(QNETD, "corosync-qnetd");
+    private static Preparation arbiter(Tool tool, QuorumDevice device, Map<String, String> ports) {
         return new Preparation(List.of(device.host().orElse(device.name())),
                 new Needs(Term.QUORUM_DEVICE, joined(tool.services().isEmpty() ? List.of() : List.of(tool.program()),
                         "corosync-qnetd"), joined(tool.services(), "corosync-qnetd"), ports, Optional.empty(), List.of(), List.of()),

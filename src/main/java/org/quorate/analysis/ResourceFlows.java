@@ -62,7 +62,7 @@ final class ResourceFlows {
     }
 
     /// Returns a flow to each host or interface that the parameters of a resource name.
-    List<Flow> toHosts(Purpose purpose, Traffic.Kind kind, Primitive resource, Endpoint node) {
+    private List<Flow> toHosts(Purpose purpose, Traffic.Kind kind, Primitive resource, Endpoint node) {
         return facts.agent(resource).traffic(kind).stream()
                 .flatMap(traffic -> traffic.hosts().stream().flatMap(SEPARATOR::splitAsStream).filter(host -> !host.isEmpty())
                         .flatMap(host -> destination(host, node).stream())

@@ -44,7 +44,7 @@ public final class Routes {
     }
 
     /// Pairs the attachments on common networks. Without a common network, any pair serves.
-    private static void pairs(Flow.Purpose purpose, Endpoint source, Endpoint destination, BiConsumer<End, End> pair) {
+    static void pairs(Flow.Purpose purpose, Endpoint source, Endpoint destination, BiConsumer<End, End> pair) {
         boolean usesPorts = !destination.attachments().isEmpty() || purpose.isRoutedByDefault();
         List<End> sources = usesPorts ? ends(source) : List.of(new End(source, Optional.empty()));
         List<End> destinations = ends(destination);

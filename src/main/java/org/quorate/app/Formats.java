@@ -22,6 +22,7 @@ final class Formats {
                 new Format("crmsh", exporter("crmsh"), List.of("pacemaker-2.0", "pacemaker-2.1", "pacemaker-3.0"), List.of(), ".crm", Highlight.SHELL, true),
                 new Format("Ansible", exporter("ansible"), List.of("pcs-0.10", "pcs-0.11", "pcs-0.12"), List.of(), ".yml", Highlight.YAML, false),
                 new Format("corosync.conf", exporter("corosync"), List.of(), List.of(), ".conf", Highlight.COROSYNC, false),
+                new Format("network flows", exporter("flows"), List.of(), List.of(), ".csv", Highlight.CSV, false),
                 new Format("design file", new DesignFileText(store::text), List.of(), List.of(), ".yaml", Highlight.YAML, false));
     }
 

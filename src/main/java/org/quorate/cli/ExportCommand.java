@@ -64,7 +64,8 @@ final class ExportCommand implements Callable<Integer> {
     @Parameters(paramLabel = "DESIGN", arity = "1..*", description = "A design, or a CIB and its corosync.conf.")
     private List<String> inputs = List.of();
 
-    @Option(names = "--format", required = true, description = "One of: pcs, cib, crmsh, ansible, corosync, svg, png, pdf, drawio, report, csv (the host table). A report is HTML, or PDF with -o FILE.pdf.")
+    @Option(names = "--format", required = true, description = "One of: pcs, cib, crmsh, ansible, corosync, svg, png, pdf, drawio, report, csv (the host table), "
+            + "flows (addresses and ports for firewalls, as CSV). A report is HTML, or PDF with -o FILE.pdf.")
     private String format = "";
 
     @Option(names = "--target", description = "The version to export for, such as pcs-0.11, pacemaker-2.1 or 2.1.7.")

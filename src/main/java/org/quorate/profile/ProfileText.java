@@ -42,8 +42,9 @@ final class ProfileText {
     private record Written(Optional<String> quorate, Map<String, Level> severities, List<HouseRule> rules, Map<String, String> agents) {
     }
 
-    /// The only format that a profile names. One without a version has the keys of the releases before it.
+    /// The first format that a profile names. One without a version has the keys of the releases before it.
     private static final String FORMAT = "3";
+    private static final String FORMAT_4 = "4";
 
     private static final Form<Map<String, Condition>> CONDITIONS = Forms.map(Optional::of, key -> key, new ConditionForm(), Style.FLOW);
 
@@ -104,22 +105,25 @@ final class ProfileText {
 
     private static Optional<Written> read(Node root, Reading reading) {
         if (root instanceof Mapping mapping) {
-            mapping.value("quorate").filter(version -> !(version instanceof Scalar scalar && scalar.text().equals(FORMAT))).ifPresent(
-                    version -> reading.problem(version,
-                            "Unsupported profile format. Use quorate: %s, or remove the line.".formatted(FORMAT)));
+            String format = mapping.value("quorate").orElse(root) instanceof Scalar scalar ? scalar.text() : "";
+            mapping.value("quorate").filter(_ -> !List.of(FORMAT, FORMAT_4).contains(format)).ifPresent(version -> reading.problem(version,
+                    "Unsupported profile format. Use quorate: %s or %s, or remove the line.".formatted(FORMAT, FORMAT_4)));
             mapping.entries().stream().filter(entry -> entry.name().equals("agents") && mapping.value("quorate").isEmpty())
                     .forEach(entry -> reading.problem(entry.key(),
                             "The key agents requires format %1$s. Add the line quorate: %1$s.".formatted(FORMAT)));
             mapping.value("agents").filter(Mapping.class::isInstance).map(Mapping.class::cast)
-                    .ifPresent(agents -> agents.entries().forEach(agent -> checkAgent(agent, reading)));
+                    .ifPresent(agents -> agents.entries().forEach(agent -> checkAgent(agent, format, reading)));
         }
         return PROFILE.read(root, "The profile", reading);
     }
 
-    private static void checkAgent(Entry agent, Reading reading) {
+    private static void checkAgent(Entry agent, String format, Reading reading) {
         if (agent.value() instanceof Scalar statements) {
             try {
                 AgentDescriptions.bundled().with(Map.of(agent.name(), statements.text()));
+                if (!format.equals(FORMAT_4) && AgentDescriptions.needsFormat4(statements.text())) {
+                    reading.problem(statements, agent.name() + ": connects and the filters server and port require format 4. Use quorate: 4.");
+                }
             } catch (IllegalArgumentException malformed) {
                 reading.problem(statements, "%s: %s".formatted(agent.name(), malformed.getMessage()));
             }

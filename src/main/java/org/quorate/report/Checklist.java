@@ -25,7 +25,7 @@ final class Checklist {
     static List<Html> of(Review review) {
         List<Preparation> all = Preparation.of(review.facts());
         return all.isEmpty() ? List.of() : List.of(Html.of("h2", "Preparation checklist"),
-                Html.of("p", "This list covers the cluster software only. Your services may need additional ports and files."),
+                Html.of("p", "Your services may need additional ports and files."),
                 new Checklist(review).filled(all));
     }
 

@@ -101,9 +101,7 @@ final class PacketFilter {
     }
 
     private String packets(int link, Traffic traffic) {
-        boolean sctp = facts.topology().cluster().corosync().links().stream()
-                .anyMatch(each -> each.number() == link && "sctp".equals(each.options().get("knet_transport")));
-        return " -p %s --dport %s".formatted(sctp ? "sctp" : "udp", traffic.ports());
+        return " -p %s --dport %s".formatted(facts.links().protocol(link), traffic.ports());
     }
 
     /// The node's name where its address is unknown.

@@ -92,7 +92,8 @@ public final class ReportText {
                 review.changes().filter(_ -> !review.isRefused()).map(changes -> changes.applying(review.rules())).orElse(List.of()),
                 new Inventory(review).section(), ClusterSection.of(review), sizing.join(), services.join(), figure.join(),
                 Software.of(review),
-                review.isRefused() ? List.of() : Checklist.of(review), Checklist.outside(review),
+                review.isRefused() ? List.of() : Checklist.of(review),
+                review.isRefused() ? List.of() : FlowsSection.of(review.facts()), Checklist.outside(review),
                 tests.join(), upkeep.join(), signatures(review, front.hasRisks()));
     }
 

@@ -17,6 +17,8 @@ public enum Highlight {
     XML("(?<comment><!--[\\s\\S]*?-->)|(?<command></?[A-Za-z_][\\w.-]*|/?>|\\?>|<\\?xml)|(?<option>\\b[\\w:.-]+(?==))|(?<string>\"[^\"]*\")"),
     /// keys, comments and texts in quotes
     YAML("(?m)(?<comment>(?<!\\S)#.*$)|(?<string>\"[^\"\\n]*\")|(?<option>(?<![\\w.-])[\\w.-]++(?=:\\s))"),
+    /// the header and the first column
+    CSV("(?m)(?<heading>\\A.+$)|(?<command>^[^,\\n]+)"),
     /// sections and options
     COROSYNC("(?m)(?<comment>^\\s*#.*$)|(?<command>^\\s*\\w+(?=\\s*\\{))|(?<option>^\\s*[\\w.]+(?=:))|(?<number>(?<=: )\\d+$)|(?<string>(?<=: ).*$)");
 

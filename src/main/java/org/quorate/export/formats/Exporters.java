@@ -10,6 +10,7 @@ import org.quorate.export.cib.CibExporter;
 import org.quorate.export.corosync.CorosyncExporter;
 import org.quorate.export.crmsh.CrmshExporter;
 import org.quorate.export.drawio.DrawioExporter;
+import org.quorate.export.flows.FlowsExporter;
 import org.quorate.export.pcs.PcsExporter;
 import org.quorate.export.svg.SvgExporter;
 
@@ -18,7 +19,7 @@ public final class Exporters {
 
     private static final List<Exporter> ALL = List.of(new PcsExporter(), new ReplacingExporter(new CibExporter(), XmlText::comment),
             new ReplacingExporter(new CrmshExporter(), "# "::concat), new ReplacingExporter(new AnsibleExporter(), "# "::concat),
-            new CorosyncExporter(), new SvgExporter(), new DrawioExporter());
+            new CorosyncExporter(), new SvgExporter(), new DrawioExporter(), new FlowsExporter());
 
     private Exporters() {
     }

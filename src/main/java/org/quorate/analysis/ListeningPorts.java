@@ -1,0 +1,63 @@
+package org.quorate.analysis;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.quorate.model.ElementId;
+import org.quorate.model.Machine;
+
+/// Collects the known ports at which flows arrive on each node and on the qnetd host.
+public final class ListeningPorts {
+
+    private final Facts facts;
+    private final Map<ElementId, Map<String, String>> ports = new HashMap<>();
+
+    ListeningPorts(Facts facts) {
+        this.facts = facts;
+        facts.flows().all().forEach(flow -> flow.destinations().stream().flatMap(this::receivers).forEach(receiver -> add(receiver, flow)));
+    }
+
+    /// Returns the program or purpose for which the ports of a flow are open.
+    public static String use(Flow flow) {
+        return switch (flow.purpose()) {
+            case MEMBERSHIP -> "corosync";
+            case QUORUM_DEVICE -> "corosync-qnetd";
+            case REMOTE_CONNECTION -> "pacemaker_remote";
+            case ADMINISTRATION -> flow.subject();
+            case DLM -> "the lock manager";
+            case SBD -> flow.purpose().label();
+            default -> flow.purpose().label().toLowerCase(Locale.ROOT);
+        };
+    }
+
+    /// Returns each port of a node or quorum device with its use.
+    Map<String, String> of(ElementId receiver) {
+        return ports.getOrDefault(receiver, Map.of());
+    }
+
+    private void add(ElementId receiver, Flow flow) {
+        Map<String, String> open = ports.computeIfAbsent(receiver, _ -> new LinkedHashMap<>());
+        flow.ports().stream().filter(port -> !open.containsKey(port) && PortRange.parse(port).isPresent())
+                .forEach(port -> open.put(port, use(flow)));
+    }
+
+    /// Returns the objects of an endpoint up to its first machine, and the node on that machine. The host of a VM only forwards.
+    private Stream<ElementId> receivers(Endpoint destination) {
+        List<ElementId> receivers = new ArrayList<>();
+        for (Part part : destination.needs()) {
+            if (part.aspect() == Part.Aspect.CONTROLLER) {
+                break;
+            }
+            receivers.add(part.element());
+            if (facts.topology().find(part.element(), Machine.class).isPresent()) {
+                facts.nodes().find(destination.name()).or(() -> facts.nodes().on(part.element())).map(Node::element).ifPresent(receivers::add);
+                break;
+            }
+        }
+        return receivers.stream();
+    }
+}

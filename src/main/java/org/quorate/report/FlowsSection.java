@@ -1,0 +1,61 @@
+package org.quorate.report;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Flow.Purpose;
+import org.quorate.analysis.FlowSheet;
+import org.quorate.model.Primitive;
+import org.quorate.text.Ranges;
+
+/// Report section that lists the flows, with alike rows folded.
+final class FlowsSection {
+
+    private static final String BMC = "/controller";
+
+    private record Pair(Purpose purpose, String source, String destination, String network) {}
+
+    private record Kind(Purpose purpose, Set<String> ports, String network) {}
+
+    private FlowsSection() {
+    }
+
+    static List<Html> of(Facts facts) {
+        Table table = new Table().column("Purpose", 19).column("From", 21).column("To", 29).column("Ports", 18).column("Network", 13);
+        folded(facts).forEach((kind, pairs) -> table.row(kind.purpose().label(), names(pairs.stream().map(Pair::source)),
+                destinations(pairs), String.join(", ", kind.ports()), kind.network().isEmpty() ? "unknown" : kind.network()));
+        List<String> missing = facts.flows().withUnknownPeers().stream().map(Primitive::name).toList();
+        String gap = missing.isEmpty() ? ""
+                : " Also allow the traffic between the nodes of %s, whose addresses are not in the design.".formatted(Ranges.of(missing));
+        return table.isEmpty() ? List.of() : List.of(Html.of("h3", "Network flows"),
+                Html.of("p", "To list the addresses, run quorate export --format flows." + gap), table.html("flows"));
+    }
+
+    private static Map<Kind, List<Pair>> folded(Facts facts) {
+        Map<Pair, Set<String>> ports = new LinkedHashMap<>();
+        for (FlowSheet.Row row : new FlowSheet(facts).rows()) {
+            Pair pair = new Pair(row.purpose(), row.source(), row.destination(), row.network());
+            ports.computeIfAbsent(pair, _ -> new LinkedHashSet<>()).add(row.port());
+        }
+        Map<Kind, List<Pair>> folded = new LinkedHashMap<>();
+        ports.forEach((pair, used) -> folded.computeIfAbsent(new Kind(pair.purpose(), used, pair.network()), _ -> new ArrayList<>()).add(pair));
+        return folded;
+    }
+
+    private static String destinations(List<Pair> pairs) {
+        List<String> all = pairs.stream().map(Pair::destination).toList();
+        return all.stream().allMatch(name -> name.endsWith(BMC)) ? "BMC of " + names(all.stream().map(name -> name.replace(BMC, "")))
+                : names(all.stream());
+    }
+
+    private static String names(Stream<String> names) {
+        Comparator<String> byStem = Comparator.comparing(name -> name.replaceAll("\\d+", ""));
+        return Ranges.of(names.distinct().sorted(byStem.thenComparingInt(String::length).thenComparing(Comparator.naturalOrder())).toList());
+    }
+}
