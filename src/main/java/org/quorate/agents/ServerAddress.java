@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.quorate.address.IpAddress;
 
 /// Reads the host and port of `host:/export`, `//host/share`, `[::1]:3260`, `tcp:host:49152` or a URL. It omits a login.
 record ServerAddress(String host, Optional<String> port) {
@@ -14,6 +15,9 @@ record ServerAddress(String host, Optional<String> port) {
     private static final Map<String, String> SCHEME_PORTS = Map.of("http", "80", "https", "443");
 
     static Optional<ServerAddress> parse(String text) {
+        if (IpAddress.parse(text.strip()).isPresent()) {
+            return Optional.of(new ServerAddress(text.strip(), Optional.empty()));
+        }
         Matcher found = FORM.matcher(EXPORT_PATH.matcher(text.strip()).replaceFirst("$1"));
         if (text.contains(":///") || !found.matches()) {
             return Optional.empty();

@@ -1,10 +1,14 @@
 package org.quorate.analysis;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
+import org.quorate.agents.Traffic;
 import org.quorate.agents.Verb;
+import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Primitive;
 import org.quorate.model.VirtualMachine;
@@ -14,6 +18,7 @@ final class FencingFlows {
 
     private final Facts facts;
     private final Endpoints endpoints;
+    private final Map<ElementId, Traffic> traffic = new ConcurrentHashMap<>();
 
     FencingFlows(Facts facts) {
         this.facts = facts;
@@ -22,14 +27,23 @@ final class FencingFlows {
 
     Optional<Flow> of(Node executor, FenceDevice device, Node target) {
         return destination(device, target)
-                .map(unit -> new Flow(Flow.Purpose.FENCING, device.name(), endpoints.of(executor), List.of(unit), List.of()));
+                .map(unit -> new Flow(Flow.Purpose.FENCING, device.name(), endpoints.of(executor), List.of(unit), traffic(device).ports()));
+    }
+
+    private Traffic traffic(FenceDevice device) {
+        return traffic.computeIfAbsent(device.primitive().id(),
+                _ -> device.behaviour().traffic(Traffic.Kind.FENCING).orElse(new Traffic(List.of(), List.of())));
+    }
+
+    private Optional<String> address(FenceDevice device) {
+        return traffic(device).hosts().stream().findFirst();
     }
 
     private Optional<Endpoint> destination(FenceDevice device, Node target) {
         Optional<Primitive.Wiring> wiring = device.primitive().wiring();
         Optional<Endpoint> unit = wiring.flatMap(Primitive.Wiring::unit).map(Part::of).or(() -> unit(device, target)).map(endpoints::of)
-                .map(known -> device.address().map(address -> endpoints.at(known, address)).orElse(known))
-                .or(() -> device.address().map(endpoints::at));
+                .map(known -> address(device).map(address -> endpoints.at(known, address)).orElse(known))
+                .or(() -> address(device).map(endpoints::at));
         return wiring.flatMap(Primitive.Wiring::port)
                 .map(port -> unit.orElse(Endpoint.unknown(device.name())).withAttachments(List.of(Attachment.of(port, List.of()))))
                 .or(() -> unit);
@@ -46,7 +60,7 @@ final class FencingFlows {
 
     /// A device for one hypervisor connects to the host of its target, unless its address identifies another object.
     private Optional<Part> hypervisor(FenceDevice device, Node target) {
-        boolean isIdentified = device.address().filter(address -> endpoints.addressBook().owners(address).size() == 1).isPresent();
+        boolean isIdentified = address(device).filter(address -> endpoints.addressBook().owners(address).size() == 1).isPresent();
         return isIdentified || !device.behaviour().is(AgentTrait.ONE_HYPERVISOR) ? Optional.empty()
                 : facts.topology().find(target.machine(), VirtualMachine.class).flatMap(VirtualMachine::host).map(Part::of);
     }

@@ -76,7 +76,8 @@ final class FlowInventory {
     /// Includes the target itself and devices outside its levels, because monitors connect too.
     private Stream<Flow> fencing(Node target) {
         return facts.fencing().covering(target.name())
-                .flatMap(device -> flows.holders(device.primitive()).flatMap(executor -> fencing(executor, device, target)));
+                .flatMap(device -> flows.holders(device.primitive())
+                        .flatMap(executor -> Stream.concat(fencing(executor, device, target), flows.pings(executor, device).stream())));
     }
 
     private Stream<Flow> fencing(Node executor, FenceDevice device, Node target) {

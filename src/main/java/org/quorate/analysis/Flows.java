@@ -44,7 +44,8 @@ public final class Flows {
             facts.fencing().steps(node.name()).stream().flatMap(step -> step.devices().stream()).distinct()
                     .flatMap(name -> facts.fencing().device(name).stream()).filter(FenceDevice::enabled)
                     .forEach(device -> holders(device.primitive()).filter(executor -> !executor.equals(node))
-                            .forEach(executor -> fencing(executor, device, node).ifPresent(flows::add)));
+                            .flatMap(executor -> Stream.concat(fencing(executor, device, node).stream(), pings(executor, device).stream()))
+                            .forEach(flows::add));
         }
         return flows;
     }

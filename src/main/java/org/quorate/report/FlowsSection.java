@@ -17,7 +17,7 @@ import org.quorate.text.Ranges;
 /// Report section that lists the flows, with alike rows folded.
 final class FlowsSection {
 
-    private static final String BMC = "/controller";
+    private static final String BMC = "/bmc";
 
     private record Pair(Purpose purpose, String source, String destination, String network) {}
 

@@ -17,7 +17,8 @@ class PreparationTest {
     @Test
     void machinesOfOneRoleAreToldTogether() {
         assertThat(of("three-node-remotes-guests")).extracting(Preparation::sentence).containsExactly(
-                "node1 to node3: pacemaker corosync pcs resource-agents fence-agents sbd; ports 2224/tcp 5405/udp 5406/udp; /dev/watchdog",
+                "node1 to node3: pacemaker corosync pcs resource-agents fence-agents sbd; ports 2224/tcp 5405/udp 5406/udp 22/tcp"
+                        + " 49152-49215/tcp; /dev/watchdog",
                 "remote1 and remote2: pacemaker-remote pcs sbd; ports 2224/tcp 3121/tcp; /dev/watchdog",
                 "guest1 to guest4: pacemaker-remote pcs resource-agents; ports 2224/tcp 3121/tcp");
     }

@@ -32,6 +32,18 @@ class Net14OpenPortsTest {
     }
 
     @Test
+    void theServiceLacksThePortsOfFenceDevices() {
+        RuleVerdict.of(rule, open("high-availability").fence("bmc", "fence_ipmilan", "node1").param("bmc", "ip", "10.9.0.200"))
+                .finds(on("lan").stating("623/udp")).everyFixRemoves();
+    }
+
+    @Test
+    void anUnknownServiceMayOpenThem() {
+        RuleVerdict.of(rule, open("high-availability", "our-ipmi").fence("bmc", "fence_ipmilan", "node1").param("bmc", "ip", "10.9.0.200"))
+                .findsNothing();
+    }
+
+    @Test
     void nothingIsKnownOfFirewalls() {
         RuleVerdict.of(rule, open()).findsNothing();
     }

@@ -1,0 +1,112 @@
+package org.quorate.export.flows;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.quorate.cli.Answer;
+
+class FlowsExporterTest {
+
+    private static final String DESIGN = """
+            quorate: 3
+            topology:
+              networks:
+                - {name: ring, purpose: cluster, subnet: 10.0.0.0/24}
+                - {name: data, purpose: service, subnet: 10.0.5.0/24}
+              hosts:
+                - {name: n1, ports: [{network: ring, address: 10.0.0.1}, {network: data, address: 10.0.5.1}]}
+                - {name: n2, ports: [{network: ring, address: 10.0.0.2}, {network: data, address: 10.0.5.2}]}
+            cluster:
+              nodes: [{node: n1}, {node: n2}]
+              resources:
+            """;
+    private static final String PROMOTABLE = "{clone: db-clone, of: db, meta: {promotable: true}}";
+    private static final String VIP = "{primitive: vip, agent: 'ocf:heartbeat:IPaddr2', parameters: {ip: 10.0.5.80, nic: eth1}}";
+
+    @Test
+    void listsTheDaemonsOfTheCluster() {
+        assertThat(export("{primitive: dlm, agent: 'ocf:pacemaker:controld'}").out()).isEqualTo("""
+                purpose,source,source address,destination,destination address,protocol,port,network
+                Membership,n1,10.0.0.1,n2,10.0.0.2,udp,5405,ring
+                Membership,n2,10.0.0.2,n1,10.0.0.1,udp,5405,ring
+                Administration,n1,10.0.0.1,n2,10.0.0.2,tcp,2224,ring
+                Administration,n2,10.0.0.2,n1,10.0.0.1,tcp,2224,ring
+                DLM,n1,10.0.0.1,n2,10.0.0.2,tcp,21064,ring
+                DLM,n2,10.0.0.2,n1,10.0.0.1,tcp,21064,ring
+                """);
+    }
+
+    @Test
+    void replicationUsesTheAddressesOfThePeers() {
+        assertThat(rows("Replication", PROMOTABLE,
+                "{primitive: db, agent: 'ocf:heartbeat:galera', parameters: {cluster_host_map: 'n1:10.0.5.1;n2:10.0.5.2'}}"))
+                .hasSize(6).contains("n1,10.0.5.1,n2,10.0.5.2,tcp,4567,data");
+    }
+
+    @Test
+    void replicationWithUnknownAddressesIsReportedAsMissing() {
+        Answer answer = export(PROMOTABLE, "{primitive: db, agent: 'ocf:linbit:drbd', parameters: {drbd_resource: r0}}");
+
+        assertThat(answer.out()).doesNotContain("Replication");
+        assertThat(answer.err()).containsPattern("not exported: .* db");
+    }
+
+    @Test
+    void onlyAMigratingVmNeedsMigrationPorts() {
+        String vm = "{primitive: vm, agent: 'ocf:heartbeat:VirtualDomain', parameters: {migration_transport: ssh}, meta: {allow-migrate: X}}";
+
+        assertThat(rows("Live migration", vm.replace("X", "true"))).contains("n1,,n2,n2,tcp,22,", "n2,,n1,n1,tcp,49152-49215,");
+        assertThat(rows("Live migration", vm.replace("X", "false"))).isEmpty();
+    }
+
+    @Test
+    void anInterfaceHasTheNetworkOfItsFloatingAddress() {
+        String monitor = "{primitive: link, agent: 'ocf:heartbeat:ethmonitor', parameters: {interface: eth1}}";
+
+        assertThat(rows("Connectivity test", monitor, VIP)).contains("n1,10.0.5.1,eth1,,arp,,data");
+        assertThat(rows("Connectivity test", monitor)).isEmpty();
+    }
+
+    @Test
+    void aKnownServicePortDoesNotHideAnUnknownOne() {
+        assertThat(rows("Clients", VIP, "{primitive: db, agent: 'ocf:heartbeat:pgsql'}", "{primitive: app, agent: 'systemd:app'}",
+                "{group: shop, members: [vip, db, app]}"))
+                .contains("clients,,n1,10.0.5.80,tcp,5432,data", "clients,,n1,10.0.5.80,unknown,unknown,data");
+    }
+
+    @Test
+    void someFenceAgentsListen() {
+        assertThat(rows("Fencing", "{primitive: dump, agent: 'stonith:fence_kdump', parameters: {pcmk_host_list: n1}}"))
+                .containsExactly("n1,10.0.0.1,n2,10.0.0.2,udp,7410,ring", "n1,10.0.5.1,n2,10.0.5.2,udp,7410,data");
+        assertThat(rows("Fencing", "{primitive: xvm, agent: 'stonith:fence_xvm', parameters: {pcmk_host_list: n1}}"))
+                .contains("n2,,xvm,225.0.0.12,udp,1229,", "xvm,,n2,10.0.0.2,tcp,1229,ring");
+    }
+
+    @Test
+    void cellsContainNoFormulaOrPassword() {
+        assertThat(export("{primitive: a, agent: 'stonith:fence_redfish', parameters: {pcmk_host_list: n1, ip: '=1+1'}}",
+                "{primitive: b, agent: 'stonith:fence_redfish', parameters: {pcmk_host_list: n2, ip: 'root:hunter2@bmc'}}").out())
+                .contains("'=1+1", ",bmc,").doesNotContain(",=", "hunter2");
+    }
+
+    @Test
+    void manyPeersAreOneSource() {
+        Stream<String> remotes = IntStream.range(0, 40).mapToObj(i -> "{primitive: r" + i + ", agent: 'ocf:pacemaker:remote'}");
+        Stream<String> database = Stream.of(PROMOTABLE, "{primitive: db, agent: 'ocf:heartbeat:redis'}");
+
+        assertThat(rows("Replication", Stream.concat(remotes, database).toArray(String[]::new))).hasSize(42);
+    }
+
+    private static List<String> rows(String purpose, String... resources) {
+        return export(resources).out().lines().filter(line -> line.startsWith(purpose)).map(line -> line.split(",", 2)[1]).toList();
+    }
+
+    private static Answer export(String... resources) {
+        Answer answer = Answer.typing(DESIGN + "    - " + String.join("\n    - ", resources), "export", "-", "--format", "flows");
+        assertThat(answer.code()).as(answer.err()).isZero();
+        return answer;
+    }
+}
