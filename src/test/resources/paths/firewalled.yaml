@@ -12,7 +12,7 @@ topology:
 cluster:
   name: walled
   nodes: [{node: node1}, {node: node2}]
-  quorumDevices: [{name: qnetd, net: {host: 10.91.0.5, algorithm: ffsplit}}]
+  quorumDevices: [{name: qnetd, net: {host: 10.91.0.5, algorithm: ffsplit}, options: {votes: 1}}]
   # A host that reboots would return without its firewall.
   properties: {stonith-action: 'off'}
   resourceDefaults: {resource-stickiness: 100}

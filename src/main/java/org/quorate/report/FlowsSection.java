@@ -34,7 +34,7 @@ final class FlowsSection {
         String gap = missing.isEmpty() ? ""
                 : " Also allow the traffic between the nodes of %s, whose addresses are not in the design.".formatted(Ranges.of(missing));
         return table.isEmpty() ? List.of() : List.of(Html.of("h3", "Network flows"),
-                Html.of("p", "To list the addresses, run quorate export --format flows." + gap), table.html("flows"));
+                Html.of("p", "To list the addresses, run quorate export --format flows." + gap), table.html("prepare"));
     }
 
     private static Map<Kind, List<Pair>> folded(Facts facts) {

@@ -33,7 +33,7 @@ class PreparationTest {
     void crmshNeedsNoDaemon() {
         Facts suse = Designs.cluster().nodes(2).property("dc-version", "2.1.5+20221208.a3f44794f-150500.6.20.1").facts();
         assertThat(Preparation.of(suse)).extracting(Preparation::sentence)
-                .containsExactly("node1 and node2: pacemaker corosync crmsh; ports 5405/udp");
+                .containsExactly("node1 and node2: pacemaker corosync crmsh; ports 22/tcp 5405/udp");
         Facts debian = Designs.cluster().nodes(2).fence("f", "external/ipmi", "node1").facts();
         assertThat(Preparation.of(debian).getFirst().needs().services()).containsExactly("corosync", "pacemaker");
     }
