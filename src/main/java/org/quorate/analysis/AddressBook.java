@@ -40,6 +40,11 @@ public final class AddressBook {
         return List.copyOf(owners.getOrDefault(Addresses.plain(address), Set.of()));
     }
 
+    /// Whether any address or name belongs to several objects.
+    public boolean hasDuplicates() {
+        return owners.values().stream().anyMatch(each -> each.size() > 1);
+    }
+
     private void addHardware(PhysicalElement element) {
         Part whole = Part.of(element.id());
         switch (element) {

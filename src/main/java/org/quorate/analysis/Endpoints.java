@@ -20,6 +20,7 @@ import org.quorate.model.Network;
 import org.quorate.model.Pdu;
 import org.quorate.model.Port;
 import org.quorate.model.Primitive;
+import org.quorate.model.QuorumDevice;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
@@ -80,6 +81,12 @@ public final class Endpoints {
     public Endpoint at(String address) {
         List<Part> owners = addressBook().owners(address);
         return at(owners.size() == 1 ? of(owners.getFirst()) : Endpoint.unknown(address), address);
+    }
+
+    /// Returns the location of a qnetd host: its `place`, or else the only object with its address.
+    public Optional<ElementId> place(QuorumDevice device) {
+        return device.place().or(() -> device.host().map(addressBook()::owners).filter(owners -> owners.size() == 1)
+                .map(owners -> owners.getFirst().element()));
     }
 
     /// Narrows an endpoint to the network of one of its addresses.

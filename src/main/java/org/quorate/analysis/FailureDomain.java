@@ -14,7 +14,7 @@ public record FailureDomain(ElementId element, String name, Kind kind, Set<Eleme
     /// From the largest to the smallest.
     public enum Kind {
         SITE(Term.SITE.one()), RACK(Term.RACK.one()), FEED(Term.POWER_FEED.one()), PDU(Term.PDU.one()), NETWORK(Term.NETWORK.one()), SWITCH(Term.SWITCH.one()),
-        STORAGE("storage"), HOST(Term.HOST.one());
+        STORAGE("storage"), HOST(Term.HOST.one()), SITE_LINK("site link");
 
         private final String term;
 

@@ -21,6 +21,7 @@ import org.quorate.model.PowerFeed;
 import org.quorate.model.Rack;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Site;
+import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 
@@ -39,7 +40,7 @@ public final class FailureDomains {
         FailureDomains all = new FailureDomains(tree);
         List<ElementId> machines = topology.all(Machine.class).map(Machine::id).toList();
         Stream.of(FailureDomain.Kind.values()).forEach(kind -> elements(topology, kind).forEach(element -> {
-            Outage outage = tree.outage(List.of(Part.of(element.id())));
+            Outage outage = tree.outage(Part.of(element.id()));
             Set<ElementId> lost = machines.stream().filter(machine -> !outage.works(machine)).collect(Collectors.toCollection(LinkedHashSet::new));
             all.outages.put(element.id(), outage);
             all.domains.put(element.id(), new FailureDomain(element.id(), element.name(), kind, Collections.unmodifiableSet(lost)));
@@ -57,12 +58,20 @@ public final class FailureDomains {
             case SWITCH -> topology.all(Switch.class);
             case STORAGE -> topology.all(SharedStorage.class);
             case HOST -> topology.all(Host.class);
+            case SITE_LINK -> topology.all(SiteLink.class);
         };
     }
 
-    /// All of the design, the largest kind first, each in document order.
+    /// All of the design except site links, the largest kind first, each in document order.
     public List<FailureDomain> all() {
-        return new ArrayList<>(domains.values());
+        List<FailureDomain> all = new ArrayList<>(domains.values());
+        all.removeIf(domain -> domain.kind() == FailureDomain.Kind.SITE_LINK);
+        return all;
+    }
+
+    /// The same, followed by the site links.
+    public List<FailureDomain> withSiteLinks() {
+        return List.copyOf(domains.values());
     }
 
     public Stream<FailureDomain> of(FailureDomain.Kind kind) {
@@ -85,7 +94,7 @@ public final class FailureDomains {
 
     /// The domains that take an element along (a machine, a switch, a PDU, the quorum device, ...), the element itself not among them.
     public List<FailureDomain> around(ElementId element) {
-        return domains.values().stream().filter(domain -> !domain.element().equals(element) && !outage(domain).works(element)).toList();
+        return all().stream().filter(domain -> !domain.element().equals(element) && !outage(domain).works(element)).toList();
     }
 
     /// The site that an element stands in, directly or with its rack or host. Empty: not known.

@@ -15,6 +15,7 @@ import org.quorate.model.Host;
 import org.quorate.model.ManagementController;
 import org.quorate.model.Pdu;
 import org.quorate.model.PowerSupply;
+import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
 import org.quorate.text.Count;
@@ -74,8 +75,30 @@ public final class FencePaths {
 
     private Verdict path(FenceDevice device, Node node) {
         List<Node> others = executors(device).stream().filter(each -> !each.equals(node) && routes.healthy().works(each)).toList();
-        Optional<FenceFailure> failure = routes.failure(device, node, others, routes.healthy(), Optional.empty());
-        return failure.map(cut -> Verdict.of(Cause.NO_PATH, cut.text())).orElse(Verdict.WORKS);
+        return routes.failure(device, node, others, routes.healthy(), Optional.empty()).map(cut -> Verdict.of(Cause.NO_PATH, cut.text()))
+                .orElseGet(() -> Verdict.all(Stream.of(resources(device, node), targetHost(device, node, others))));
+    }
+
+    private Verdict resources(FenceDevice device, Node node) {
+        return Verdict.all(neededResources(device, node).stream().map(each -> Verdict.of(Cause.NEEDS_RESOURCE, each.name() + " is running")));
+    }
+
+    /// The managed VMs and floating IP addresses without which a device cannot fence a node.
+    public List<Primitive> neededResources(FenceDevice device, Node node) {
+        return executors(device).stream().filter(each -> !each.equals(node)).findFirst()
+                .map(executor -> routes.neededResources(device, node, executor)).orElse(List.of());
+    }
+
+    /// Agents that always depend on the host have their own causes.
+    private Verdict targetHost(FenceDevice device, Node node, List<Node> executors) {
+        Optional<ElementId> host = facts.endpoints().of(node).host();
+        if (host.isEmpty() || executors.isEmpty() || device.agent().isLastResort() || device.behaviour().is(AgentTrait.ONE_HYPERVISOR)
+                || routes.destinations(device, node, executors.getFirst()).noneMatch(each -> each.host().equals(host))) {
+            return Verdict.WORKS;
+        }
+        Outage outage = facts.faultTree().outage(Part.of(host.get()));
+        return routes.failure(device, node, executors.stream().filter(outage::works).toList(), outage, Optional.empty())
+                .map(_ -> Verdict.of(Cause.NEEDS_TARGET_HOST, "host " + nameOf(host.get()) + " is up")).orElse(Verdict.WORKS);
     }
 
     private boolean isNetworkKnown(FenceDevice device, Node node) {

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.quorate.agents.Verb;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.Primitive;
 
 /// Keeps the routes that fencing uses: to the hardware of a device, to its ping targets and to the SBD disks.
 final class FenceRoutes {
@@ -39,6 +40,10 @@ final class FenceRoutes {
                 }
             }
             return cut <= tolerated;
+        }
+
+        private Stream<Endpoint> destinations(Node node) {
+            return from(node, Optional.empty()).flatMap(route -> route.flow().destinations().stream());
         }
 
         private List<CachedRoute> routes(Node node) {
@@ -76,6 +81,15 @@ final class FenceRoutes {
             }
             return device.agent() == FenceAgent.SBD ? List.of(hardware, toDisks) : List.of(hardware);
         });
+    }
+
+    Stream<Endpoint> destinations(FenceDevice device, Node target, Node executor) {
+        return of(device, target).stream().flatMap(group -> group.destinations(executor));
+    }
+
+    List<Primitive> neededResources(FenceDevice device, Node target, Node executor) {
+        return of(device, target).stream().filter(group -> !group.isOpen(executor, healthy(), Optional.of(Map.of())))
+                .flatMap(group -> group.destinations(executor)).flatMap(each -> each.resource().stream()).distinct().toList();
     }
 
     /// Returns the SBD disks to which a node has no path.

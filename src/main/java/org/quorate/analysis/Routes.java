@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import org.quorate.analysis.NetworkPath.End;
+import org.quorate.model.Network;
 
 /// Finds the paths of flows. Keep a [Route] to test it against many outages.
 public final class Routes {
@@ -31,6 +32,12 @@ public final class Routes {
     /// @param placement the node of each running resource
     public Route of(Flow flow, Map<String, String> placement) {
         return route(flow, endpoint -> facts.endpoints().placed(endpoint, placement), true);
+    }
+
+    /// Whether uplinks or site links divide a network without any failure.
+    public boolean hasDividedNetwork() {
+        return facts.topology().all(Network.class).map(Network::id)
+                .anyMatch(network -> sites.divides(network) || (switches.hasUplinks() && switches.divides(network)));
     }
 
     private Route route(Flow flow, UnaryOperator<Endpoint> place, boolean isPlaced) {

@@ -59,6 +59,12 @@ final class SiteGraph {
         return links.isEmpty() ? Optional.empty() : segments.computeIfAbsent(new Key(from, to, networks), this::find);
     }
 
+    /// Whether two sites are joined only by links without a network.
+    boolean divides(ElementId network) {
+        return links.stream().filter(link -> !link.carries(network))
+                .flatMap(link -> between(link.from(), link.to(), List.of(network)).stream()).anyMatch(each -> each.chain(_ -> true).isEmpty());
+    }
+
     private Optional<Segment> find(Key key) {
         for (ElementId network : key.networks()) {
             Optional<Segment> carrying = over(link -> link.carries(network), key, Set.of());

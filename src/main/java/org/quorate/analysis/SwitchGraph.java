@@ -1,5 +1,7 @@
 package org.quorate.analysis;
 
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -7,6 +9,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jgrapht.Graph;
+import org.jgrapht.alg.connectivity.ConnectivityInspector;
+import org.jgrapht.graph.AsSubgraph;
 import org.jgrapht.graph.SimpleGraph;
 import org.quorate.model.ElementId;
 import org.quorate.model.Switch;
@@ -48,6 +52,15 @@ final class SwitchGraph {
                     switches.stream().filter(each -> !each.carries(network)).map(each -> Part.of(each.id())).collect(Collectors.toSet());
             return Optional.of(new Segment(graph, Part.of(from), Part.of(to), blocking)).filter(each -> each.drawn().isPresent());
         });
+    }
+
+    /// Whether two switches with a network are joined only through switches without it.
+    boolean divides(ElementId network) {
+        Graph<Part, Segment.Cable> drawn = graphs.computeIfAbsent(network, this::graph);
+        Set<Part> carriers = new HashSet<>(drawn.vertexSet());
+        switches.stream().filter(each -> !each.carries(network)).forEach(each -> carriers.remove(Part.of(each.id())));
+        long joined = new ConnectivityInspector<>(drawn).connectedSets().stream().filter(each -> !Collections.disjoint(each, carriers)).count();
+        return new ConnectivityInspector<>(new AsSubgraph<>(drawn, carriers)).connectedSets().size() > joined;
     }
 
     private Graph<Part, Segment.Cable> graph(ElementId network) {

@@ -154,8 +154,10 @@ public record Verdict(List<Reason> reasons) {
         WATCHDOG_TIMES_OUT(Kind.IMPOSSIBLE),
         /// the cabling leaves no executor a path to the device
         NO_PATH(Kind.IMPOSSIBLE),
-        /// the device is a VM or service that the cluster may run on the target
-        RUNS_ON_TARGET(Kind.CONDITIONAL);
+        /// the device connects to a VM or address that this cluster runs
+        NEEDS_RESOURCE(Kind.CONDITIONAL),
+        /// the device connects to the host of its target, or to a VM or storage on that host
+        NEEDS_TARGET_HOST(Kind.CONDITIONAL);
 
         private final Kind kind;
 

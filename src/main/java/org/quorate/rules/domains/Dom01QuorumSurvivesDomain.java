@@ -53,7 +53,7 @@ final class Dom01QuorumSurvivesDomain implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         QuorumOutlook outlook = QuorumOutlook.of(facts);
-        return facts.nodes().clusterNodes().size() < 2 ? Stream.empty() : DomainProblem.merged(facts.failureDomains().all().stream()
+        return facts.nodes().clusterNodes().size() < 2 ? Stream.empty() : DomainProblem.merged(facts.failureDomains().withSiteLinks().stream()
                 .filter(domain -> isShared(facts, domain))
                 .flatMap(domain -> problem(facts, outlook, domain).map(problem -> new DomainProblem(domain, problem))));
     }
@@ -64,7 +64,7 @@ final class Dom01QuorumSurvivesDomain implements Rule {
         return switch (domain.kind()) {
             case HOST, NETWORK -> false;
             case SITE -> facts.topology().intentions().siteFailOver() || hasNodesElsewhere(facts, domain);
-            case RACK, FEED, PDU, SWITCH, STORAGE -> true;
+            case RACK, FEED, PDU, SWITCH, STORAGE, SITE_LINK -> true;
         };
     }
 
@@ -88,7 +88,8 @@ final class Dom01QuorumSurvivesDomain implements Rule {
         for (Edit edit : Precautions.forQuorum(facts, outage, changed -> survives(facts, changed, domain))) {
             problem = problem.choice(edit);
         }
-        return Stream.of(domain.kind() == FailureDomain.Kind.SITE ? problem.as(Severity.WARNING) : problem);
+        boolean isBetweenSites = domain.kind() == FailureDomain.Kind.SITE || domain.kind() == FailureDomain.Kind.SITE_LINK;
+        return Stream.of(isBetweenSites ? problem.as(Severity.WARNING) : problem);
     }
 
     /// A host that moves must not take the trouble along, nor add to that of another place.
@@ -103,7 +104,7 @@ final class Dom01QuorumSurvivesDomain implements Rule {
     private static Map<ElementId, Integer> fatal(Facts facts) {
         QuorumOutlook outlook = QuorumOutlook.of(facts);
         Map<ElementId, Integer> fatal = new HashMap<>();
-        facts.failureDomains().all().stream().filter(domain -> isShared(facts, domain)).forEach(domain -> {
+        facts.failureDomains().withSiteLinks().stream().filter(domain -> isShared(facts, domain)).forEach(domain -> {
             VoteState after = outlook.after(facts.failureDomains().outage(domain));
             if (!after.isQuorate()) {
                 fatal.put(domain.element(), left(after));

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
+import org.quorate.analysis.FenceAvailability;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
@@ -50,9 +51,10 @@ final class Dom02SurvivorsCanFence implements Rule {
 
     @Override
     public Optional<String> missing(Facts facts) {
-        return hasOnlyHosts(facts)
-                ? Optional.of("The design does not specify the sites, racks, power feeds and switches of the hosts.")
-                : unconfirmed(facts).filter(_ -> check(facts).findAny().isEmpty());
+        Optional<String> missing = hasOnlyHosts(facts)
+                ? Optional.of("The design does not specify the sites, racks, power feeds and switches of the hosts.") : unconfirmed(facts);
+        return missing.filter(_ -> !facts.fencing().isEnabled()
+                || facts.failureDomains().withSiteLinks().stream().allMatch(domain -> stuck(facts, domain).isEmpty()));
     }
 
     private static boolean hasOnlyHosts(Facts facts) {
@@ -76,7 +78,7 @@ final class Dom02SurvivorsCanFence implements Rule {
     public Stream<Problem> check(Facts facts) {
         Map<FailureDomain, List<Node>> stuck = new LinkedHashMap<>();
         if (facts.fencing().isEnabled()) {
-            facts.failureDomains().all().forEach(domain -> stuck.put(domain, stuck(facts, domain)));
+            facts.failureDomains().withSiteLinks().forEach(domain -> stuck.put(domain, stuck(facts, domain)));
         }
         // one remedy for all: a cluster has watchdogs or has none
         List<Node> all = facts.nodes().all().stream().filter(node -> stuck.values().stream().anyMatch(nodes -> nodes.contains(node))).toList();
@@ -112,10 +114,11 @@ final class Dom02SurvivorsCanFence implements Rule {
     private static boolean needsPrediction(Facts facts, Outage outage) {
         List<Node> members = facts.nodes().clusterNodes();
         List<Node> remotes = Reach.of(facts).remotesAtRisk(outage);
+        FenceAvailability withoutResources = facts.fenceAvailability().withPlacement(Map.of());
         return QuorumOutlook.of(facts).after(outage).partitions().stream()
                 .filter(partition -> partition.members().getFirst().quorate() || QuorumLoss.of(facts) == QuorumLoss.IGNORE)
                 .map(partition -> members.stream().filter(node -> partition.nodes().contains(node.name())).toList())
                 .anyMatch(left -> Stream.concat(members.stream(), remotes.stream())
-                        .anyMatch(node -> !left.contains(node) && !facts.fenceAvailability().outlook(node, left, outage).possible()));
+                        .anyMatch(node -> !left.contains(node) && !withoutResources.outlook(node, left, outage).possible()));
     }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
+import org.quorate.analysis.SharedVolume;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
@@ -37,8 +38,9 @@ final class Dom04TieBreakersOutside implements Rule {
     /// of three disks two must be left
     private static Stream<Problem> disks(Facts facts, FailureDomain half) {
         List<String> disks = facts.sbd().disks().value().orElse(List.of());
-        List<String> there = disks.stream().filter(disk -> facts.fenceAvailability().storage(disk)
-                .filter(storage -> !facts.failureDomains().outage(half).works(storage)).isPresent()).toList();
+        List<SharedVolume> lost = SharedVolume.in(facts.topology()).stream()
+                .filter(volume -> volume.copies().stream().noneMatch(facts.failureDomains().outage(half)::works)).toList();
+        List<String> there = disks.stream().filter(disk -> lost.stream().anyMatch(volume -> volume.holds(disk))).toList();
         return disks.size() < 3 || there.size() * 2 <= disks.size() ? Stream.empty()
                 : Stream.of(Problem.of("%d of %d SBD disks are located at %s, together with cluster nodes."
                         .formatted(there.size(), disks.size(), half), half.element())

@@ -45,8 +45,8 @@ final class Dom10FallbackIsIndependent implements Rule {
     }
 
     private static Optional<Dependency> dependency(Facts facts, Node node) {
-        return facts.failureDomains().all().stream().filter(domain -> switch (domain.kind()) {
-            case NETWORK, SWITCH, FEED, PDU -> true;
+        return facts.failureDomains().withSiteLinks().stream().filter(domain -> switch (domain.kind()) {
+            case NETWORK, SWITCH, FEED, PDU, SITE_LINK -> true;
             case SITE, RACK, STORAGE, HOST -> false;
         }).filter(domain -> facts.fenceAvailability().losesFencing(node, facts.failureDomains().outage(domain)))
                 .reduce((_, later) -> later).map(domain -> new Dependency(node, domain));

@@ -10,6 +10,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
+import org.quorate.finding.Severity;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
@@ -43,21 +44,37 @@ final class Net06LinksApart implements Rule {
         if (facts.links().count() < 2) {
             return Stream.empty();
         }
-        List<Node> apart = linkless(facts, facts.faultTree().outage(Set.of()));
+        List<Node> apart = facts.nodes().clusterNodes().stream().filter(node -> hasOnlyOtherPorts(facts, node)).toList();
         Stream<Problem> unplugged = apart.isEmpty() ? Stream.empty() : Stream.of(Problem
                 .of("No port of %s is connected to a corosync network.".formatted(names(apart)), apart.stream().map(Node::element).toList())
-                .withCase("no-port")
-                .because("A node without a corosync link cannot join the cluster."));
+                .withCase("no-port").as(Severity.INFO)
+                .because("If the design lists all ports of the node, the node cannot join the cluster."));
         return Stream.concat(unplugged, Stream.of(FailureDomain.Kind.NETWORK, FailureDomain.Kind.SWITCH).flatMap(facts.failureDomains()::of)
                 .flatMap(domain -> problem(facts, domain, apart)));
     }
 
     /// @param apart those that have no link to lose
     private static Stream<Problem> problem(Facts facts, FailureDomain domain, List<Node> apart) {
-        List<Node> cut = linkless(facts, facts.failureDomains().outage(domain)).stream().filter(node -> !apart.contains(node)).toList();
+        List<Node> cut = cutOff(facts, facts.failureDomains().outage(domain)).stream().filter(node -> !apart.contains(node)).toList();
         return cut.isEmpty() ? Stream.empty() : Stream.of(Problem.of("All corosync links of %s depend on %s.".formatted(names(cut), domain),
                 Stream.concat(Stream.of(domain.element()), cut.stream().map(Node::element)).toList()).withCase("shared")
                 .because("If %s fails, all of these links fail together and the cluster splits.".formatted(domain)));
+    }
+
+    private static boolean hasOnlyOtherPorts(Facts facts, Node node) {
+        return facts.links().plugged(node.machine()).filter(machine -> machine.ports().stream().noneMatch(port -> IntStream
+                .range(0, facts.links().count()).anyMatch(link -> facts.links().network(link).equals(Optional.of(port.network()))))).isPresent();
+    }
+
+    /// The nodes that lose their own connections or, if a switch further away splits the cluster, those that leave the largest partition.
+    private static List<Node> cutOff(Facts facts, Outage outage) {
+        List<Node> linkless = linkless(facts, outage);
+        List<Set<Node>> after = facts.links().partitions(outage, facts.votes());
+        if (!linkless.isEmpty() || after.size() < 2) {
+            return linkless;
+        }
+        Set<Node> before = facts.links().partitions(facts.faultTree().outage(Set.of()), facts.votes()).getFirst();
+        return before.stream().filter(node -> outage.works(node) && !after.getFirst().contains(node)).toList();
     }
 
     private static List<Node> linkless(Facts facts, Outage outage) {

@@ -1,8 +1,14 @@
 package org.quorate.rules.network;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.SiteCrossing;
 import org.quorate.finding.Severity;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -19,21 +25,26 @@ final class Net09Latency implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.topology().all(SiteLink.class).filter(link -> link.roundTrip().filter(time -> time > 2).isPresent())
-                .filter(link -> hasVoters(facts, link.from()) && hasVoters(facts, link.to()))
-                .map(link -> problem(facts, link, link.roundTrip().orElseThrow()));
+        Map<ElementId, Node> bySite = new LinkedHashMap<>();
+        facts.nodes().clusterNodes().forEach(node -> facts.endpoints().of(node).site().ifPresent(site -> bySite.putIfAbsent(site, node)));
+        List<Problem> problems = new ArrayList<>();
+        List<ElementId> sites = List.copyOf(bySite.keySet());
+        for (ElementId from : sites) {
+            for (ElementId to : sites.subList(sites.indexOf(from) + 1, sites.size())) {
+                facts.flows().membership(bySite.get(from), bySite.get(to)).stream().flatMap(flow -> SiteCrossing.of(facts, flow)).distinct()
+                        .filter(crossing -> crossing.roundTrip() > 2).forEach(crossing -> problems.add(problem(facts, crossing, from, to)));
+            }
+        }
+        return problems.stream();
     }
 
-    private static boolean hasVoters(Facts facts, ElementId site) {
-        return facts.nodes().clusterNodes().stream().anyMatch(node ->
-                node.machine().flatMap(facts.failureDomains()::site).filter(domain -> domain.element().equals(site)).isPresent());
-    }
-
-    private static Problem problem(Facts facts, SiteLink link, double time) {
+    private static Problem problem(Facts facts, SiteCrossing crossing, ElementId one, ElementId other) {
+        double time = crossing.roundTrip();
+        List<ElementId> sites = crossing.links().getFirst().from().equals(other) ? List.of(other, one) : List.of(one, other);
         Problem problem = Problem.of(String.format(Locale.ROOT,
-                "The round-trip time between the cluster nodes at %s and %s is %.1f ms; expected at most 2 ms.", name(facts, link.from()),
-                name(facts, link.to()), time),
-                link.id(), link.from(), link.to())
+                "The round-trip time between the cluster nodes at %s and %s is %.1f ms; expected at most 2 ms.", name(facts, sites.getFirst()),
+                name(facts, sites.getLast()), time),
+                Stream.concat(crossing.links().stream().map(SiteLink::id), sites.stream()).toList())
                 .because("High latency can make corosync unstable, so that healthy nodes are treated as failed.");
         return time > 300 ? problem.as(Severity.ERROR) : problem;
     }

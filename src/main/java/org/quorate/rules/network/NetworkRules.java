@@ -31,6 +31,7 @@ public final class NetworkRules {
                 new Net18TokenOutlastsPauses(),
                 new Net19OneWordOnAddresses(),
                 new Net20OptionsFit(),
-                new Net21NodesMeet());
+                new Net21NodesMeet(),
+                new Net22NetworksAreCarried());
     }
 }

@@ -28,8 +28,9 @@ final class Res01OrderingCycle implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.startOrder().cycles().stream().filter(cycle -> !cycle.throughNodes())
+        Stream<Problem> ordered = facts.startOrder().cycles().stream().filter(cycle -> !cycle.throughNodes())
                 .map(cycle -> twice(facts, cycle).orElseGet(() -> problem(cycle)));
+        return Stream.concat(ordered, new StorageLoops(facts).problems());
     }
 
     /// A member of a group waits for the one before it, and so for itself.

@@ -19,7 +19,7 @@ final class MoveQuorumDevice implements Countermeasure {
     @Override
     public List<Candidate> against(Trouble trouble) {
         return trouble.topology().quorumDevice().stream()
-                .filter(device -> AddQuorumDevice.canHelp(trouble) && device.place().isPresent())
+                .filter(device -> AddQuorumDevice.canHelp(trouble) && trouble.facts().endpoints().place(device).isPresent())
                 .filter(device -> !trouble.outage().works(device.id()) && !trouble.outage().failed().contains(Part.of(device.id())))
                 .map(device -> moving(device, trouble)).toList();
     }

@@ -94,7 +94,7 @@ public record QuorumTable(List<Row> byCount, List<Row> byLoss, boolean lastIsRes
 
     private static List<Row> byLoss(Facts facts, QuorumOutlook outlook) {
         List<Row> rows = new ArrayList<>();
-        for (FailureDomain domain : facts.failureDomains().all()) {
+        for (FailureDomain domain : facts.failureDomains().withSiteLinks()) {
             rows.add(row(domain.kind().term() + " " + domain.name(), Optional.of(domain.element()), outlook.after(facts.failureDomains().outage(domain))));
         }
         for (Node node : facts.nodes().clusterNodes()) {

@@ -13,6 +13,7 @@ import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.Verdict;
 import org.quorate.model.Primitive;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
@@ -20,7 +21,7 @@ import org.quorate.simulate.sweep.NodeReturn;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.placement.Engine;
 
-/// Finds fence devices that need an address which the cluster itself moves. FEN-59 reports a BMC with such an address.
+/// Finds fence devices that need an address or VM which the cluster itself moves. FEN-59 reports a BMC with such an address.
 final class Fen63NotByAFloatingAddress implements Rule {
 
     @Override
@@ -30,9 +31,25 @@ final class Fen63NotByAFloatingAddress implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
+        List<FencingMatrix.ByDevice> dependent = facts.fencingMatrix().byDevice().filter(row -> row.dependsOn(Verdict.Cause.NEEDS_RESOURCE)).toList();
         return facts.fencing().devices().stream().filter(device -> facts.fencing().isEnabled() && device.enabled())
                 .filter(device -> device.agent() != FenceAgent.CONTROLLER)
-                .flatMap(device -> addresses(facts, device).flatMap(address -> problem(facts, device, address).stream()));
+                .flatMap(device -> {
+                    List<Problem> found = addresses(facts, device).flatMap(address -> problem(facts, device, address).stream()).toList();
+                    return found.isEmpty() ? loop(facts, device, dependent).stream() : found.stream();
+                });
+    }
+
+    /// A missing cluster node blocks every start. A remote node blocks only the resources that it ran.
+    private static Optional<Problem> loop(Facts facts, FenceDevice device, List<FencingMatrix.ByDevice> dependent) {
+        return dependent.stream().filter(row -> row.possible().stream().anyMatch(way -> way.uses(device.name())))
+                .map(FencingMatrix.ByDevice::node)
+                .flatMap(node -> facts.fencePaths().neededResources(device, node).stream()
+                        .filter(resource -> node.isClusterNode() || facts.locations().allows(resource, node)))
+                .findFirst().map(resource -> Problem.of("%s depends on %s, which this cluster runs.".formatted(device.name(), resource.name()),
+                        device.primitive().id(), resource.id()).withCase("loop")
+                        .because("Pacemaker starts %s only after a lost node is fenced, so recovery or a cold start can be blocked."
+                                .formatted(resource.name())));
     }
 
     /// The resources whose address a parameter of the device names, on its own or in a URL.

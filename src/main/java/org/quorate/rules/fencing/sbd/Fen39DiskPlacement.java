@@ -1,11 +1,14 @@
 package org.quorate.rules.fencing.sbd;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAvailability;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.Outage;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
@@ -29,9 +32,20 @@ final class Fen39DiskPlacement implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.sbd().disks().value().orElse(List.of()).stream()
-                .flatMap(disk -> Stream.concat(unsuitable(disk).stream(),
-                        hidden(facts, disk)));
+        List<String> disks = facts.sbd().disks().value().orElse(List.of());
+        return Stream.concat(disks.stream().flatMap(disk -> Stream.concat(unsuitable(disk).stream(), hidden(facts, disk))),
+                disks.isEmpty() ? Stream.empty() : servedByCluster(facts, disks));
+    }
+
+    private static Stream<Problem> servedByCluster(Facts facts, List<String> disks) {
+        Outage healthy = facts.faultTree().outage(List.of());
+        FenceAvailability coldStart = facts.fenceAvailability().withPlacement(Map.of());
+        return facts.nodes().clusterNodes().stream()
+                .filter(node -> !coldStart.keepsUp(node, healthy) && facts.fenceAvailability().keepsUp(node, healthy)).limit(1)
+                .flatMap(node -> disks.stream().flatMap(disk -> facts.flows().sbd(node, disk).destinations().stream()))
+                .flatMap(storage -> storage.resource().stream()).distinct()
+                .map(server -> Problem.of("An SBD disk is served by %s, which this cluster runs.".formatted(server.name()), server.id())
+                        .withCase("loop").because("sbd needs its disks before Pacemaker starts, so a cold start fails."));
     }
 
     private static Optional<Problem> unsuitable(String disk) {

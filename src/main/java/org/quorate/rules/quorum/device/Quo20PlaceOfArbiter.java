@@ -8,6 +8,7 @@ import org.quorate.analysis.Node;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
+import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.MissingData;
@@ -24,7 +25,7 @@ final class Quo20PlaceOfArbiter implements Rule {
     @Override
     public Coverage coverage(Facts facts) {
         // a qnetd host that is drawn as the machine of a cluster node fails with that node
-        return facts.topology().quorumDevice().flatMap(QuorumDevice::place).flatMap(facts.nodes()::on).filter(Node::isClusterNode)
+        return facts.topology().quorumDevice().flatMap(facts.endpoints()::place).flatMap(facts.nodes()::on).filter(Node::isClusterNode)
                 .isPresent() ? Coverage.QUORUM : coverage();
     }
 
@@ -35,7 +36,8 @@ final class Quo20PlaceOfArbiter implements Rule {
 
     @Override
     public Optional<String> missing(Facts facts) {
-        return facts.topology().quorumDevice().filter(device -> device.place().isEmpty() && onClusterNode(facts, device).isEmpty())
+        return facts.topology().quorumDevice()
+                .filter(device -> facts.endpoints().place(device).isEmpty() && onClusterNode(facts, device).isEmpty())
                 .map(device -> "The design does not specify the location of the qnetd host of %s.".formatted(device.name()));
     }
 
@@ -47,8 +49,9 @@ final class Quo20PlaceOfArbiter implements Rule {
 
     private static Stream<Problem> inCluster(Facts facts, QuorumDevice device) {
         Optional<String> member = onClusterNode(facts, device)
-                .or(() -> device.place().flatMap(facts.nodes()::on).map(Node::name));
-        Optional<String> managed = device.place().filter(place -> facts.nodes().role(place).isManaged())
+                .or(() -> facts.endpoints().place(device).flatMap(facts.nodes()::on).map(Node::name));
+        Optional<String> managed = facts.endpoints().place(device)
+                .filter(place -> facts.nodes().role(place).isManaged() || facts.topology().find(place, Primitive.class).isPresent())
                 .flatMap(facts.topology()::find).map(Element::name);
         return member.or(() -> managed).stream()
                 .map(where -> Problem.of("The qnetd host of quorum device %s is %s, which is part of this cluster."

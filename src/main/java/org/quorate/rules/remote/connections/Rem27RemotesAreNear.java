@@ -1,10 +1,17 @@
 package org.quorate.rules.remote.connections;
 
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.Remote;
+import org.quorate.analysis.SiteCrossing;
+import org.quorate.model.ElementId;
 import org.quorate.model.SiteLink;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
@@ -21,21 +28,26 @@ final class Rem27RemotesAreNear implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.nodes().of(Node.Kind.REMOTE)
-                .flatMap(remote -> site(facts, remote).stream().flatMap(own -> facts.topology().all(SiteLink.class)
-                .filter(link -> link.roundTrip().filter(ms -> ms > FAR).isPresent())
-                .filter(link -> link.from().equals(own.element()) || link.to().equals(own.element()))
-                .filter(link -> facts.nodes().clusterNodes().stream().allMatch(member -> site(facts, member)
-                        .filter(other -> !other.equals(own)
-                                && (link.from().equals(other.element()) || link.to().equals(other.element()))).isPresent()))
-                .map(link -> Problem.of("The round-trip time from remote node %s to every cluster node is %s ms; expected at most %s ms."
-                        .formatted(remote.name(), number(link.roundTrip().orElseThrow()), number(FAR)),
-                        remote.element(), link.id())
-                .because("Operations on the remote node can time out."))));
+        if (facts.topology().all(SiteLink.class).mapToDouble(link -> link.roundTrip().orElse(0.0)).sum() <= FAR) {
+            return Stream.empty();
+        }
+        Map<Optional<ElementId>, Node> bySite = new LinkedHashMap<>();
+        facts.nodes().clusterNodes().forEach(node -> bySite.putIfAbsent(facts.endpoints().of(node).site(), node));
+        return facts.remotes().stream().filter(remote -> remote.node().kind() == Node.Kind.REMOTE)
+                .flatMap(remote -> problems(facts, remote, bySite.values()));
     }
 
-    private static Optional<FailureDomain> site(Facts facts, Node node) {
-        return node.machine().flatMap(facts.failureDomains()::site);
+    /// Reports the slow crossings from the nearest site, if every site has one.
+    private static Stream<Problem> problems(Facts facts, Remote remote, Collection<Node> holders) {
+        List<SiteCrossing> slow = holders.stream()
+                .map(holder -> SiteCrossing.of(facts, facts.flows().remoteConnection(holder, remote))
+                        .filter(crossing -> crossing.roundTrip() > FAR).toList())
+                .min(Comparator.comparingDouble(each -> each.isEmpty() ? 0 : each.getFirst().roundTrip())).orElse(List.of());
+        return slow.stream()
+                .map(crossing -> Problem.of("The round-trip time from remote node %s to every cluster node is %s ms; expected at most %s ms."
+                        .formatted(remote.node().name(), number(crossing.roundTrip()), number(FAR)),
+                        Stream.concat(Stream.of(remote.node().element()), crossing.links().stream().map(SiteLink::id)).toList())
+                        .because("Operations on the remote node can time out."));
     }
 
     private static String number(double ms) {

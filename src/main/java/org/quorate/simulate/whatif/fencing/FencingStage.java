@@ -19,6 +19,7 @@ import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.whatif.fencing.FencingPlan.Duty;
 import org.quorate.simulate.whatif.membership.Membership;
+import org.quorate.simulate.whatif.membership.MembershipStage;
 import org.quorate.simulate.whatif.membership.QuorumLoss;
 import org.quorate.simulate.whatif.outage.Failures;
 import org.quorate.simulate.whatif.outage.Upkeep;
@@ -67,6 +68,11 @@ public final class FencingStage {
             warnings.add(new Warning.UnstableMembership());
         }
         Map<String, FencingPlan.Cause> resets = selfReset.of(before, perPartition, outage);
+        if (SelfReset.leavesMembers(resets, perPartition)) {
+            BitSet remaining = (BitSet) up.clone();
+            remaining.andNot(members.numbers(resets.keySet()));
+            return after(failures, new MembershipStage(members).among(remaining, failures));
+        }
         List<Integer> acting = acting(perPartition, resets.keySet(), warnings);
         BitSet wereUp = members.numbers(before.members());
         wereUp.or(members.numbers(before.stuck()));

@@ -70,6 +70,12 @@ public final class SelfReset {
         return resets;
     }
 
+    /// Whether only some members of a quorate partition have lost their disks and are reset. The others then form a new membership.
+    static boolean leavesMembers(Map<String, Cause> resets, List<PartitionVotes> partitions) {
+        return resets.containsValue(Cause.SBD_DISKS) && partitions.stream().anyMatch(partition -> partition.quorate()
+                && partition.nodes().stream().anyMatch(resets::containsKey) && !resets.keySet().containsAll(partition.nodes()));
+    }
+
     /// The cluster nodes that live and count as reset without being so.
     Optional<Warning> spared(List<FencingPlan.Duty> duties) {
         List<String> nodes = trusted && !isLastOfTwoTrusted || !sbd.isByWatchdog() ? List.of() : duties.stream()

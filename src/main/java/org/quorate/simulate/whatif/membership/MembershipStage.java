@@ -35,6 +35,12 @@ public final class MembershipStage {
         BitSet up = members.alive(down);
         up.andNot(members.numbers(before.down()));
         up.andNot(members.numbers(failures.left()));
+        return among(up, failures);
+    }
+
+    /// @param up the cluster nodes that are running
+    public Membership among(BitSet up, Failures failures) {
+        ClusterCondition before = failures.condition();
         Links.Partitions groups = members.partitions(up, failures.outage(), members.groups(before.split()));
         Counted votes = count(before.votes(), groups.partitions(), members.toQnetd(up, failures.outage()), failures.left());
         return new Membership(up, groups.partitions(), groups.stable(), votes.state(), votes.partitions());

@@ -1,0 +1,134 @@
+package org.quorate.rules.network;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.analysis.Endpoint;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Flow;
+import org.quorate.analysis.Outage;
+import org.quorate.analysis.Verdict;
+import org.quorate.finding.Severity;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.Host;
+import org.quorate.model.Machine;
+import org.quorate.model.ManagementController;
+import org.quorate.model.Network;
+import org.quorate.model.Pdu;
+import org.quorate.model.PhysicalElement;
+import org.quorate.model.Port;
+import org.quorate.model.SharedStorage;
+import org.quorate.model.SiteLink;
+import org.quorate.model.Switch;
+import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
+import org.quorate.rules.Rule;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
+
+/// Reports switches and site links that lack a network which a port or a flow needs.
+final class Net22NetworksAreCarried implements Rule {
+
+    private static final int NAMED = 3;
+
+    private record Plug(PhysicalElement owner, Switch device, Network network) {}
+
+    @Override
+    public String id() {
+        return "NET-22";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.ANY_FILE;
+    }
+
+    @Override
+    public Stream<Problem> check(Facts facts) {
+        List<Plug> wrong = facts.topology().all(PhysicalElement.class)
+                .flatMap(owner -> ports(owner).flatMap(port -> wrongPlug(facts, owner, port).stream())).distinct().toList();
+        if (wrong.isEmpty() && !facts.routes().hasDividedNetwork()) {
+            return Stream.empty();
+        }
+        Map<ElementId, List<Flow>> cut = cutFlows(facts);
+        Stream<Problem> ofPorts = Problem.byCause(wrong, plug -> List.of(plug.device(), plug.network()),
+                same -> withImpact(facts, ofPorts(same), cut.getOrDefault(same.getFirst().device().id(), List.of())));
+        return Stream.concat(ofPorts,
+                cut.entrySet().stream().filter(each -> wrong.stream().noneMatch(plug -> plug.device().id().equals(each.getKey())))
+                        .map(each -> withImpact(facts, ofTransit(facts, each.getKey(), each.getValue()), each.getValue())));
+    }
+
+    private static Stream<Port> ports(PhysicalElement element) {
+        return switch (element) {
+            case Host host -> Stream.concat(host.ports().stream(), host.controller().flatMap(ManagementController::port).stream());
+            case Machine machine -> machine.ports().stream();
+            case SharedStorage storage -> storage.ports().stream();
+            case Pdu pdu -> pdu.port().stream();
+            default -> Stream.empty();
+        };
+    }
+
+    private static Optional<Plug> wrongPlug(Facts facts, PhysicalElement owner, Port port) {
+        return facts.topology().find(port.through(), Switch.class).filter(device -> !device.carries(port.network()))
+                .flatMap(device -> facts.topology().find(port.network(), Network.class).map(network -> new Plug(owner, device, network)));
+    }
+
+    /// Returns the flows that have no path, by the first switch or site link that cuts them.
+    private static Map<ElementId, List<Flow>> cutFlows(Facts facts) {
+        Outage healthy = facts.faultTree().outage(List.of());
+        Map<ElementId, List<Flow>> cut = new LinkedHashMap<>();
+        facts.flows().all().filter(flow -> flow.purpose() != Flow.Purpose.ADMINISTRATION && flow.purpose() != Flow.Purpose.DLM)
+                .map(facts.routes()::of).filter(route -> !route.isOpen(healthy))
+                .forEach(route -> route.state(healthy).cutBy().stream().filter(healthy::works).findFirst()
+                        .ifPresent(part -> cut.computeIfAbsent(part.element(), _ -> new ArrayList<>()).add(route.flow())));
+        return cut;
+    }
+
+    private static Problem ofPorts(List<Plug> plugs) {
+        Plug first = plugs.getFirst();
+        return Problem.of("%s %s connected to network %s through %s, which does not carry that network.".formatted(
+                Names.listed(plugs.stream().map(plug -> plug.owner().name()).toList(), NAMED), Count.form(plugs.size(), "is", "are"),
+                first.network().name(), first.device().name()),
+                Stream.concat(plugs.stream().map(plug -> plug.owner().id()), Stream.of(first.device().id(), first.network().id())).toList())
+                .withCase("port");
+    }
+
+    private static Problem ofTransit(Facts facts, ElementId id, List<Flow> flows) {
+        Element part = facts.topology().find(id).orElseThrow();
+        List<String> networks = flows.stream().flatMap(flow -> facts.routes().of(flow).paths().stream())
+                .flatMap(path -> path.to().network().filter(network -> !carries(part, network)).or(path.from()::network).stream())
+                .distinct().flatMap(network -> facts.topology().find(network).stream()).map(Element::name).toList();
+        return Problem.of("%s does not carry %s %s, and no other path exists.".formatted(part.name(),
+                Count.form(networks.size(), "network", "networks"), Names.listed(networks, NAMED)), id).withCase("transit");
+    }
+
+    private static boolean carries(Element part, ElementId network) {
+        return (part instanceof Switch device && device.carries(network)) || (part instanceof SiteLink link && link.carries(network));
+    }
+
+    /// Names one flow of each purpose.
+    private static Problem withImpact(Facts facts, Problem problem, List<Flow> cut) {
+        Map<Flow.Purpose, Flow> examples = new EnumMap<>(Flow.Purpose.class);
+        cut.forEach(flow -> examples.putIfAbsent(flow.purpose(), flow));
+        Problem explained = cut.isEmpty() ? problem.because("The port passes no traffic.") : problem;
+        for (Flow flow : examples.values()) {
+            explained = explained.because("%s (%s): %s cannot reach %s.".formatted(flow.purpose().label(), flow.subject(),
+                    flow.source().name(), Names.listed(flow.destinations().stream().map(Endpoint::name).toList())));
+        }
+        return examples.keySet().stream().anyMatch(purpose -> isError(facts, purpose)) ? explained : explained.as(Severity.WARNING);
+    }
+
+    private static boolean isError(Facts facts, Flow.Purpose purpose) {
+        return switch (purpose) {
+            case MEMBERSHIP, QUORUM_DEVICE, SBD -> true;
+            case FENCING -> facts.fencingMatrix().byDevice().anyMatch(row -> !row.verdict().isPossible()
+                    && row.ways().stream().anyMatch(way -> way.verdict().has(Verdict.Cause.NO_PATH)));
+            default -> false;
+        };
+    }
+}
