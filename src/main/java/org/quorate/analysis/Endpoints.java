@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.quorate.address.Subnet;
+import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
@@ -53,7 +54,7 @@ public final class Endpoints {
         return nodes.computeIfAbsent(node, _ -> {
             Endpoint machine = of(Part.of(node.machine().orElse(node.element()))).withName(node.name());
             return switch (node.kind()) {
-                case CLUSTER -> machine.needing(Part.of(node.element()));
+                case CLUSTER -> withLinkNetworks(machine, node).needing(Part.of(node.element()));
                 case REMOTE -> node.machine().isPresent() ? machine : machine.withResource(Optional.empty());
                 case GUEST -> machine;
             };
@@ -117,6 +118,19 @@ public final class Endpoints {
             }
         }
         return placed;
+    }
+
+    /// A Corosync address that none of the known ports has proves a further port, on the network of its link.
+    private Endpoint withLinkNetworks(Endpoint machine, Node node) {
+        List<String> addresses = topology.find(node.element(), ClusterNode.class).map(ClusterNode::addresses).orElse(List.of());
+        List<Attachment> all = new ArrayList<>(machine.attachments());
+        for (int link = 0; link < addresses.size() && !all.isEmpty(); link++) {
+            String address = addresses.get(link);
+            facts.links().network(link).filter(_ -> !address.isEmpty())
+                    .filter(network -> all.stream().noneMatch(each -> each.network().equals(network) || each.hasAddress(address)))
+                    .ifPresent(network -> all.add(Attachment.uncabled(network, false)));
+        }
+        return machine.withAttachments(all);
     }
 
     private Endpoint hosted(Endpoint endpoint, Optional<ElementId> place) {

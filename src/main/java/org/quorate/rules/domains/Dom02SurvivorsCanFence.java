@@ -107,7 +107,14 @@ final class Dom02SurvivorsCanFence implements Rule {
         WhatIf whatIf = facts.keep(WhatIf.class, "", () -> WhatIf.of(facts));
         FencingPlan plan = whatIf.plan(whatIf.running(), outage);
         return plan.duties().stream().filter(duty -> plan.isQuorate() && duty.isLost() && !duty.outlook().possible())
-                .map(FencingPlan.Duty::target).filter(facts.fenceAvailability()::canFence).toList();
+                .map(FencingPlan.Duty::target).filter(facts.fenceAvailability()::canFence)
+                .filter(node -> !isAlwaysApart(facts, node)).toList();
+    }
+
+    /// NET-22 reports a cluster node that is cut off without any failure.
+    private static boolean isAlwaysApart(Facts facts, Node node) {
+        return facts.links().partitions(facts.faultTree().outage(List.of()), facts.votes()).stream().skip(1)
+                .anyMatch(partition -> partition.contains(node));
     }
 
     /// Saves placing all resources: nothing is blocked if each partition that may act can fence every node that it loses.

@@ -1,0 +1,60 @@
+package org.quorate.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.designfile.DesignText;
+import org.quorate.finding.Severity;
+import org.quorate.finding.UnusableFileException;
+
+/// Removing cabling from a sound design causes no warning.
+class MissingCablingLawTest {
+
+    private static final int DESIGNS = 25;
+    /// Ports, the ports of BMCs, the switch of a port, and the networks of a site link.
+    private static final List<Pattern> DETAILS = Stream.of("(?m)^ +\\{network: .*\n", ", port: \\{[^}]*}", ", through: [\\w-]+",
+            "(?<=to: .), networks: \\[[^]]*]").map(Pattern::compile).toList();
+    /// These are removed everywhere or nowhere: some of them describe a different network.
+    private static final List<String> LISTS =
+            List.of(", uplinks: \\[[^]]*]", "(?<=place: .), networks: \\[[^]]*]", "  siteLinks:\n(    .*\n)+");
+
+    private final Checker checker = new Checker(Rules.standard());
+
+    @ParameterizedTest
+    @ValueSource(booleans = { true, false })
+    void lessDetailCausesNoWarning(boolean hasAddresses) throws IOException, UnusableFileException {
+        String file = Files.readString(Path.of("src/test/resources/paths/three-rooms.yaml"));
+        String sound = hasAddresses ? file : file.replaceAll(", addresses: \\[[^]]*]|, address: 10\\.0\\.[01]\\.\\d", "");
+        assertThat(warnings(sound)).isEmpty();
+        Random random = new Random(1);
+        for (int i = 0; i < DESIGNS; i++) {
+            String reduced = reduce(sound, random);
+            assertThat(warnings(reduced)).as(reduced).isEmpty();
+        }
+    }
+
+    private static String reduce(String design, Random random) {
+        String text = design;
+        for (Pattern detail : DETAILS) {
+            double share = random.nextDouble();
+            text = detail.matcher(text).replaceAll(_ -> random.nextDouble() < share ? "" : "$0");
+        }
+        for (String list : LISTS) {
+            text = random.nextInt(4) == 0 ? text.replaceAll(list, "") : text;
+        }
+        return text;
+    }
+
+    private List<String> warnings(String text) throws UnusableFileException {
+        return checker.check(DesignText.parse("design", text).design()).findings().stream().filter(each -> each.severity() != Severity.INFO)
+                .map(each -> each.rule() + " " + each.message()).toList();
+    }
+}
