@@ -120,13 +120,13 @@ public final class Endpoints {
         return placed;
     }
 
-    /// A Corosync address that none of the known ports has proves a further port, on the network of its link.
+    /// Assumes a port on the network of each Corosync link, unless a port on another network has the address of that link.
     private Endpoint withLinkNetworks(Endpoint machine, Node node) {
         List<String> addresses = topology.find(node.element(), ClusterNode.class).map(ClusterNode::addresses).orElse(List.of());
         List<Attachment> all = new ArrayList<>(machine.attachments());
-        for (int link = 0; link < addresses.size() && !all.isEmpty(); link++) {
-            String address = addresses.get(link);
-            facts.links().network(link).filter(_ -> !address.isEmpty())
+        for (int link = 0; link < facts.links().count() && !all.isEmpty(); link++) {
+            String address = link < addresses.size() ? addresses.get(link) : "";
+            facts.links().network(link)
                     .filter(network -> all.stream().noneMatch(each -> each.network().equals(network) || each.hasAddress(address)))
                     .ifPresent(network -> all.add(Attachment.uncabled(network, false)));
         }

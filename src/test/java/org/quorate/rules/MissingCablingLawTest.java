@@ -22,7 +22,7 @@ class MissingCablingLawTest {
     /// Ports, the ports of BMCs, the switch of a port, and the networks of a site link.
     private static final List<Pattern> DETAILS = Stream.of("(?m)^ +\\{network: .*\n", ", port: \\{[^}]*}", ", through: [\\w-]+",
             "(?<=to: .), networks: \\[[^]]*]").map(Pattern::compile).toList();
-    /// These are removed everywhere or nowhere: some of them describe a different network.
+    /// These are removed everywhere or nowhere: removing only some would describe a different network.
     private static final List<String> LISTS =
             List.of(", uplinks: \\[[^]]*]", "(?<=place: .), networks: \\[[^]]*]", "  siteLinks:\n(    .*\n)+");
 

@@ -14,51 +14,51 @@ class PathRulesTest {
 
     @Test
     void fencingFailsWithASiteLinkOrTheHostOfItsServer() {
-        RuleVerdict.of("DOM-02", design("fence-over-cut-link")).finds(on("annex", "n3"), on("fibre", "n3"));
-        RuleVerdict.of("DOM-02", design("vcenter-by-address")).finds(on("esx1", "v1"));
-        RuleVerdict.of("DOM-02", design("sbd-target-on-node")).finds(on("n1", "n1"));
-        RuleVerdict.of("DOM-02", design("managed-server")).finds(on("n1", "n1"));
+        RuleVerdict.of("DOM-02", design("fence-over-cut-link")).finds(on("annex", "node.n3"), on("fibre", "node.n3"));
+        RuleVerdict.of("DOM-02", design("vcenter-by-address")).finds(on("esx1", "node.v1"));
+        RuleVerdict.of("DOM-02", design("sbd-target-on-node")).finds(on("n1", "node.n1"));
+        RuleVerdict.of("DOM-02", design("managed-server")).finds(on("n1", "node.n1"));
     }
 
     @Test
     void quorumFailsWithASiteLink() {
         RuleVerdict.of("DOM-01", design("fence-over-cut-link", "{node: n3}", "{node: n3, votes: 2}"))
-                .finds(on("main"), on("annex"), on("fibre").as(Severity.WARNING));
+                .finds(on("main").as(Severity.WARNING), on("annex").as(Severity.WARNING), on("fibre").as(Severity.WARNING));
     }
 
     @Test
     void theAddressLocatesTheQnetdHost() {
-        RuleVerdict.of("QUO-20", design("qnetd-by-address")).finds(on("qnetd", "n1"));
+        RuleVerdict.of("QUO-20", design("qnetd-by-address")).finds(on("qdevice.qnetd", "n1").as(Severity.WARNING));
         RuleVerdict.of("QUO-20", design("managed-server", "name: demo", "name: demo\n  quorumDevices: [{name: q, net: {host: 10.0.0.50}}]"))
-                .finds(on("q").stating("server"));
+                .finds(on("qdevice.q").at("host").stating("server"));
         RuleVerdict.of("QUO-20", design("three-rooms", "name: demo", "name: demo\n  quorumDevices: [{name: q, net: {host: 192.0.2.80}}]"))
-                .finds(on("q").stating("vip"));
+                .finds(on("qdevice.q").at("host").stating("vip"));
     }
 
     @Test
     void twoCandidatesForAnAddressNeedWiring() {
-        RuleVerdict.of("NET-04", design("vcenter-by-address", "10.0.9.2,", "10.0.9.50,")).finds(on("esx2", "vcenter").ofCase("ambiguous"));
+        RuleVerdict.of("NET-04", design("vcenter-by-address", "10.0.9.2,", "10.0.9.50,")).finds(on("esx2", "vcenter").ofCase("ambiguous").as(Severity.WARNING));
         RuleVerdict.of("NET-04", design("vcenter-by-address", "10.0.9.2,", "10.0.9.50,", "fence-vc,", "fence-vc, wiring: {unit: vcenter},"))
                 .findsNothing();
     }
 
     @Test
     void aFloatingAddressNeedsAPortOnEachEligibleNode() {
-        RuleVerdict.of("NET-16", design("vip-not-cabled")).finds(on("vip", "public").as(Severity.INFO).stating("n2", "n3"));
+        RuleVerdict.of("NET-16", design("vip-not-cabled")).finds(on("resource.vip", "public").ofCase("floating").as(Severity.INFO).stating("n2", "n3"));
         RuleVerdict.of("NET-16", design("vip-not-cabled", ", {network: public, through: sw-public, address: 192.0.2.1}", "")).findsNothing();
     }
 
     @Test
     void aClusterNodeUsesTheVmOfItsNameWithoutAChangeToTheDesign() {
         Design design = design("vm-same-name");
-        RuleVerdict.of("DOM-08", design).finds(on("esx1", "v1", "v2"));
+        RuleVerdict.of("DOM-08", design).finds(on("esx1", "node.v1", "node.v2"));
         assertThat(design.topology().all(ClusterNode.class)).allMatch(node -> node.machine().isEmpty() && node.addresses().isEmpty());
     }
 
     @Test
     void bothLinksShareAnUplink() {
         RuleVerdict.of("NET-06", design("fence-over-cut-link", "place: annex, networks", "place: annex, uplinks: [core], networks",
-                "  switches:", "  switches:\n    - {name: core}")).finds(on("core", "n3").ofCase("shared"));
+                "  switches:", "  switches:\n    - {name: core}")).finds(on("core", "node.n3").ofCase("shared"));
     }
 
     @Test
@@ -71,7 +71,7 @@ class PathRulesTest {
 
     @Test
     void fencingDependsOnAManagedVm() {
-        RuleVerdict.of("FEN-63", design("managed-server")).finds(on("fence", "vm").ofCase("loop"));
+        RuleVerdict.of("FEN-63", design("managed-server")).finds(on("resource.fence", "resource.vm").ofCase("loop"));
         RuleVerdict.of("FEN-63", design("managed-server", "name: demo", "name: demo\n  sbd: {}\n  properties: {stonith-watchdog-timeout: 10s}"))
                 .findsNothing();
     }
@@ -79,21 +79,21 @@ class PathRulesTest {
     @Test
     void anSbdDiskIsOnAManagedVm() {
         RuleVerdict.of("FEN-39", design("managed-server", "name: demo", "name: demo\n  sbd: {disks: [/dev/disk/by-id/sbd]}"))
-                .finds(on("vm").ofCase("loop"));
+                .finds(on("resource.vm").ofCase("loop"));
     }
 
     @Test
     void aServerWaitsForItsOwnStorage() {
         RuleVerdict.of("RES-01", design("managed-server")).findsNothing();
         RuleVerdict.of("RES-01", design("managed-server", "  constraints:", "  constraints:\n    - {order: o, first: data, then: vm}"))
-                .finds(on("data", "vm").ofCase("storage"));
-        RuleVerdict.of("RES-01", design("managed-server", "name: server,", "name: server, storage: [target],")).finds(on("vm"));
+                .finds(on("resource.data", "resource.vm").ofCase("storage"));
+        RuleVerdict.of("RES-01", design("managed-server", "name: server,", "name: server, storage: [target],")).finds(on("resource.vm").ofCase("storage"));
     }
 
     @Test
     void mostClusterNodesBootFromStorageOfTheCluster() {
         RuleVerdict.of("RES-01", design("managed-server", "{name: n2}, {name: n3}", "{name: kvm}", "  virtualMachines:",
                 "  virtualMachines:\n    - {name: n2, host: kvm, storage: [target]}\n    - {name: n3, host: kvm, storage: [target]}"))
-                .finds(on("n2", "vm"), on("n3", "vm"));
+                .finds(on("node.n2", "resource.vm").ofCase("storage"), on("node.n3", "resource.vm").ofCase("storage"));
     }
 }

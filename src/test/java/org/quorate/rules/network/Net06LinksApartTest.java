@@ -4,6 +4,7 @@ import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.finding.Severity;
 import org.quorate.model.Network;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.RuleVerdict;
@@ -33,7 +34,7 @@ class Net06LinksApartTest {
     @Test
     void aHostOnNoneOfTheNetworksHasNoLinkToLose() {
         RuleVerdict.of(rule, twoNetworks().network("other", Network.Purpose.CLUSTER).switches("sw1", "ring0", "other").switches("sw2", "ring1")
-                .port("host2", "other", "sw1")).finds(on("node2").ofCase("no-port"));
+                .port("host2", "other", "sw1")).finds(on("node2").ofCase("no-port").as(Severity.INFO));
     }
 
     @Test

@@ -29,7 +29,7 @@ class Net22NetworksAreCarriedTest {
     @Test
     void aWrongSecondPortIsAWarning() {
         RuleVerdict.of(rule, design("three-rooms", "san, through: sw1-c", "san, through: mgmt-c"))
-                .finds(on("n3", "mgmt-c", "san").as(Severity.WARNING));
+                .finds(on("n3", "mgmt-c", "san").ofCase("port").as(Severity.WARNING));
     }
 
     @Test
