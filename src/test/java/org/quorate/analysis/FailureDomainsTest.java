@@ -45,9 +45,9 @@ class FailureDomainsTest {
     @Test
     void nodesWithoutACommonLinkAreApart() {
         Facts facts = Designs.cluster().network("ring0", Network.Purpose.CLUSTER).network("ring1", Network.Purpose.CLUSTER)
-                .switches("sw1", "ring0").switches("sw2", "ring1").hosts(3).link(0, "ring0").link(1, "ring1")
+                .switches("sw1", "ring0", "ring1").switches("sw2", "ring1").hosts(3).link(0, "ring0").link(1, "ring1")
                 .port("host1", "ring0", "sw1").port("host1", "ring1", "sw2").port("host2", "ring0", "sw1").port("host2", "ring1", "sw2")
-                .port("host3", "ring0", "sw1").facts();
+                .port("host3", "ring0", "sw1").port("host3", "ring1", "sw1").facts();
         assertThat(partitions(facts, "sw2")).hasSize(1);
         assertThat(partitions(facts, "sw1")).extracting(Set::size).containsExactly(2, 1);
     }

@@ -103,7 +103,7 @@ public record SweepAssumptions(List<String> quorum, List<String> fencing, List<S
         return facts.topology().fenceDevices()
                 .flatMap(device -> facts.agent(device).value(Verb.PINGS).stream()
                         .map(targets -> ("%s does not power off a node. Its fencing level continues only if its ping of %s succeeds. "
-                                + "The predictions assume that the ping succeeds.").formatted(device.name(),
+                                + "The predictions assume an answer while a path exists.").formatted(device.name(),
                                         Names.listed(List.of(targets.strip().split("\\s*,\\s*"))))));
     }
 

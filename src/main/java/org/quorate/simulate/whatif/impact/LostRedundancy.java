@@ -7,16 +7,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAvailability;
 import org.quorate.analysis.FenceAvailability.Attempt;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
 import org.quorate.model.Element;
-import org.quorate.model.ElementId;
 import org.quorate.model.Equipment;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Machine;
@@ -106,14 +107,14 @@ final class LostRedundancy {
 
     private Optional<Loss> fencing(Node node, List<Node> members) {
         List<Node> earlier = members(before);
-        List<List<String>> unusable = facts.fenceAvailability().unusable(node, earlier, healthy).stream().map(Attempt::devices).toList();
+        List<List<String>> unusable = fencingIn(before).unusable(node, earlier, healthy).stream().map(Attempt::devices).toList();
         List<Attempt> lost =
-                facts.fenceAvailability().unusable(node, members, outage).stream().filter(each -> !unusable.contains(each.devices()))
+                fencingIn(outcome.after()).unusable(node, members, outage).stream().filter(each -> !unusable.contains(each.devices()))
                         .toList();
         if (lost.isEmpty() || !facts.fencing().isEnabled()) {
             return Optional.empty();
         }
-        if (!facts.fenceAvailability().outlookAmong(node, members, outage).possible()) {
+        if (!fencingIn(outcome.after()).outlookAmong(node, members, outage).possible()) {
             return Optional.of(new Loss("can no longer be fenced", "can no longer be fenced"));
         }
         List<String> levels = lost.stream().flatMap(each -> each.level().stream()).map(FencingLevel::index).toList();
@@ -156,12 +157,22 @@ final class LostRedundancy {
                 .map(partition -> Margin.of(votes, partition.nodes().getFirst())).orElse(OptionalInt.empty());
     }
 
-    private Optional<String> sbdDisks() {
-        List<String> disks = facts.sbd().disks().value().orElse(List.of());
-        List<ElementId> lost = disks.stream().flatMap(disk -> facts.fenceAvailability().storage(disk).stream())
-                .filter(storage -> isLost(Part.of(storage))).toList();
-        return lost.isEmpty() ? Optional.empty()
-                : Optional.of("SBD has lost %d of %s.".formatted(lost.size(), Count.of(disks.size(), "disk")));
+    private FenceAvailability fencingIn(ClusterCondition condition) {
+        return facts.fenceAvailability().withPlacement(condition.placement());
+    }
+
+    private List<String> sbdDisks() {
+        List<Node> members = members(outcome.after());
+        Map<Integer, List<String>> byCount = new TreeMap<>();
+        for (Node node : members) {
+            List<String> lost = fencingIn(outcome.after()).lostDisks(node, outage);
+            if (!lost.isEmpty() && !fencingIn(before).lostDisks(node, healthy).containsAll(lost)) {
+                byCount.computeIfAbsent(lost.size(), _ -> new ArrayList<>()).add(node.name());
+            }
+        }
+        String disks = Count.of(facts.sbd().disks().value().orElse(List.of()).size(), "disk");
+        return byCount.entrySet().stream().map(each -> "SBD has lost %d of %s%s.".formatted(each.getKey(), disks,
+                each.getValue().size() == members.size() ? "" : " on " + Names.listed(each.getValue(), NAMED))).toList();
     }
 
     private Optional<String> clones() {
