@@ -92,9 +92,13 @@ public final class Endpoints {
 
     /// Narrows an endpoint to the network of one of its addresses.
     public Endpoint at(Endpoint endpoint, String address) {
-        Optional<ElementId> network = endpoint.attachments().stream().filter(each -> each.hasAddress(address)).findFirst()
-                .map(Attachment::network).or(() -> network(address));
-        return network.map(endpoint::on).orElse(endpoint).withAddress(Optional.of(address));
+        return network(endpoint, address).map(endpoint::on).orElse(endpoint).withAddress(Optional.of(address));
+    }
+
+    /// Returns the network of the port that has an address, or else that of its subnet.
+    Optional<ElementId> network(Endpoint endpoint, String address) {
+        return endpoint.attachments().stream().filter(each -> each.hasAddress(address)).findFirst().map(Attachment::network)
+                .or(() -> network(address));
     }
 
     /// Returns the only network whose subnet contains an address.

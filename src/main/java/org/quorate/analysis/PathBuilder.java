@@ -40,6 +40,7 @@ final class PathBuilder {
         if (staysInHost()) {
             return new NetworkPath(from, to, virtualParts(from), segments, virtualParts(to).reversed(), blocking, assumptions);
         }
+        addCableToOtherSite(sites, from);
         if (isRouted()) {
             assume(Kind.ROUTED, to.endpoint().name());
             from.attachment().ifPresent(own -> addUplinks(switches, own.network(), position(own), Optional.of(own.network())));
@@ -50,6 +51,7 @@ final class PathBuilder {
                     own -> addUplinks(switches, own.network(), from.attachment().flatMap(PathBuilder::position), position(own)));
             addSiteLinks(sites);
         }
+        addCableToOtherSite(sites, to);
         return new NetworkPath(from, to, cabledParts(from), segments, cabledParts(to).reversed(), blocking, assumptions);
     }
 
@@ -118,9 +120,21 @@ final class PathBuilder {
         segment.ifPresentOrElse(segments::add, () -> assume(Kind.NO_SITE_LINK, pair(first.get(), last.get())));
     }
 
+    /// A port on a switch in another site needs the links between the two sites.
+    private void addCableToOtherSite(SiteGraph sites, End end) {
+        Optional<ElementId> own = end.endpoint().site();
+        Optional<ElementId> other = siteOfSwitch(end);
+        if (own.isPresent() && other.isPresent() && !own.equals(other)) {
+            sites.between(own.get(), other.get(), end.network().stream().toList()).ifPresent(segments::add);
+        }
+    }
+
+    private Optional<ElementId> siteOfSwitch(End end) {
+        return end.attachment().flatMap(Attachment::through).flatMap(device -> SiteGraph.site(topology, device));
+    }
+
     private Optional<ElementId> site(End end) {
-        return end.endpoint().site()
-                .or(() -> end.attachment().flatMap(Attachment::through).flatMap(device -> SiteGraph.site(topology, device)));
+        return end.endpoint().site().or(() -> siteOfSwitch(end));
     }
 
     private String pair(ElementId one, ElementId other) {
