@@ -145,7 +145,7 @@ public final class Flows {
         Optional<String> address = facts.topology().find(node.element(), ClusterNode.class).map(ClusterNode::addresses)
                 .filter(all -> link < all.size()).map(all -> all.get(link)).filter(own -> !own.isEmpty());
         Endpoint end = endpoints.of(node).needing(Part.link(node.element(), link)).withAddress(address);
-        Optional<ElementId> network = facts.links().network(link);
+        Optional<ElementId> network = facts.links().network(link).or(() -> address.flatMap(own -> endpoints.network(end, own)));
         if (network.isEmpty()) {
             return end.withAttachments(List.of());
         }

@@ -83,7 +83,10 @@ final class PathBuilder {
         }
         Attachment own = end.attachment().get();
         parts.addAll(own.ports());
-        parts.add(own.through().map(Part::of).orElseGet(() -> Part.switches(own.network())));
+        own.through().map(Part::of).ifPresent(parts::add);
+        if (!hasKnownSwitch(own.network())) {
+            parts.add(Part.switches(own.network()));
+        }
         parts.add(Part.of(own.network()));
         if (position(own).isEmpty()) {
             assume(Kind.NO_SWITCH, end.endpoint().name());
@@ -91,6 +94,12 @@ final class PathBuilder {
         topology.find(own.through(), Switch.class).filter(device -> !device.carries(own.network()))
                 .ifPresent(device -> blocking.add(Part.of(device.id())));
         return parts;
+    }
+
+    /// An end without a switch may share that of the other end. Otherwise it needs any switch that lists the network.
+    private boolean hasKnownSwitch(ElementId network) {
+        return Stream.of(from, to).flatMap(end -> end.attachment().stream())
+                .anyMatch(each -> each.network().equals(network) && each.through().isPresent());
     }
 
     /// Returns the vertex of an attachment in the [SwitchGraph].
