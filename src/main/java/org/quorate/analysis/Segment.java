@@ -42,9 +42,12 @@ final class Segment {
         this.graph = graph;
         this.from = from;
         this.to = to;
-        this.blocking = blocking;
+        this.blocking = new HashSet<>(blocking);
         parts.addAll(graph.vertexSet());
-        graph.edgeSet().forEach(cable -> cable.crossing.ifPresent(crossing -> parts.addAll(crossing.parts)));
+        graph.edgeSet().stream().flatMap(cable -> cable.crossing.stream()).forEach(crossing -> {
+            parts.addAll(crossing.parts);
+            this.blocking.addAll(crossing.blocking);
+        });
     }
 
     /// Returns every part that a chain may use.
@@ -95,9 +98,8 @@ final class Segment {
         if (down.contains(from) || down.contains(to)) {
             return Optional.empty();
         }
-        Predicate<Part> works = part -> !down.contains(part);
         Graph<Part, Cable> working =
-                new MaskSubgraph<>(graph, down::contains, cable -> cable.crossing.filter(each -> each.chain(works).isEmpty()).isPresent());
+                new MaskSubgraph<>(graph, down::contains, cable -> cable.crossing.filter(each -> each.without(down).isEmpty()).isPresent());
         GraphPath<Part, Cable> path = BFSShortestPath.findPathBetween(working, from, to);
         if (path == null) {
             return Optional.empty();
@@ -105,7 +107,7 @@ final class Segment {
         List<Part> chain = new ArrayList<>(List.of(from));
         List<Part> vertices = path.getVertexList();
         for (int i = 0; i < path.getLength(); i++) {
-            path.getEdgeList().get(i).crossing.flatMap(crossing -> crossing.chain(works)).ifPresent(chain::addAll);
+            path.getEdgeList().get(i).crossing.flatMap(crossing -> crossing.without(down)).ifPresent(chain::addAll);
             chain.add(vertices.get(i + 1));
         }
         return Optional.of(List.copyOf(chain));

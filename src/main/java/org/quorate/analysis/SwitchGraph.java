@@ -81,6 +81,6 @@ final class SwitchGraph {
         Optional<ElementId> from = SiteGraph.site(topology, one);
         Optional<ElementId> to = SiteGraph.site(topology, other);
         return from.isEmpty() || to.isEmpty() || from.equals(to) ? Optional.empty()
-                : sites.between(from.get(), to.get(), List.of(network)).filter(each -> each.chain(_ -> true).isPresent());
+                : sites.between(from.get(), to.get(), List.of(network));
     }
 }

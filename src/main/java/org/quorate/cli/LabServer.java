@@ -22,6 +22,7 @@ import org.quorate.cli.output.LabText;
 import org.quorate.cli.output.Streams;
 import org.quorate.lab.Lab;
 import org.quorate.lab.LabPlan;
+import org.quorate.lab.LabState;
 import org.quorate.lab.compare.LabComparison;
 import org.quorate.simulate.whatif.event.Event;
 
@@ -42,7 +43,7 @@ final class LabServer {
         this.plan = plan;
     }
 
-    void run(LabSocket socket, LabPlan.Size limit, Consumer<String> progress, Consumer<Lab> whenUp) throws IOException, Refusal {
+    void run(LabSocket socket, LabPlan.Size limit, Consumer<String> progress, Runnable whenUp) throws IOException, Refusal {
         Path folder = Objects.requireNonNull(socket.file().getParent());
         boolean isNew = !Files.exists(folder);
         try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
@@ -51,7 +52,7 @@ final class LabServer {
             Thread.ofVirtual().start(() -> accept(server));
             try (Lab lab = Lab.start(plan, limit, progress)) {
                 started.complete(new Started(lab, LabComparison.of(plan, lab)));
-                whenUp.accept(lab);
+                whenUp.run();
                 lab.awaitEnd();
             } finally {
                 Thread.interrupted();
@@ -116,11 +117,16 @@ final class LabServer {
         }
         Lab lab = started.join().lab();
         switch (verb) {
-            case "status" -> new LabText(streams.text()).status(lab.state());
+            case "status" -> printStatus(streams);
             case "shell" -> lab.entry(arguments.getFirst()).forEach(streams.out()::println);
             case "do" -> perform(arguments, new LabText(streams.text()));
             default -> throw new Refusal("The lab was started by another version of Quorate. Start it again.");
         }
+    }
+
+    void printStatus(Streams streams) {
+        LabState state = started.join().lab().state();
+        new LabText(streams.text()).status(state, started.join().comparison().unavailable(state));
     }
 
     /// Steps run in turn, each on a stable cluster, as in a prediction.

@@ -55,15 +55,16 @@ final class LabUpCommand implements Callable<Integer> {
     }
 
     private void serve(LabPlan plan) throws Refusal, IOException {
-        new LabServer(plan).run(socket, design.limit(), line -> {
+        LabServer server = new LabServer(plan);
+        server.run(socket, design.limit(), line -> {
             streams.notesText().line(line);
             if (streams.notes().checkError()) {
                 // The user has cancelled the waiting command.
                 Thread.currentThread().interrupt();
             }
-        }, lab -> {
+        }, () -> {
             streams.err().close();
-            new LabText(streams.text()).status(lab.state());
+            server.printStatus(streams);
             streams.out().println("\nThe lab is up. Continue with 'quorate lab do EVENT', and end it with 'quorate lab down'.");
             streams.out().close();
         });

@@ -1,7 +1,9 @@
 package org.quorate.lab;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -21,10 +23,13 @@ record EventEffects(Facts facts, Hardware hardware, ResourceStandIns resources) 
     List<NodeCommand> apply(Event event) {
         List<NodeCommand> commands = new ArrayList<>();
         switch (event) {
-            case Event.Reachability _ -> throw new IllegalArgumentException("The lab does not support this event.");
+            case Event.Reachability _ -> repair(() -> hardware.updateUnreachable(event), Stream.empty(), commands);
             case Event.Fail(Part part) -> hardware.fail(part);
             case Event.Crash(Part part, Optional<String> node) -> crash(part, node, commands);
-            case Event.Return(Part part) -> restore(part, commands);
+            case Event.Return(Part part) -> repair(() -> {
+                hardware.restore(part);
+                hardware.updateUnreachable(event);
+            }, primitives(part), commands);
             case Event.Split(List<Set<String>> groups) -> hardware.split(groups);
             case Event.Join _ -> hardware.split(List.of());
             case Event.Standby(String node, boolean on) -> commands.add(attribute(node, "standby", on));
@@ -81,20 +86,27 @@ record EventEffects(Facts facts, Hardware hardware, ResourceStandIns resources) 
         }
     }
 
-    /// Also clears the failures of the resources that can run again, as the administrator would.
-    private void restore(Part part, List<NodeCommand> commands) {
-        List<Primitive> broken = facts.topology().all(Primitive.class).filter(each -> !canRun(each)).toList();
-        hardware.restore(part);
-        Stream.concat(primitives(part), broken.stream().filter(this::canRun)).map(Primitive::name).distinct().forEach(name -> {
+    /// Makes a change, and clears the failures of the resources that can run on more nodes after it, as the administrator would.
+    private void repair(Runnable change, Stream<Primitive> named, List<NodeCommand> commands) {
+        List<LabMachine> nodes = hardware.machines().stream().filter(each -> each.role() != LabMachine.Role.QNETD)
+                .filter(hardware::canRun).toList();
+        Map<Primitive, List<LabMachine>> refused = new LinkedHashMap<>();
+        facts.topology().all(Primitive.class).forEach(each -> refused.put(each, nodes.stream().filter(node -> !canRun(each, node)).toList()));
+        change.run();
+        Stream<Primitive> repaired = refused.entrySet().stream()
+                .filter(each -> each.getValue().stream().anyMatch(node -> canRun(each.getKey(), node))).map(Map.Entry::getKey);
+        Stream.concat(named, repaired).map(Primitive::name).distinct().forEach(name -> {
             resources.repair(name);
             commands.add(anywhere("crm_resource", "--cleanup", "--resource=" + name));
         });
     }
 
-    private boolean canRun(Primitive primitive) {
-        return hardware.supports(primitive) && hardware.machine(primitive.name()).filter(_ -> primitive.isRemoteConnection())
-                .map(remote -> hardware.machines().stream().filter(LabMachine::isClusterNode)
-                        .anyMatch(node -> hardware.areConnected(node, remote, remote.addresses().getFirst().ip()))).orElse(true);
+    private boolean canRun(Primitive primitive, LabMachine node) {
+        LabNetwork network = resources.network();
+        Optional<String> remote = primitive.isRemoteConnection() ? Optional.of(primitive.name()) : primitive.guestNode();
+        boolean canConnect = remote.flatMap(hardware::machine).stream()
+                .allMatch(server -> node.isClusterNode() && network.reaches(node, server));
+        return hardware.supports(primitive) && canConnect && new AgentChecks(network, primitive, node.name()).allowStart();
     }
 
     private Stream<Primitive> primitives(Part part) {

@@ -24,7 +24,7 @@ import org.quorate.model.Host;
 import org.quorate.model.Numbers;
 
 /// Answers the calls of fence agents. A device powers off what it is wired to, which need not be its target.
-record FenceStandIns(Facts facts, Hardware hardware, Journal journal) {
+record FenceStandIns(Facts facts, Hardware hardware, ResourceStandIns resources, Journal journal) {
 
     private static final long POLL_LAG = 5_000;
 
@@ -80,7 +80,7 @@ record FenceStandIns(Facts facts, Hardware hardware, Journal journal) {
 
     private boolean responds(FenceDevice device, Node caller, Node target) {
         Optional<Host> host = facts.fencePaths().wiring().behind(device, target.name());
-        return facts.fenceAvailability().responds(device, host.map(Host::id).flatMap(facts.nodes()::on).orElse(target), caller,
+        return resources.network().fencing().responds(device, host.map(Host::id).flatMap(facts.nodes()::on).orElse(target), caller,
                 hardware.outage());
     }
 

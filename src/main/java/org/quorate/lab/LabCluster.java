@@ -40,7 +40,7 @@ final class LabCluster {
         journal = new Journal(() -> (System.nanoTime() - origin) / 1_000_000);
         hardware = new Hardware(facts);
         resources = new ResourceStandIns(facts, hardware, journal);
-        fencing = new FenceStandIns(facts, hardware, journal);
+        fencing = new FenceStandIns(facts, hardware, resources, journal);
         machines = new Machines(namespaces, hardware, resources, journal);
         reports = new ClusterReports(hardware.machines(), journal);
         watchdogs = new Watchdogs(facts, hardware, journal);
@@ -144,7 +144,7 @@ final class LabCluster {
     /// Runs the watchdogs, also while the cluster's tools do not respond.
     synchronized void tick() throws IOException {
         if (!isStarting) {
-            watchdogs.check(machines.running(), this::isInCluster);
+            watchdogs.check(machines.running(), resources.network(), this::isInCluster);
         }
         updateMachines();
         state = snapshot(state.isStable());
@@ -162,7 +162,7 @@ final class LabCluster {
     }
 
     private boolean isBusy() {
-        return !reports.isIdle() || resources.hasUnnoticedCrash() || !hardware.machines().stream().allMatch(this::isSeenAsItIs);
+        return !reports.isIdle() || resources.awaitsMonitor() || !hardware.machines().stream().allMatch(this::isSeenAsItIs);
     }
 
     private boolean isSeenAsItIs(LabMachine machine) {

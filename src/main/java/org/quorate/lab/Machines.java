@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Makes processes, connections and node attributes agree with the hardware and the stand-ins.
 ///
@@ -51,8 +52,9 @@ final class Machines {
 
     /// Returns the running cluster nodes that a machine reaches.
     List<String> peers(LabMachine machine) {
+        LabNetwork network = resources.network();
         return running.keySet().stream().filter(LabMachine::isClusterNode)
-                .filter(other -> other.addresses().stream().anyMatch(address -> reaches(machine, other, address))).map(LabMachine::name)
+                .filter(other -> network.reaches(machine, other)).map(LabMachine::name)
                 .sorted().toList();
     }
 
@@ -137,20 +139,10 @@ final class Machines {
     }
 
     private Set<String> unreachable(LabMachine from) {
+        LabNetwork network = resources.network();
         return hardware.machines().stream().filter(to -> from.isClusterNode() || to.isClusterNode())
-                .flatMap(to -> to.addresses().stream().filter(address -> !reaches(from, to, address))).map(LabMachine.Address::ip)
+                .flatMap(to -> to.addresses().stream().filter(address -> !network.reaches(from, to, address))).map(LabMachine.Address::ip)
                 .collect(Collectors.toCollection(HashSet::new));
-    }
-
-    private boolean reaches(LabMachine from, LabMachine to, LabMachine.Address address) {
-        if (from.isClusterNode() && to.isClusterNode()) {
-            return from.equals(to) || hardware.areLinked(from, to, address.link());
-        }
-        return hardware.areConnected(host(from), host(to), (to.isClusterNode() ? from : to).addresses().getFirst().ip());
-    }
-
-    private LabMachine host(LabMachine machine) {
-        return machine.vm().flatMap(vm -> resources.nodes(vm).stream().findFirst()).flatMap(hardware::machine).orElse(machine);
     }
 
     /// An update that fails is repeated by the next call.
@@ -160,10 +152,21 @@ final class Machines {
         names.addAll(state.attributes().keySet());
         for (String name : names) {
             String value = wanted.get(name);
-            if (!Objects.equals(value, state.attributes().get(name)) && namespaces.run(state.boot(), "attrd_updater", "--node=" + node,
-                    "--name=" + name, value == null ? "--delete" : "--update=" + value).succeeded()) {
+            if (!Objects.equals(value, state.attributes().get(name)) && setAttribute(state.boot(), node, name, value)) {
                 state.attributes().compute(name, (_, _) -> value);
             }
         }
+    }
+
+    private boolean setAttribute(int boot, String node, String name, @Nullable String value) throws IOException {
+        List<String> command = new ArrayList<>(
+                List.of("attrd_updater", "--node=" + node, "--name=" + name, value == null ? "--delete" : "--update=" + value));
+        Optional<Long> dampening = resources.dampening(name);
+        dampening.ifPresent(millis -> command.add("--delay=" + millis + "ms"));
+        boolean isSet = namespaces.run(boot, command.toArray(String[]::new)).succeeded();
+        if (isSet) {
+            dampening.ifPresent(journal::expectActivity);
+        }
+        return isSet;
     }
 }

@@ -1,10 +1,12 @@
 package org.quorate.lab;
 
 import java.util.stream.Stream;
+import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Verb;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.Flow;
 import org.quorate.model.AclRole;
 import org.quorate.model.Alert;
 import org.quorate.model.Bundle;
@@ -20,7 +22,7 @@ public enum Omission {
     HEURISTICS("The heuristics of the quorum device are not run."),
     LOCKS("DLM does not run, so cluster storage never waits for quorum or fencing."),
     STORAGE_FENCING("Storage fencing succeeds, but the target's resources keep their disks."),
-    CONNECTIVITY("Agents that test connectivity always report success."),
+    CONNECTIVITY("Connectivity tests whose target or network is not known always report success."),
     MANAGED_MEMBERS("A cluster node in a VM runs even while the VM's resource is stopped.");
 
     private final String text;
@@ -42,10 +44,16 @@ public enum Omission {
             case HEURISTICS -> topology.all(QuorumDevice.class).filter(device -> !device.heuristics().isEmpty());
             case LOCKS -> facts.primitives(AgentTrait.LOCK_MANAGER);
             case STORAGE_FENCING -> facts.fencing().devices().stream().filter(device -> device.agent() == FenceAgent.FABRIC);
-            case CONNECTIVITY -> topology.all(Primitive.class).map(facts::agent)
-                    .filter(agent -> agent.is(AgentTrait.CONNECTIVITY) || agent.value(Verb.PINGS).isPresent());
+            case CONNECTIVITY -> topology.all(Primitive.class).filter(each -> testsUnknownTarget(facts, each));
             case MANAGED_MEMBERS -> facts.nodes().clusterNodes().stream().flatMap(node -> LabMachine.vmResource(facts, node).stream());
         };
         return affected.findAny().isPresent();
+    }
+
+    private static boolean testsUnknownTarget(Facts facts, Primitive resource) {
+        AgentBehaviour agent = facts.agent(resource);
+        return (agent.is(AgentTrait.CONNECTIVITY) || agent.value(Verb.PINGS).isPresent())
+                && facts.nodes().all().stream().flatMap(node -> facts.flows().of(resource, node).stream())
+                        .noneMatch(flow -> flow.purpose() == Flow.Purpose.CONNECTIVITY_TEST);
     }
 }

@@ -33,15 +33,16 @@ final class ReplicaStandIn {
         set.nodes().stream().filter(set::isRecordedAsStale).forEach(cut::add);
     }
 
-    void update(List<LabState.Instance> instances) {
+    void update(List<LabState.Instance> instances, LabNetwork network) {
         running.clear();
         instances.forEach(each -> running.add(each.node()));
         Optional<String> promoted = instances.stream().filter(LabState.Instance::promoted).map(LabState.Instance::node).findFirst();
         isPromoted = promoted.isPresent();
         if (promoted.isPresent()) {
             primary = promoted;
+            List<String> following = running.stream().filter(node -> isUp(node) && follows(node, promoted.get(), network)).toList();
             current.clear();
-            running.stream().filter(node -> isUp(node) && areLinked(promoted.get(), node)).forEach(current::add);
+            current.addAll(following);
             failed.removeAll(current);
         } else if (set.agent().is(AgentTrait.STALE_AFTER_STOP)) {
             current.removeIf(node -> !isUp(node));
@@ -102,7 +103,13 @@ final class ReplicaStandIn {
         return running.containsAll(set.site(node));
     }
 
-    private boolean areLinked(String one, String other) {
-        return set.site(one).contains(other) || Stream.concat(set.site(one).stream(), set.site(other).stream()).noneMatch(cut::contains);
+    /// A primary that has lost contact with a replica's part of the cluster cannot record there that the replica is stale.
+    private boolean follows(String replica, String leader, LabNetwork network) {
+        if (set.site(leader).contains(replica)) {
+            return true;
+        }
+        boolean isCut = Stream.concat(set.site(leader).stream(), set.site(replica).stream()).anyMatch(cut::contains);
+        return !isCut && (network.canReplicate(set.resource(), leader, replica)
+                || (current.contains(replica) && !network.areInContact(leader, replica)));
     }
 }

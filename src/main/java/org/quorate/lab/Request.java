@@ -15,7 +15,8 @@ record Request(int boot, int process, String kind, String text) {
     ///
     /// @param hasWaited whether the operation's time has passed
     /// @param target    the node to fence or to migrate to; otherwise empty
-    record Call(boolean hasWaited, String action, String instance, String target) {}
+    /// @param checkLevel the `OCF_CHECK_LEVEL` of a resource agent
+    record Call(boolean hasWaited, String action, String instance, String target, String checkLevel) {}
 
     static Optional<Request> parse(String line) {
         return Optional.of(LINE.matcher(line)).filter(Matcher::matches).map(
@@ -23,7 +24,7 @@ record Request(int boot, int process, String kind, String text) {
     }
 
     Call call() {
-        String[] words = (text + "   ").split(" ", -1);
-        return new Call(words[0].equals("end"), words[1], words[2], words[3]);
+        String[] words = (text + "    ").split(" ", -1);
+        return new Call(words[0].equals("end"), words[1], words[2], words[3], words[4]);
     }
 }

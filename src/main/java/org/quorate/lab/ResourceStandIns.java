@@ -9,6 +9,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.quorate.agents.Verb;
+import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.OperationTimes;
 import org.quorate.analysis.ReplicaSet;
@@ -35,6 +38,8 @@ final class ResourceStandIns {
     private final Journal journal;
     /// Whether each running instance is promoted.
     private final Map<Slot, Boolean> running = new LinkedHashMap<>();
+    /// The attributes that each instance set at its start or last monitor.
+    private final Map<Slot, Map<String, String>> reported = new HashMap<>();
     private final Set<Slot> unnoticed = new HashSet<>();
     private final Set<Fault> faults = new HashSet<>();
     private final Map<String, ReplicaStandIn> replicas = new HashMap<>();
@@ -50,10 +55,7 @@ final class ResourceStandIns {
         Slot slot = new Slot(call.instance(), node);
         String action = call.action();
         if (action.equals("monitor") || action.equals("migrate_from")) {
-            if (unnoticed.remove(slot)) {
-                journal.add(Observation.Kind.OPERATION_FAILED, node, slot.resource());
-            }
-            return !running.containsKey(slot) ? NOT_RUNNING : running.get(slot) ? RUNNING_PROMOTED : Reply.SUCCESS;
+            return monitor(slot, call.checkLevel());
         }
         if (!call.hasWaited() && (action.equals("start") || running.containsKey(slot))) {
             if (action.equals("start") || action.equals("stop")) {
@@ -61,7 +63,7 @@ final class ResourceStandIns {
             }
             return new Reply.Wait(primitive(slot.resource()).map(each -> OperationTimes.of(facts, each, action)).orElse(0L));
         }
-        if (fails(action, slot)) {
+        if (fails(call, slot)) {
             journal.add(Observation.Kind.OPERATION_FAILED, node, slot.resource());
             return Reply.ERROR;
         }
@@ -72,12 +74,42 @@ final class ResourceStandIns {
         return Reply.SUCCESS;
     }
 
-    private boolean fails(String action, Slot slot) {
-        return faults.contains(new Fault(action, slot.resource(), slot.node())) || switch (action) {
-            case "start" -> !isSupported(slot) || replica(slot.resource()).filter(each -> each.refusesStart(slot.node())).isPresent();
-            case "promote", "migrate_to" -> !running.containsKey(slot);
+    private Reply monitor(Slot slot, String checkLevel) {
+        if (unnoticed.remove(slot)) {
+            journal.add(Observation.Kind.OPERATION_FAILED, slot.node(), slot.resource());
+        }
+        if (!running.containsKey(slot)) {
+            return NOT_RUNNING;
+        }
+        report(slot);
+        if (!checks(slot).allMatch(each -> each.passMonitor(checkLevel))) {
+            journal.add(Observation.Kind.OPERATION_FAILED, slot.node(), slot.resource());
+            return Reply.ERROR;
+        }
+        return running.get(slot) ? RUNNING_PROMOTED : Reply.SUCCESS;
+    }
+
+    private void report(Slot slot) {
+        checks(slot).forEach(each -> reported.put(slot, each.attributes()));
+    }
+
+    private Stream<AgentChecks> checks(Slot slot) {
+        return primitive(slot.resource()).map(each -> new AgentChecks(network(), each, slot.node())).stream();
+    }
+
+    private boolean fails(Request.Call call, Slot slot) {
+        return faults.contains(new Fault(call.action(), slot.resource(), slot.node())) || switch (call.action()) {
+            case "start" -> !isSupported(slot) || !checks(slot).allMatch(AgentChecks::allowStart)
+                    || replica(slot.resource()).filter(each -> each.refusesStart(slot.node())).isPresent();
+            case "promote" -> !running.containsKey(slot);
+            case "migrate_to" -> !running.containsKey(slot) || !canMigrate(slot, call.target());
             default -> false;
         };
+    }
+
+    private boolean canMigrate(Slot slot, String target) {
+        return primitive(slot.resource()).stream()
+                .allMatch(each -> network().canMigrate(each, slot.node(), target) && network().hasStorage(each, target));
     }
 
     private void finish(Slot slot, Request.Call call) {
@@ -100,6 +132,7 @@ final class ResourceStandIns {
 
     private void run(Slot slot, Observation.Kind kind) {
         running.put(slot, kind == Observation.Kind.PROMOTED);
+        report(slot);
         journal.add(kind, slot.node(), slot.resource());
     }
 
@@ -137,8 +170,17 @@ final class ResourceStandIns {
         replica(resource).ifPresent(ReplicaStandIn::repair);
     }
 
-    boolean hasUnnoticedCrash() {
-        return !unnoticed.isEmpty();
+    /// Whether the next monitor of an instance may fail or change an attribute.
+    boolean awaitsMonitor() {
+        return !unnoticed.isEmpty() || running.keySet().stream()
+                .anyMatch(slot -> checks(slot).anyMatch(each -> each.canFailMonitor() || !each.attributes().equals(reported.get(slot))));
+    }
+
+    LabNetwork network() {
+        Map<String, String> placement = new HashMap<>();
+        running.keySet().stream().filter(slot -> facts.resources().cloneOf(slot.resource()).isEmpty())
+                .forEach(slot -> placement.putIfAbsent(slot.resource(), slot.node()));
+        return new LabNetwork(facts, hardware, placement);
     }
 
     List<LabState.Instance> instances() {
@@ -152,7 +194,8 @@ final class ResourceStandIns {
     }
 
     void replicate() {
-        replicas.forEach((name, replica) -> replica.update(instances().stream().filter(each -> each.resource().equals(name)).toList()));
+        replicas.forEach((name, replica) -> replica.update(instances().stream().filter(each -> each.resource().equals(name)).toList(),
+                network()));
     }
 
     /// Returns the transient attributes that the agents on a node set.
@@ -160,11 +203,17 @@ final class ResourceStandIns {
         Map<String, String> attributes = new TreeMap<>();
         for (Slot slot : running.keySet()) {
             if (slot.node().equals(node)) {
-                primitive(slot.resource()).ifPresent(each -> attributes.putAll(facts.agent(each).attributes()));
+                attributes.putAll(reported.getOrDefault(slot, Map.of()));
             }
         }
         replicas.values().forEach(each -> attributes.putAll(each.attributes(node)));
         return attributes;
+    }
+
+    /// Returns how long Pacemaker collects changes of an attribute before it acts, in ms.
+    Optional<Long> dampening(String attribute) {
+        return facts.topology().all(Primitive.class).map(facts::agent).filter(agent -> agent.attributes().containsKey(attribute))
+                .flatMap(agent -> agent.value(Verb.DETECTS, "dampen").flatMap(Durations::millis).stream()).findFirst();
     }
 
     Optional<ReplicaStandIn> replica(String resource) {

@@ -24,10 +24,10 @@ final class Watchdogs {
     }
 
     /// @param isInCluster whether SBD's Pacemaker watcher is satisfied
-    void check(List<LabMachine> running, Predicate<LabMachine> isInCluster) {
+    void check(List<LabMachine> running, LabNetwork network, Predicate<LabMachine> isInCluster) {
         lastHealthy.keySet().retainAll(running);
         for (LabMachine machine : running) {
-            if (!machine.hasWatchdog(facts) || isHealthy(isInCluster.test(machine))) {
+            if (!machine.hasWatchdog(facts) || isHealthy(machine, network, isInCluster.test(machine))) {
                 lastHealthy.put(machine, journal.now());
             } else if (lastHealthy.containsKey(machine)) {
                 journal.expectActivity(0);
@@ -48,10 +48,10 @@ final class Watchdogs {
         return partition.quorate() && (partition.nodes().size() > 1 || !facts.votes().twoNode() || facts.sbd().trustsTheLastOfTwo());
     }
 
-    private boolean isHealthy(boolean isInCluster) {
+    private boolean isHealthy(LabMachine machine, LabNetwork network, boolean isInCluster) {
         SbdFacts sbd = facts.sbd();
         boolean watches = sbd.asksPacemaker() && facts.topology().quorumDevice().map(sbd::outlasts).orElse(true);
         return sbd.isWithoutDisks() ? !watches || isInCluster
-                : facts.fenceAvailability().keepsUp(hardware.outage()) || (watches && isInCluster);
+                : network.hasSbdDisks(machine) || (watches && isInCluster);
     }
 }

@@ -1,5 +1,7 @@
 package org.quorate.lab;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -38,6 +40,17 @@ class LabScenariosTest {
         LabUser user = new LabUser(folder);
         user.output("new", "--template", name, "--set", "platform=" + platform, "-o", "design.yaml");
         System.out.println(user.output("lab", "test", "--quiet", "design.yaml", "--scenario", "1"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"gateway, unreachable:192.0.2.254@n1, return:192.0.2.254, false", "fence-over-cut-link, fibre, sw0-main, false",
+            "san-one-switch, sw-san, return:sw-san, true"})
+    void paths(String name, String first, String second, boolean isUnavailable) throws IOException {
+        LabUser user = new LabUser(folder);
+        String output = user.output("lab", "test", "--quiet", user.copy("src/test/resources/paths/" + name + ".yaml"), "--do", first,
+                "--then", second);
+        System.out.println(output);
+        assertThat(output.contains("unavailable")).isEqualTo(isUnavailable);
     }
 
     private void sample(String name) throws IOException {

@@ -21,7 +21,7 @@ class StandInsTest {
     private final Journal journal = new Journal(() -> now);
     private final Hardware hardware = new Hardware(facts);
     private final ResourceStandIns resources = new ResourceStandIns(facts, hardware, journal);
-    private final FenceStandIns fencing = new FenceStandIns(facts, hardware, journal);
+    private final FenceStandIns fencing = new FenceStandIns(facts, hardware, resources, journal);
     private final LabMachine node1 = hardware.machine("node1").orElseThrow();
 
     @ParameterizedTest
@@ -74,15 +74,16 @@ class StandInsTest {
     @Test
     void aSwitchCutsOnlyItsLink() throws Exception {
         apply("sw-1");
-        assertThat(Stream.of(0, 1).filter(link -> hardware.areLinked(node1, hardware.machine("node2").orElseThrow(), link)))
-                .containsExactly(1);
+        LabMachine node2 = hardware.machine("node2").orElseThrow();
+        assertThat(node2.addresses()).filteredOn(address -> resources.network().reaches(node1, node2, address))
+                .extracting(LabMachine.Address::link).containsExactly(1);
     }
 
     @Test
     void aVmStartsAfterItsTimeAndFailsWithItsStorage() throws Exception {
-        assertThat(resources.answer("node1", new Request.Call(false, "start", "vm-guest1", ""))).isEqualTo(new Reply.Wait(5_000));
+        assertThat(resources.answer("node1", new Request.Call(false, "start", "vm-guest1", "", "0"))).isEqualTo(new Reply.Wait(5_000));
         assertThat(resources.nodes("vm-guest1")).isEmpty();
-        Request.Call start = new Request.Call(true, "start", "vm-guest1", "");
+        Request.Call start = new Request.Call(true, "start", "vm-guest1", "", "0");
         assertThat(resources.answer("node1", start)).isEqualTo(Reply.SUCCESS);
 
         apply("san-1");
@@ -102,12 +103,12 @@ class StandInsTest {
     @Test
     void theWatchdogResetsOnlyANodeThatHadQuorum() {
         Watchdogs watchdogs = new Watchdogs(facts, hardware, journal);
-        watchdogs.check(hardware.machines(), node1::equals);
+        watchdogs.check(hardware.machines(), resources.network(), node1::equals);
         now = 4_000;
-        watchdogs.check(hardware.machines(), _ -> false);
+        watchdogs.check(hardware.machines(), resources.network(), _ -> false);
         assertThat(hardware.takeResets()).isEmpty();
         now = 6_000;
-        watchdogs.check(hardware.machines(), _ -> false);
+        watchdogs.check(hardware.machines(), resources.network(), _ -> false);
         assertThat(hardware.takeResets()).containsExactly(node1);
     }
 
@@ -134,7 +135,7 @@ class StandInsTest {
     }
 
     private Reply fence(String action, String device) {
-        return fencing.answer("node2", new Request.Call(true, action, device, "node1"));
+        return fencing.answer("node2", new Request.Call(true, action, device, "node1", "0"));
     }
 
     private void apply(String event) throws UnclearEventException {

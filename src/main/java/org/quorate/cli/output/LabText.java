@@ -9,6 +9,7 @@ import org.quorate.lab.LabPlan;
 import org.quorate.lab.LabState;
 import org.quorate.lab.compare.Agreement;
 import org.quorate.lab.compare.StepComparison;
+import org.quorate.simulate.whatif.reach.Unavailable;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -26,12 +27,14 @@ public record LabText(TextOutput out) {
         return new LabProgress(out);
     }
 
-    public void status(LabState state) {
+    public void status(LabState state, List<Unavailable> unavailable) {
         out.line(Style.BOLD, "The cluster %s and is %s.".formatted(state.isQuorate() ? "has quorum" : "has no quorum",
                 state.isStable() ? "stable" : "still reacting"));
         state.partitions().forEach(each -> out.field("Partition: ",
                 "%s (%s, %d required)".formatted(Names.listed(each.nodes()), Count.of(each.votes(), "vote"), each.quorum())));
         state.fenced().forEach(each -> out.field("Fencing:   ", each.node() + ": " + fencing(each)));
+        unavailable.forEach(each -> out.line(Style.BAD,
+                "%s on %s %s: %s.".formatted(each.resource(), each.node(), each.kind().text(1), each.reason())));
         TextTable table = new TextTable("NODE", "POWER", "STATUS", "RESOURCES");
         state.nodes().forEach(node -> table.row(node.name(), node.isPowered() ? "on" : "off", node.status().name().toLowerCase(Locale.ROOT),
                 state.instances().stream().filter(each -> each.node().equals(node.name()))
@@ -77,6 +80,7 @@ public record LabText(TextOutput out) {
 
     private static String place(StepComparison.Place place) {
         return listed(place.nodes().stream().map(node -> place.promoted().contains(node) ? node + " (promoted)" : node).toList(), "stopped")
+                + (place.unavailable().isEmpty() ? "" : ", unavailable on " + String.join(", ", place.unavailable()))
                 + place.downtime().map(millis -> ", down " + seconds(millis)).orElse("");
     }
 

@@ -24,6 +24,7 @@ import org.quorate.simulate.whatif.placement.Engine;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.playback.Snapshot;
+import org.quorate.simulate.whatif.reach.Unavailable;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.simulate.whatif.timeline.Downtime;
 
@@ -72,6 +73,11 @@ public final class LabComparison {
         return whatIf.next(condition, events);
     }
 
+    /// Returns the instances that run, but cannot serve. Any thread may call this.
+    public List<Unavailable> unavailable(LabState observed) {
+        return new ObservedStep(facts, List.of(), start.predicted(), observed).unavailable();
+    }
+
     public StepComparison compare(Outcome outcome, LabState observed) {
         List<LabState.Fenced> predicted = Snapshot.of(facts, List.of(outcome), 0).targets().stream()
                 .map(each -> new LabState.Fenced(each.fencing().node(), each.fencing().possible(), each.fencing().level(),
@@ -80,9 +86,10 @@ public final class LabComparison {
                 .concat(observed.fenced().stream().filter(each -> !wasDisconnected(each.node())), predicted.stream())
                 .map(LabState.Fenced::node)
                 .distinct().map(node -> new StepComparison.FencingRow(node, find(predicted, node), find(observed.fenced(), node))).toList();
+        List<Unavailable> unavailable = new ObservedStep(facts, List.of(), outcome, observed).unavailable();
         List<StepComparison.ResourceRow> rows = facts.topology().all(Primitive.class)
                 .filter(each -> !each.isFenceDevice() && !(facts.resources().outermost(each) instanceof Bundle))
-                .map(each -> row(each.name(), outcome, observed)).toList();
+                .map(each -> row(each.name(), outcome, observed, unavailable)).toList();
         return new StepComparison(outcome, observed, fencing, new Ties(facts, outcome, earlier).mark(rows),
                 new Interruptions(outcome, observed, earlier).rows(Services.of(facts)));
     }
@@ -97,7 +104,7 @@ public final class LabComparison {
         return all.stream().filter(each -> each.node().equals(node)).findFirst();
     }
 
-    private static StepComparison.ResourceRow row(String resource, Outcome outcome, LabState state) {
+    private static StepComparison.ResourceRow row(String resource, Outcome outcome, LabState state, List<Unavailable> unavailable) {
         List<LabState.Instance> seen = state.instancesOf(resource);
         List<Fate> fates = outcome.fates().stream().filter(fate -> fate.resource().equals(resource)).toList();
         // A prediction leaves open whether a blocked instance still runs on its node.
@@ -105,16 +112,20 @@ public final class LabComparison {
                 .flatMap(fate -> fate.turn() == Turn.BLOCKED
                         ? seen.stream().filter(each -> fate.from().equals(Optional.of(each.node())))
                         : fate.to().stream().map(node -> new LabState.Instance(resource, node, fate.role().after()))).toList();
-        StepComparison.Place predicted = place(expected,
+        boolean isBlocked = fates.stream().anyMatch(fate -> fate.turn() == Turn.BLOCKED);
+        StepComparison.Place predicted = place(expected, isBlocked ? unavailable : outcome.unavailable(),
                 fates.stream().flatMap(fate -> Stream.ofNullable(outcome.downtimes().get(fate.instance()))).map(Downtime::typical)
                         .max(Long::compare));
-        StepComparison.Place observed = place(seen, downtime(resource, state).filter(_ -> !seen.isEmpty() && !outcome.events().isEmpty()));
+        StepComparison.Place observed = place(seen, unavailable, downtime(resource, state).filter(_ -> !seen.isEmpty() && !outcome.events().isEmpty()));
         return new StepComparison.ResourceRow(resource, predicted, observed, Agreement.of(predicted.isSameAs(observed)));
     }
 
-    private static StepComparison.Place place(List<LabState.Instance> instances, Optional<Long> downtime) {
+    private static StepComparison.Place place(List<LabState.Instance> instances, List<Unavailable> unavailable, Optional<Long> downtime) {
+        List<String> notServing = instances.stream()
+                .filter(own -> unavailable.stream().anyMatch(each -> each.resource().equals(own.resource()) && each.node().equals(own.node())))
+                .map(LabState.Instance::node).sorted().toList();
         return new StepComparison.Place(instances.stream().map(LabState.Instance::node).sorted().toList(),
-                instances.stream().filter(LabState.Instance::promoted).map(LabState.Instance::node).sorted().toList(), downtime);
+                instances.stream().filter(LabState.Instance::promoted).map(LabState.Instance::node).sorted().toList(), notServing, downtime);
     }
 
     /// As in predictions, a failure counts from the events, and an orderly stop from its beginning. A node that loses quorum

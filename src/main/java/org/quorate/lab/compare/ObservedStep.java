@@ -33,6 +33,7 @@ import org.quorate.simulate.whatif.playback.FencingProgress;
 import org.quorate.simulate.whatif.playback.Snapshot;
 import org.quorate.simulate.whatif.playback.Snapshot.Progress;
 import org.quorate.simulate.whatif.reach.Availability;
+import org.quorate.simulate.whatif.reach.Unavailable;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
@@ -60,6 +61,12 @@ public record ObservedStep(Facts facts, List<Outcome> past, Outcome predicted, L
         return Snapshot.observed(facts, past, now, state.millis(), new Snapshot.Observed(state.isStable(), targets,
                 runs.stream().filter(run -> run.fate().turn() != Turn.IDLE).toList(),
                 targets.stream().map(Snapshot.Target::fencing).collect(Collectors.toMap(FencingOutcome::node, this::attempts))));
+    }
+
+    /// Returns the instances that run where they have no path to their storage or clients, and those that need them.
+    List<Unavailable> unavailable() {
+        List<Fate> fates = new ObservedRuns(state, Set.of()).atStart(predicted.fates()).stream().map(Snapshot.Run::fate).toList();
+        return Availability.after(facts, condition(fates, Set.of()));
     }
 
     private ClusterCondition condition(List<Fate> fates, Set<String> stuck) {

@@ -21,11 +21,12 @@ public record StepComparison(Outcome predicted, LabState observed, List<FencingR
         }
     }
 
-    /// @param downtime empty: the resource was not interrupted, or has not recovered
-    public record Place(List<String> nodes, List<String> promoted, Optional<Long> downtime) {
+    /// @param unavailable the nodes on which it runs, but cannot serve
+    /// @param downtime    empty: the resource was not interrupted, or has not recovered
+    public record Place(List<String> nodes, List<String> promoted, List<String> unavailable, Optional<Long> downtime) {
 
         boolean isSameAs(Place other) {
-            return nodes.equals(other.nodes) && promoted.equals(other.promoted);
+            return nodes.equals(other.nodes) && promoted.equals(other.promoted) && unavailable.equals(other.unavailable);
         }
     }
 

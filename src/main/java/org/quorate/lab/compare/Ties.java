@@ -62,7 +62,8 @@ record Ties(Facts facts, Outcome outcome, List<StepComparison.ResourceRow> earli
     private boolean isTie(StepComparison.ResourceRow row, Set<String> tied) {
         StepComparison.Place predicted = row.predicted();
         StepComparison.Place observed = row.observed();
-        if (predicted.nodes().size() != observed.nodes().size() || predicted.promoted().size() != observed.promoted().size()) {
+        if (predicted.nodes().size() != observed.nodes().size() || predicted.promoted().size() != observed.promoted().size()
+                || predicted.unavailable().size() != observed.unavailable().size()) {
             return false;
         }
         if (earlier.stream().anyMatch(old -> old.resource().equals(row.resource()) && old.agreement() == Agreement.TIE

@@ -13,6 +13,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.designfile.DesignText;
 import org.quorate.lab.LabState;
 import org.quorate.lab.Observation;
+import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 
 class LabComparisonTest {
@@ -81,6 +82,22 @@ class LabComparisonTest {
         StepComparison step = new LabComparison(facts, start, Optional.empty()).next(List.of(WhatIf.of(facts).words().event(event)), after);
 
         assertThat(step.differences()).isEqualTo(agrees ? List.of() : List.of("interruption of both"));
+    }
+
+    @Test
+    void aServiceWithoutItsStorageIsUnavailable() throws Exception {
+        String design = DESIGN.replace("first, agent: \"ocf:pacemaker:Dummy\"",
+                "first, agent: 'ocf:heartbeat:Filesystem', parameters: {device: '192.0.2.7:/data', directory: /data, fstype: nfs}");
+        Facts facts = Facts.of(DesignText.parse("design", design).design().topology());
+        LabState start = state(facts, List.of("a", "b", "c", "d"), true, 0, "a", "a");
+        LabComparison comparison = new LabComparison(facts, start, Optional.empty());
+        Outcome predicted = comparison.predict(List.of(WhatIf.of(facts).words().event("unreachable:192.0.2.7")));
+        LabState cut = new LabState(0, true, predicted.after().outage(facts), start.partitions(), start.nodes(), start.instances(), List.of(),
+                List.of(), List.of());
+
+        assertThat(comparison.unavailable(cut)).extracting(each -> each.resource()).containsExactly("first", "second");
+        assertThat(comparison.compare(predicted, cut).agrees()).isTrue();
+        assertThat(comparison.compare(predicted, start).agrees()).isFalse();
     }
 
     @Test
