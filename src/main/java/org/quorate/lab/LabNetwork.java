@@ -54,6 +54,13 @@ record LabNetwork(Facts facts, Hardware hardware, Map<String, String> placement)
         return !results(Purpose.STORAGE, resource, node).contains(false);
     }
 
+    /// Whether any node that can run a resource reaches its storage. A storage server that the cluster is moving counts as running.
+    boolean hasStorageAnywhere(Primitive resource) {
+        return facts.flows().places(resource).stream().filter(node -> hardware.machine(node.name()).filter(hardware::canRun).isPresent())
+                .anyMatch(node -> facts.flows().of(resource, node).stream().filter(flow -> flow.purpose() == Purpose.STORAGE)
+                        .allMatch(flow -> facts.routes().of(flow).isOpen(hardware.outage())));
+    }
+
     /// Returns whether each flow of a resource with one purpose passes.
     List<Boolean> results(Purpose purpose, Primitive resource, String node) {
         return facts.flows().of(resource, node(node)).stream().filter(flow -> flow.purpose() == purpose).map(this::isOpen).toList();

@@ -220,8 +220,11 @@ final class ResourceStandIns {
         return Optional.ofNullable(replicas.get(resource));
     }
 
+    /// As in predictions, a resource fails when its storage is lost to all nodes, whatever its monitor checks.
     private boolean isSupported(Slot slot) {
-        return primitive(slot.resource()).map(hardware::supports).orElse(true);
+        LabNetwork network = network();
+        return primitive(slot.resource()).stream()
+                .allMatch(each -> hardware.supports(each) && (network.hasStorage(each, slot.node()) || network.hasStorageAnywhere(each)));
     }
 
     /// Empty for a resource that the user has added in a node's shell.

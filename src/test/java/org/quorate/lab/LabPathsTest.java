@@ -83,14 +83,24 @@ class LabPathsTest {
     void onlyADeepMonitorNoticesLostStorage() throws Exception {
         Bench lab = Bench.of("san-one-switch");
         lab.call("n1", "start data");
-        lab.apply("sw-san");
+        lab.apply("unreachable:array@n1");
+        lab.resources().crashUnsupported();
 
         assertThat(lab.resources().awaitsMonitor()).isTrue();
         assertThat(lab.call("n1", "monitor data  0")).isEqualTo(Reply.SUCCESS);
         assertThat(lab.call("n1", "monitor data  20")).isEqualTo(Reply.ERROR);
-        assertThat(lab.call("n2", "start data")).isEqualTo(Reply.ERROR);
-        assertThat(lab.apply("return:sw-san")).flatMap(EventEffects.NodeCommand::words)
+        assertThat(lab.call("n1", "start data")).isEqualTo(Reply.ERROR);
+        assertThat(lab.apply("return:array")).flatMap(EventEffects.NodeCommand::words)
                 .containsExactly("crm_resource", "--cleanup", "--resource=data");
+    }
+
+    @Test
+    void aResourceFailsWhenNoNodeReachesItsStorage() throws Exception {
+        Bench lab = Bench.of("san-one-switch");
+        lab.call("n1", "start data");
+        lab.apply("sw-san");
+        lab.resources().crashUnsupported();
+        assertThat(lab.resources().nodes("data")).isEmpty();
     }
 
     @Test

@@ -44,7 +44,7 @@ class LabScenariosTest {
 
     @ParameterizedTest
     @CsvSource({"gateway, unreachable:192.0.2.254@n1, return:192.0.2.254, false", "fence-over-cut-link, fibre, sw0-main, false",
-            "san-one-switch, sw-san, return:sw-san, true"})
+            "san-one-switch, sw-san, return:sw-san, false", "client-switch, sw-public, return:sw-public, true"})
     void paths(String name, String first, String second, boolean isUnavailable) throws IOException {
         LabUser user = new LabUser(folder);
         String output = user.output("lab", "test", "--quiet", user.copy("src/test/resources/paths/" + name + ".yaml"), "--do", first,

@@ -82,7 +82,7 @@ class PathsAgainstPacketsTest {
     @Test
     @Tag("full")
     void twoHundredTopologies() throws Exception {
-        compare(Integer.getInteger("n", 200));
+        compare(200);
     }
 
     private void compare(int topologies) throws Exception {
