@@ -33,7 +33,7 @@ final class RandomCabling {
 
     private RandomCabling(long seed) {
         random = new Random(new SplittableRandom(seed).nextLong());
-        sites = random.nextInt(1, 4);
+        sites = List.of(2, 3, 2, 3, 1).get(Math.floorMod(seed, 5));
     }
 
     static String design(long seed) {
@@ -45,7 +45,8 @@ final class RandomCabling {
         String topology = cabling.takeLists();
         cabling.addNodes();
         cabling.addResources();
-        return "quorate: 4\ntopology:\n" + topology + "cluster:\n  name: demo\n  sbd: {disks: [/dev/sbd]}\n" + cabling.takeLists();
+        String links = cabling.chance(50) ? "  corosync: {links: [{number: 0, network: net0}, {number: 1, network: net1}]}\n" : "";
+        return "quorate: 4\ntopology:\n" + topology + "cluster:\n  name: demo\n  sbd: {disks: [/dev/sbd]}\n" + links + cabling.takeLists();
     }
 
     private void addSites() {
@@ -56,7 +57,7 @@ final class RandomCabling {
             int links = site == 0 ? 0 : random.nextInt(1, 3);
             for (int link = 0; link < links; link++) {
                 add("siteLinks", "name: link%d-%d, from: site%d, to: site%d, networks: %s".formatted(site, link, site - 1, site,
-                        names(chance(40) ? someNetworks() : List.of())));
+                        names(chance(60) ? someNetworks() : List.of())));
             }
         }
     }
