@@ -74,6 +74,11 @@ public final class NetworkPath {
         return segments.stream().flatMap(segment -> segment.parts().stream());
     }
 
+    /// Whether it is open while nothing has failed.
+    public boolean isCabled() {
+        return isOpen(_ -> true);
+    }
+
     void forEachPart(Consumer<Part> action) {
         near.forEach(action);
         segments.forEach(segment -> segment.parts().forEach(action));

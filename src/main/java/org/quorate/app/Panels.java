@@ -21,6 +21,7 @@ import org.quorate.app.quorum.QuorumPanel;
 import org.quorate.app.shell.Notices;
 import org.quorate.app.shell.Panel;
 import org.quorate.app.stack.StackPanel;
+import org.quorate.drawing.PathTrace;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
 import org.quorate.model.ElementId;
@@ -43,7 +44,7 @@ record Panels(PalettePanel palette, OutlinePanel outline, InspectorPanel inspect
     /// @param remedy applies a remedy that was not shown
     record Requests(Consumer<ElementId> go, Consumer<List<ElementId>> choose, Consumer<List<ElementId>> show, Consumer<List<ElementId>> seek,
                     Consumer<Finding> reveal, Consumer<Finding> why, Consumer<PreviewPanel.Save> save,
-                    DoubleConsumer room, Consumer<String> field, Consumer<Fix> remedy) {
+                    DoubleConsumer room, Consumer<String> field, Consumer<Fix> remedy, Consumer<List<PathTrace>> highlight) {
     }
 
     static Panels of(Workspace work, Dialogs dialogs, PaletteTarget target, Notices notices, Requests requests) {
@@ -51,7 +52,7 @@ record Panels(PalettePanel palette, OutlinePanel outline, InspectorPanel inspect
         return new Panels(new PalettePanel(target),
                 new OutlinePanel(work.session(), work.selection(), work.check(), new OutlinePanel.Requests(requests.show(), requests.seek())),
                 new InspectorPanel(work.session(), work.selection(), work.check(), work.tasks(), requests.why(), requests.remedy(), requests.go(),
-                        work.actions()),
+                        work.actions(), requests.highlight()),
                 new PreviewPanel(work.session(), work.selection(), work.check(), Formats.all(work.store()), work.tasks(), dialogs, requests.save()),
                 new ProblemsPanel(work.session(), work.selection(), work.check(), work.checker(), work.tasks(), work.actions(),
                         new ProblemsPanel.Requests(requests.go(), requests.reveal(), requests.room(), requests.field(), requests.remedy())),

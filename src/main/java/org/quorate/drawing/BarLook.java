@@ -14,6 +14,7 @@ import org.quorate.drawing.Font.Weight;
 import org.quorate.layout.Box;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
+import org.quorate.layout.Rect;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Network;
@@ -67,16 +68,37 @@ final class BarLook implements Look {
 
     /// One bar, or one for each of its switches.
     private void network(Network network, List<Switch> switches, Pen pen) {
-        boolean split = pen.view().isFull() && switches.size() > 1 && pen.width() > switches.size() * 160;
-        if (!split) {
-            String names = switches.stream().map(Switch::name).collect(Collectors.joining(", "));
+        if (!isSplit(switches, pen.width(), pen.view())) {
+            String names = switches.stream().map(this::withUplinks).collect(Collectors.joining(", "));
             segment(network, 0, pen.width(), details(network, names), pen);
             return;
         }
         double width = (pen.width() - SPLIT * (switches.size() - 1)) / switches.size();
         for (int i = 0; i < switches.size(); i++) {
-            segment(network, i * (width + SPLIT), width, details(network, switches.get(i).name()), pen);
+            segment(network, i * (width + SPLIT), width, details(network, withUplinks(switches.get(i))), pen);
         }
+    }
+
+    private static boolean isSplit(List<Switch> switches, double width, View view) {
+        return view.isFull() && switches.size() > 1 && width > switches.size() * 160;
+    }
+
+    /// The part of a bar that shows a switch, or else the whole bar.
+    Rect bounds(Placed bar, ElementId device, View view) {
+        List<Switch> switches = switches(bar.id().element().orElseThrow(), bar.parent());
+        int index = switches.stream().map(Switch::id).toList().indexOf(device);
+        Rect all = bar.bounds();
+        if (index < 0 || !isSplit(switches, all.width(), view)) {
+            return all;
+        }
+        double pitch = (all.width() + SPLIT) / switches.size();
+        return new Rect(all.x() + index * pitch, all.y(), pitch - SPLIT, all.height());
+    }
+
+    private String withUplinks(Switch device) {
+        String uplinks = device.uplinks().stream().flatMap(id -> scene.topology().find(id).stream()).map(Element::name)
+                .collect(Collectors.joining(" + "));
+        return uplinks.isEmpty() ? device.name() : device.name() + " → " + uplinks;
     }
 
     private static List<String> details(Network network, String switches) {

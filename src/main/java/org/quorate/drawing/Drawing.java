@@ -234,6 +234,18 @@ public final class Drawing {
     /// The same of links that are known already.
     public List<Group> links(View view, LinkSet wanted, List<Link> lines) {
         return Stream.concat(lines.stream().sorted(Comparator.comparing(Link::faint).reversed()).flatMap(link -> linkLook.draw(link, view, scene.seen(view))),
-                links.chips(view, wanted, lines)).toList();
+                Stream.concat(links.chips(view, wanted, lines), paths(view, wanted, lines))).toList();
+    }
+
+    private Stream<Group> paths(View view, LinkSet wanted, List<Link> lines) {
+        List<PathTrace> traces = Stream.concat(wanted.paths().stream(), prospect.now().cuts().stream()).toList();
+        return traces.isEmpty() ? Stream.empty() : new PathLook(scene, bars, view, lines).draw(traces, measure).stream();
+    }
+
+    /// The boxes on some paths, with their contents.
+    public Set<BoxId> along(List<PathTrace> paths) {
+        NetworkBars boxes = new NetworkBars(scene.arrangement());
+        return paths.stream().flatMap(path -> path.stops().stream()).distinct().flatMap(stop -> boxes.of(stop).stream())
+                .flatMap(placed -> placed.box().all()).map(Box::id).collect(Collectors.toSet());
     }
 }

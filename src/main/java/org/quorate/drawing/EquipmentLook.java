@@ -7,6 +7,7 @@ import org.quorate.drawing.Font.Weight;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Sizes;
 import org.quorate.model.Element;
+import org.quorate.model.Machine;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Sbd;
@@ -72,12 +73,20 @@ final class EquipmentLook implements Look {
         }
     }
 
+    /// The machine that serves a storage, or the storage whose volumes it mirrors.
+    private String role(SharedStorage storage) {
+        List<String> mirrored = scene.topology().all(SharedStorage.class)
+                .filter(other -> other.luns().stream().anyMatch(lun -> lun.mirrors().contains(storage.id()))).map(Element::name).toList();
+        return scene.topology().find(storage.place(), Machine.class).map(machine -> "storage on " + machine.name())
+                .orElse(mirrored.isEmpty() ? "shared storage" : "mirror of " + String.join(", ", mirrored));
+    }
+
     private void storage(Placed placed, SharedStorage storage, Pen pen) {
         if (!heading(Token.HOST, Token.STORAGE_K, Icon.STORAGE, 10, placed, pen.width() - 8, pen)) {
-            second("shared storage", pen);
+            second(role(storage), pen);
             return;
         }
-        pen.parts(42, 35, Stream.concat(Stream.of("shared storage"), storage.protocol().stream()).toList(), Font.text(10.5, Weight.REGULAR), Token.MUTED,
+        pen.parts(42, 35, Stream.concat(Stream.of(role(storage)), storage.protocol().stream()).toList(), Font.text(10.5, Weight.REGULAR), Token.MUTED,
                 pen.width() - 8);
         if (!storage.luns().isEmpty()) {
             pen.rule(4, pen.width(), Sizes.STORAGE_HEADER - 4, Token.LINE);
@@ -92,7 +101,8 @@ final class EquipmentLook implements Look {
     private void lun(Lun lun, double y, Pen pen) {
         double left = pen.textWidth(lun.name(), Font.text(11.5, Weight.MEDIUM)) + 14;
         String size = lun.size().map(EquipmentLook::size).orElse("");
-        String full = List.of(size, isSbd(lun) ? "SBD" : "", users(lun)).stream().filter(text -> !text.isEmpty()).collect(Collectors.joining(" · "));
+        String full = List.of(size, isSbd(lun) ? "SBD" : "", lun.mirrors().isEmpty() ? "" : "mirrored", users(lun)).stream()
+                .filter(text -> !text.isEmpty()).collect(Collectors.joining(" · "));
         double start = pen.textEnd(pen.width() - 10, y, full, Font.text(10.5, Weight.REGULAR), Token.MUTED, left + 10);
         if (start == pen.width() - 10) {
             start = pen.textEnd(pen.width() - 10, y, size, Font.text(10.5, Weight.REGULAR), Token.MUTED, left + 10);

@@ -63,6 +63,7 @@ final class Links {
         List<Family> families = List.of(new Family(Overlay.POWER.kinds(), bundled ? power::bundled : power::all),
                 new Family(Overlay.NETWORK.kinds(), () -> !overlay ? Stream.empty()
                         : Stream.concat(new PortLinks(buses, networks).all(), new AccessLinks(scene, directory, seen, view).all())),
+                new Family(Set.of(LinkKind.STORAGE), () -> equipment.storage(view)),
                 new Family(Set.of(LinkKind.MANAGEMENT), bundled ? Stream::empty : equipment::management),
                 new Family(Set.of(LinkKind.FENCING), () -> fencing.links(view, selected, overlay).stream()),
                 new Family(Set.of(LinkKind.ORDER, LinkKind.COLOCATION, LinkKind.APART, LinkKind.LOCATION), () -> new ConstraintLinks(scene, directory, seen, routes).all()));
@@ -76,6 +77,9 @@ final class Links {
         }
         equipment.sites().forEach(links::add);
         buses.all().forEach(bus -> links.add(bus.withFaint(overlay && !wanted.kinds().contains(bus.kind()))));
+        if (!wanted.paths().isEmpty()) {
+            links.replaceAll(link -> link.withFaint(true));
+        }
         return new Detours(seen, view).round(links).stream().map(link -> LinkCourse.of(link.id(), scene.design().diagram()).placed(link, view)).toList();
     }
 

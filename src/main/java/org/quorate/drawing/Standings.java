@@ -16,7 +16,9 @@ import org.quorate.model.Ordered;
 /// @param arrivals what has come to the machine of a box
 /// @param moves    from where things were to where they go
 /// @param dark     hosts whose management controller is dead
-public record Standings(Map<BoxId, Standing> states, Map<BoxId, List<Arrival>> arrivals, List<Move> moves, Set<BoxId> dark) {
+/// @param cuts     the paths of the flows that are cut
+public record Standings(Map<BoxId, Standing> states, Map<BoxId, List<Arrival>> arrivals, List<Move> moves, Set<BoxId> dark,
+                        List<PathTrace> cuts) {
 
     /// nothing has happened
     public static final Standings NONE = new Standings(Map.of(), Map.of(), List.of(), Set.of());
@@ -28,6 +30,11 @@ public record Standings(Map<BoxId, Standing> states, Map<BoxId, List<Arrival>> a
         arrivals = Collections.unmodifiableMap(copies);
         moves = List.copyOf(moves);
         dark = Set.copyOf(dark);
+        cuts = List.copyOf(cuts);
+    }
+
+    public Standings(Map<BoxId, Standing> states, Map<BoxId, List<Arrival>> arrivals, List<Move> moves, Set<BoxId> dark) {
+        this(states, arrivals, moves, dark, List.of());
     }
 
     /// @param name  of the machine or service

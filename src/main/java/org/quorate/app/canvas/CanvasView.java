@@ -377,7 +377,8 @@ public final class CanvasView extends Region implements DesignView {
             drawing = draw(drawn);
         }
         double scale = scale();
-        LinkSet links = new LinkSet(spokenOf(), model.overlay().kinds());
+        LinkSet links = model.highlighted().isEmpty() ? new LinkSet(spokenOf(), model.overlay().kinds())
+                : new LinkSet(Set.of(), Set.of(), model.highlighted());
         light();
         drawingPainter.paint(lit, model.viewport(), model.view(), links, colours, scale, model.hasGrid());
         model.links().show(drawingPainter.lines());
@@ -397,6 +398,9 @@ public final class CanvasView extends Region implements DesignView {
     /// What is not looked for steps back, else what the overlay does not speak of.
     private void light() {
         Optional<Set<BoxId>> wanted = model.sought().isEmpty() ? model.overlay().lit(drawing) : Optional.of(drawing.inside(model.sought()));
+        if (!model.highlighted().isEmpty()) {
+            wanted = Optional.of(drawing.along(model.highlighted()));
+        }
         if (!wanted.equals(lights) || lit.scene() != drawing.scene()) {
             lights = wanted;
             lit = wanted.isEmpty() ? drawing : drawing.lighting(wanted);

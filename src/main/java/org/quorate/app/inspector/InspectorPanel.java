@@ -47,6 +47,7 @@ import org.quorate.app.inspector.editor.TextEditor;
 import org.quorate.app.inspector.form.Forms;
 import org.quorate.app.inspector.node.NodeSections;
 import org.quorate.app.inspector.parameter.LiveAgents;
+import org.quorate.app.inspector.paths.DependsOnSection;
 import org.quorate.app.inspector.resource.ResourceContext;
 import org.quorate.app.inspector.resource.ResourceControls;
 import org.quorate.app.kind.Kind;
@@ -55,6 +56,7 @@ import org.quorate.app.shell.Panel;
 import org.quorate.app.task.Tasks;
 import org.quorate.compose.NewFeed;
 import org.quorate.compose.ResourceType;
+import org.quorate.drawing.PathTrace;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
 import org.quorate.model.ClusterNode;
@@ -91,6 +93,7 @@ public final class InspectorPanel implements Panel {
     private final WhySection explanation;
     private final FencingSummary fencing;
     private final NodeSections nodeSections;
+    private final DependsOnSection dependsOn;
     private final VBox body = new VBox();
     private final ScrollPane scroll = new ScrollPane();
     private final ScrollAnchor anchor;
@@ -107,7 +110,7 @@ public final class InspectorPanel implements Panel {
     /// @param remedy applies a remedy
     /// @param go    leads to an element
     public InspectorPanel(DesignSession session, Selection selection, Derived<?, CheckResult> check, Tasks tasks, Consumer<Finding> why,
-                          Consumer<Fix> remedy, Consumer<ElementId> go, Actions actions) {
+                          Consumer<Fix> remedy, Consumer<ElementId> go, Actions actions, Consumer<List<PathTrace>> highlight) {
         this.session = session;
         this.selection = selection;
         this.check = check;
@@ -122,8 +125,9 @@ public final class InspectorPanel implements Panel {
         explanation = new WhySection(tasks, go);
         fencing = new FencingSummary(() -> actions.run(Command.FENCE_ALL));
         nodeSections = new NodeSections(session, tasks, actions, go);
+        dependsOn = new DependsOnSection(tasks, actions, highlight);
         Region slack = new Region();
-        scroll.setContent(new VBox(head, locks, fencing, resources.node(), explanation.node(), new VBox(slack, body)));
+        scroll.setContent(new VBox(head, locks, fencing, resources.node(), dependsOn.node(), explanation.node(), new VBox(slack, body)));
         anchor = new ScrollAnchor(scroll, slack);
         findings = new FindingsBar(remedy, why);
         content = new VBox(scroll, findings);
@@ -136,6 +140,7 @@ public final class InspectorPanel implements Panel {
         lock.setId("inspector-lock");
         lock.setGraphic(new FontIcon("mdi2l-lock-outline"));
         lock.setMaxWidth(Double.MAX_VALUE);
+        selection.listen(dependsOn::release);
         selection.listen(show);
         session.listen((before, after) -> show.run());
         check.listen(this::showCards);
@@ -163,7 +168,7 @@ public final class InspectorPanel implements Panel {
     }
 
     public boolean isBusy() {
-        return explanation.isBusy() || nodeSections.isBusy();
+        return explanation.isBusy() || nodeSections.isBusy() || dependsOn.isBusy();
     }
 
     public ResourceControls resources() {
@@ -254,6 +259,7 @@ public final class InspectorPanel implements Panel {
         Stream.concat(elements.stream(), parts.stream()).filter(Primitive.class::isInstance).map(Primitive.class::cast)
                 .forEach(primitive -> agents.want(primitive.agent()));
         resources.show();
+        dependsOn.show(elements, session.facts());
         explanation.show(WhyQuestion.resourceOf(elements, session.facts())
                 .map(resource -> new WhyQuestion(resource, session.meaning(), Optional.empty())));
         fencing.show(elements.size() == 1 && elements.getFirst() instanceof ClusterNode ? List.of() : elements, session.facts());

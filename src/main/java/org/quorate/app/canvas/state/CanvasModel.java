@@ -12,9 +12,10 @@ import org.quorate.analysis.Facts;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
 import org.quorate.compose.Draft;
+import org.quorate.drawing.Overlay;
+import org.quorate.drawing.PathTrace;
 import org.quorate.drawing.View;
 import org.quorate.drawing.ZoomedArrangement;
-import org.quorate.drawing.Overlay;
 import org.quorate.layout.Box;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
@@ -51,6 +52,7 @@ public final class CanvasModel {
     private double covered;
     private final LinkPick links = new LinkPick(this);
     private Set<ElementId> sought = Set.of();
+    private List<PathTrace> highlighted = List.of();
     private final Set<Overlay> unexplained = EnumSet.of(Overlay.NONE);
     private boolean minimap = true;
     private Overlay overlay = Overlay.NONE;
@@ -188,6 +190,16 @@ public final class CanvasModel {
             hovered = next;
             tell();
         }
+    }
+
+    /// The paths of the row that is chosen in Depends on. What-if shows its own paths instead.
+    public List<PathTrace> highlighted() {
+        return probe.isPresent() ? List.of() : highlighted;
+    }
+
+    public void highlight(List<PathTrace> paths) {
+        highlighted = paths;
+        tell();
     }
 
     /// What somebody is looking for.

@@ -1,0 +1,92 @@
+package org.quorate.drawing;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.quorate.analysis.Attachment;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.NetworkPath;
+import org.quorate.analysis.Part;
+import org.quorate.analysis.Route;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.Network;
+import org.quorate.model.Rack;
+import org.quorate.model.Site;
+import org.quorate.model.SiteLink;
+import org.quorate.model.Switch;
+
+/// One path of a flow, reduced to the objects that the Hardware view draws. A path that is cut ends at the failed part.
+///
+/// @param reason why the path is cut; empty text: none is shown
+public record PathTrace(List<Stop> stops, Route.Status status, String reason) {
+
+    /// @param network for a switch or network, the network whose bar shows it
+    /// @param site    the site of that bar
+    public record Stop(ElementId element, Optional<ElementId> network, Optional<ElementId> site) {}
+
+    public PathTrace {
+        stops = List.copyOf(stops);
+    }
+
+    /// Returns every alternative of a route.
+    public static List<PathTrace> of(Route route, Route.State state, String reason, Facts facts) {
+        boolean isCut = state.status() == Route.Status.CUT;
+        List<PathTrace> traces = new ArrayList<>();
+        for (NetworkPath path : route.paths()) {
+            Route.Status open = path.assumptions().isEmpty() ? Route.Status.WORKS : Route.Status.ASSUMED;
+            if (isCut || path.isCabled()) {
+                for (List<Part> chain : path.chains()) {
+                    traces.add(new PathTrace(stopsOf(path, chain, state.cutBy(), facts), isCut ? Route.Status.CUT : open, reason));
+                }
+            }
+        }
+        return traces.stream().filter(trace -> !trace.stops.isEmpty()).distinct().toList();
+    }
+
+    private static List<Stop> stopsOf(NetworkPath path, List<Part> chain, List<Part> cutBy, Facts facts) {
+        // Clients are not drawn, so their path starts at the node.
+        boolean isReversed = path.from().endpoint().needs().isEmpty();
+        NetworkPath.End near = isReversed ? path.to() : path.from();
+        NetworkPath.End far = isReversed ? path.from() : path.to();
+        NetworkPath.End side = near;
+        List<Stop> stops = new ArrayList<>();
+        for (Part part : inCableOrder(isReversed ? chain.reversed() : chain, near, facts)) {
+            Element element = facts.topology().find(part.element()).orElse(null);
+            if (element instanceof Switch device) {
+                Optional<ElementId> network = side.network().filter(device::carries).or(near::network);
+                stops.add(new Stop(device.id(), network, site(part, facts).or(side.endpoint()::site)));
+            } else if (element instanceof Network) {
+                if (stops.stream().noneMatch(stop -> stop.network.equals(Optional.of(part.element())))) {
+                    boolean hasSwitch = side.attachment().flatMap(Attachment::through).isPresent();
+                    if (!hasSwitch || cutBy.contains(part)) {
+                        stops.add(new Stop(part.element(), Optional.of(part.element()), side.endpoint().site()));
+                    }
+                }
+                side = far;
+            } else if (element != null && !(element instanceof Site || element instanceof Rack)) {
+                stops.add(new Stop(part.element(), Optional.empty(), Optional.empty()));
+            }
+            if (cutBy.contains(part)) {
+                break;
+            }
+        }
+        return stops.stream().distinct().toList();
+    }
+
+    /// A chain can list site links after the switches beyond them. This moves them before the first such switch.
+    private static List<Part> inCableOrder(List<Part> chain, NetworkPath.End near, Facts facts) {
+        Predicate<Part> isLink = part -> facts.topology().find(part.element(), SiteLink.class).isPresent();
+        Predicate<Part> isBeyond = part -> facts.topology().find(part.element(), Switch.class).isPresent()
+                && site(part, facts).isPresent() && !site(part, facts).equals(near.endpoint().site());
+        List<Part> before = chain.stream().takeWhile(isBeyond.negate()).toList();
+        return before.stream().anyMatch(isLink) ? chain
+                : Stream.of(before, chain.stream().filter(isLink).toList(), chain).flatMap(List::stream).distinct().toList();
+    }
+
+    private static Optional<ElementId> site(Part part, Facts facts) {
+        return facts.endpoints().of(part).site();
+    }
+}
