@@ -119,12 +119,10 @@ public final class Linking {
     private static Verdict sites(Draft draft, Site from, Site to) {
         boolean linked = draft.all(SiteLink.class).anyMatch(link -> link.from().equals(from.id()) && link.to().equals(to.id())
                 || link.from().equals(to.id()) && link.to().equals(from.id()));
-        if (linked) {
-            return Verdict.refused(from.name() + " and " + to.name() + " are already connected");
-        }
         Fresh fresh = draft.fresh();
         String name = fresh.wanted(from.name() + "-" + to.name());
-        return Verdict.of(Offer.adding("Connect " + from.name() + " and " + to.name(), from.name() + " and " + to.name() + " are connected",
+        return Verdict.of(Offer.adding("Connect " + from.name() + " and " + to.name(),
+                from.name() + " and " + to.name() + (linked ? " get another link" : " are connected"),
                 List.of(new SiteLink(fresh.id(SiteLink.class, name), name, from.id(), to.id(), Optional.empty()))));
     }
 }

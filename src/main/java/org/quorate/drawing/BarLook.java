@@ -85,14 +85,17 @@ final class BarLook implements Look {
 
     /// The part of a bar that shows a switch, or else the whole bar.
     Rect bounds(Placed bar, ElementId device, View view) {
+        int index = switches(bar.id().element().orElseThrow(), bar.parent()).stream().map(Switch::id).toList().indexOf(device);
+        List<Rect> parts = parts(bar, view);
+        return index >= 0 && index < parts.size() ? parts.get(index) : bar.bounds();
+    }
+
+    List<Rect> parts(Placed bar, View view) {
         List<Switch> switches = switches(bar.id().element().orElseThrow(), bar.parent());
-        int index = switches.stream().map(Switch::id).toList().indexOf(device);
         Rect all = bar.bounds();
-        if (index < 0 || !isSplit(switches, all.width(), view)) {
-            return all;
-        }
-        double pitch = (all.width() + SPLIT) / switches.size();
-        return new Rect(all.x() + index * pitch, all.y(), pitch - SPLIT, all.height());
+        int count = isSplit(switches, all.width(), view) ? switches.size() : 1;
+        double pitch = (all.width() + SPLIT) / count;
+        return IntStream.range(0, count).mapToObj(i -> new Rect(all.x() + i * pitch, all.y(), pitch - SPLIT, all.height())).toList();
     }
 
     private String withUplinks(Switch device) {

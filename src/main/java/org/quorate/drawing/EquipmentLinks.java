@@ -74,7 +74,7 @@ final class EquipmentLinks {
 
     /// From each storage to its mirrors, and to the machine that serves it.
     Stream<Link> storage(View view) {
-        PathLegs legs = new PathLegs(seen, view);
+        PathLegs legs = new PathLegs(seen, view, _ -> List.of());
         return scene.topology().all(SharedStorage.class).flatMap(storage -> Stream.concat(
                 storage.luns().stream().flatMap(lun -> lun.mirrors().stream()).distinct().flatMap(id -> scene.topology().find(id).stream())
                         .flatMap(mirror -> storageLink(storage, "is mirrored on", mirror, legs)),

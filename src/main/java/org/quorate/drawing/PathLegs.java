@@ -3,6 +3,7 @@ package org.quorate.drawing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.quorate.drawing.OrthogonalRouter.Door;
@@ -10,7 +11,7 @@ import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.model.Diagram.Point;
 
-/// Routes the lines between the stops of highlighted paths. They avoid boxes and headings, and pass behind the bars of networks.
+/// Routes the lines between the stops of highlighted paths. They avoid boxes and headings, and cross the bars of networks.
 final class PathLegs {
 
     /// Bounds the work for one view. Later lines get one plain bend.
@@ -24,9 +25,12 @@ final class PathLegs {
 
     private final ZoomedArrangement seen;
     private final double unit;
+    private final Function<Placed, List<Rect>> bars;
     private int budget = MOST_CROSSINGS;
 
-    PathLegs(ZoomedArrangement seen, View view) {
+    /// @param bars the parts of a network's bar, each of which starts with a name
+    PathLegs(ZoomedArrangement seen, View view, Function<Placed, List<Rect>> bars) {
+        this.bars = bars;
         this.seen = seen;
         unit = view.unit();
     }
@@ -53,7 +57,11 @@ final class PathLegs {
                     edges.add(box.bounds());
                     walls.add(title(box));
                 }
-                case NETWORK -> edges.addAll(List.of(box.bounds(), box.bounds().grown(-box.bounds().height() / 3)));
+                case NETWORK -> {
+                    Rect bar = box.bounds();
+                    edges.addAll(List.of(bar, bar.grown(-bar.height() / 3)));
+                    bars.apply(box).forEach(part -> walls.add(textOf(part, part.height())));
+                }
                 case ROOT, FENCE_STRIP -> {}
                 default -> walls.add(routes.outer(box).bounds());
             }
@@ -70,17 +78,21 @@ final class PathLegs {
     Rect title(Placed place) {
         Rect box = place.bounds();
         double first = seen.children(place).stream().mapToDouble(child -> child.bounds().y()).min().orElse(box.bottom());
-        return new Rect(box.x(), box.y(), Math.min(box.width() * 0.75, TITLE_WIDTH * unit), Math.min((first - box.y()) * 0.75, 24 * unit));
+        return textOf(box, Math.min((first - box.y()) * 0.75, 24 * unit));
     }
 
-    /// One door on each side, and further ones that face the other box.
+    private Rect textOf(Rect box, double height) {
+        return new Rect(box.x(), box.y(), Math.min(box.width() * 0.75, TITLE_WIDTH * unit), height);
+    }
+
+    /// Doors on each side, and further ones that face the other box.
     private List<Door> doors(Rect box, Rect other) {
         double porch = PORCH * unit;
         double inset = Math.min(INSET * unit, box.width() / 2);
         double y = box.centerY();
         List<Door> doors = new ArrayList<>(List.of(new Door(new Point(box.x(), y), new Point(box.x() - porch, y), 0),
                 new Door(new Point(box.right(), y), new Point(box.right() + porch, y), 0)));
-        DoubleStream.of(box.right(), other.right() - INSET * unit, other.right() + 2 * porch)
+        DoubleStream.of(box.x(), box.centerX(), box.right(), other.right() - INSET * unit, other.right() + 2 * porch)
                 .map(x -> Math.max(box.x() + inset, Math.min(x, box.right() - inset))).distinct().forEach(x -> {
                     doors.add(new Door(new Point(x, box.y()), new Point(x, box.y() - porch), 0));
                     doors.add(new Door(new Point(x, box.bottom()), new Point(x, box.bottom() + porch), 0));

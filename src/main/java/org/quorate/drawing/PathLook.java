@@ -42,7 +42,7 @@ final class PathLook {
         this.view = view;
         seen = scene.seen(view);
         siteLinks = links.stream().filter(link -> link.kind() == LinkKind.SITES).toList();
-        router = new PathLegs(seen, view);
+        router = new PathLegs(seen, view, bar -> bars.parts(bar, view));
     }
 
     List<Group> draw(List<PathTrace> traces, TextMeasure measure) {
@@ -50,7 +50,7 @@ final class PathLook {
         cuts.keySet().forEach(this::addCross);
         Rect all = scene.arrangement().bounds().grown(CROSS * view.unit());
         List<Group> groups = new ArrayList<>();
-        groups.add(new Group(BoxId.ROOT.part("paths"), "paths", Group.Layer.LINKS, all, List.copyOf(lines)));
+        groups.add(new Group(BoxId.ROOT.part("paths"), "paths", Group.Layer.LABELS, all, List.copyOf(lines)));
         groups.add(new Group(BoxId.ROOT.part("path stops"), "parts of the paths", Group.Layer.MARKS, all, List.copyOf(marks)));
         groups.addAll(new ReasonCards(view, measure, scene.arrangement().bounds(), obstacles()).draw(cuts));
         return groups;
@@ -123,7 +123,11 @@ final class PathLook {
     private Point addLine(List<Point> route, PathTrace trace) {
         Token ink = trace.status() == Route.Status.CUT ? Token.ERROR : Token.ACCENT;
         Shape.Dash dash = trace.status() == Route.Status.ASSUMED ? DASHED : Shape.Dash.SOLID;
-        Detours.parts(route).forEach(part -> lines.add(new Shape.Line(part.x(), part.y(), part.right(), part.bottom(), ink, LINE, dash, 0)));
+        Detours.parts(route).forEach(part -> {
+            // The dashes of overlapping lines coincide.
+            double phase = Math.abs(part.x() + part.y()) * view.zoom() % (DASHED.on() + DASHED.off());
+            lines.add(new Shape.Line(part.x(), part.y(), part.right(), part.bottom(), ink, LINE, dash, phase));
+        });
         // Fills the corners.
         route.forEach(corner -> lines.add(new Shape.Fill(at(corner).grown(LINE / 2 / view.zoom()), ink)));
         return route.getLast();

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Endpoint;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FaultTree;
 import org.quorate.analysis.Flow;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
@@ -17,6 +18,7 @@ import org.quorate.analysis.PathAssumption;
 import org.quorate.analysis.Route;
 import org.quorate.drawing.PathTrace;
 import org.quorate.model.Element;
+import org.quorate.model.Network;
 import org.quorate.text.Names;
 
 /// One row of Depends on: a flow, or several flows that are alike.
@@ -30,11 +32,23 @@ record FlowRow(String title, String ends, Route.Status status, List<String> cuts
 
     private static final int MOST_NAMES = 3;
 
+    /// These flows are no longer needed once the node at their destination is down.
+    private static final Set<Flow.Purpose> TO_NODES = Set.of(Flow.Purpose.MEMBERSHIP, Flow.Purpose.REMOTE_CONNECTION, Flow.Purpose.CLIENTS,
+            Flow.Purpose.REPLICATION, Flow.Purpose.LIVE_MIGRATION);
+
     private record Assessed(Route route, Route.State state, List<Part> parts) {
 
-        static Assessed of(Route route, Outage none) {
+        static Assessed of(Route route, Outage none, FaultTree tree) {
             Route.State state = route.state(none);
-            return new Assessed(route, state, state.status() == Route.Status.CUT ? state.cutBy() : route.singlePoints());
+            if (state.status() == Route.Status.CUT) {
+                return new Assessed(route, state, state.cutBy());
+            }
+            List<Part> parts = new ArrayList<>(route.singlePoints());
+            if (TO_NODES.contains(route.flow().purpose())) {
+                List<Part> node = route.paths().getFirst().to().endpoint().needs().stream().filter(part -> part.aspect() == Part.Aspect.WHOLE).toList();
+                parts.removeIf(part -> !node.stream().allMatch(tree.outage(part)::works));
+            }
+            return new Assessed(route, state, parts);
         }
 
         List<Object> subjectKey() {
@@ -49,7 +63,7 @@ record FlowRow(String title, String ends, Route.Status status, List<String> cuts
     /// Folds the flows that have one subject, then the subjects that have the same paths.
     static List<FlowRow> of(Element element, Facts facts) {
         Outage none = facts.faultTree().outage(Set.of(), Set.of());
-        Map<List<Object>, List<Assessed>> bySubject = new NeededFlows(facts).of(element).stream().map(route -> Assessed.of(route, none))
+        Map<List<Object>, List<Assessed>> bySubject = new NeededFlows(facts).of(element).stream().map(route -> Assessed.of(route, none, facts.faultTree()))
                 .collect(Collectors.groupingBy(Assessed::subjectKey, LinkedHashMap::new, Collectors.toList()));
         Map<List<List<Object>>, List<Assessed>> byPaths = new LinkedHashMap<>();
         for (List<Assessed> flows : bySubject.values()) {
@@ -84,11 +98,15 @@ record FlowRow(String title, String ends, Route.Status status, List<String> cuts
     /// A Corosync link is left out, because its ports and network are listed.
     private static List<String> names(List<Part> parts, Facts facts) {
         return parts.stream().filter(part -> part.aspect() != Part.Aspect.LINK)
-                .map(part -> facts.topology().find(part.element()).map(Element::name).orElse(part.element().value()) + part.suffix())
+                .map(part -> facts.topology().find(part.element()).map(FlowRow::name).orElse(part.element().value()) + part.suffix())
                 .distinct().toList();
     }
 
     private static String listed(Stream<String> names) {
         return Names.listed(names.distinct().toList(), MOST_NAMES);
+    }
+
+    private static String name(Element element) {
+        return element instanceof Network ? "network " + element.name() : element.name();
     }
 }

@@ -1,10 +1,13 @@
 package org.quorate.simulate.whatif.playback;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.lab.Unavailable;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
@@ -30,6 +33,8 @@ public final class Snapshot {
     private final long planned;
     private final List<Target> targets;
     private final Optional<Observed> observed;
+    private final Supplier<List<CutFlow>> cutFlows;
+    private final Map<String, Unavailable> unavailable = new HashMap<>();
 
     private Snapshot(Facts facts, List<Outcome> past, Outcome now, long millis, Optional<Observed> observed) {
         this.observed = observed;
