@@ -12,7 +12,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.drawing.Font.Weight;
 import org.quorate.layout.Box;
-import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.model.Element;
@@ -44,7 +43,7 @@ final class BarLook implements Look {
         if (placed.kind() == Box.Kind.PDU) {
             scene.topology().find(id, Pdu.class).ifPresent(pdu -> pdu(pdu, placed, pen));
         } else {
-            scene.topology().find(id, Network.class).ifPresent(network -> network(network, switches(id, placed.parent()), pen));
+            scene.topology().find(id, Network.class).ifPresent(network -> network(network, switches(placed), pen));
         }
     }
 
@@ -57,13 +56,8 @@ final class BarLook implements Look {
         };
     }
 
-    /// The switches of a network that stand in the site of a bar, or nobody knows where.
-    private List<Switch> switches(ElementId network, BoxId site) {
-        return directory.switches(network).stream().filter(unit -> unit.place().map(this::site).filter(place -> !place.equals(site)).isEmpty()).toList();
-    }
-
-    private BoxId site(ElementId place) {
-        return scene.arrangement().show(place).map(placed -> placed.kind() == Box.Kind.RACK ? placed.parent() : placed.id()).orElse(BoxId.ROOT);
+    private List<Switch> switches(Placed bar) {
+        return new NetworkBars(scene.arrangement()).switches(bar, scene.topology());
     }
 
     /// One bar, or one for each of its switches.
@@ -85,13 +79,13 @@ final class BarLook implements Look {
 
     /// The part of a bar that shows a switch, or else the whole bar.
     Rect bounds(Placed bar, ElementId device, View view) {
-        int index = switches(bar.id().element().orElseThrow(), bar.parent()).stream().map(Switch::id).toList().indexOf(device);
+        int index = switches(bar).stream().map(Switch::id).toList().indexOf(device);
         List<Rect> parts = parts(bar, view);
         return index >= 0 && index < parts.size() ? parts.get(index) : bar.bounds();
     }
 
     List<Rect> parts(Placed bar, View view) {
-        List<Switch> switches = switches(bar.id().element().orElseThrow(), bar.parent());
+        List<Switch> switches = switches(bar);
         Rect all = bar.bounds();
         int count = isSplit(switches, all.width(), view) ? switches.size() : 1;
         double pitch = (all.width() + SPLIT) / count;

@@ -1,6 +1,5 @@
 package org.quorate.drawing;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -25,7 +24,6 @@ import org.quorate.model.Port;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.Primitive;
 import org.quorate.model.Score;
-import org.quorate.model.Switch;
 import org.quorate.model.Tag;
 import org.quorate.model.TicketConstraint;
 import org.quorate.model.Topology;
@@ -38,7 +36,6 @@ final class Directory {
     private final Map<ElementId, Node> nodes = new HashMap<>();
     private final Map<ElementId, Primitive> makers = new HashMap<>();
     private final List<ElementId> rings;
-    private final Map<ElementId, List<Switch>> switches = new HashMap<>();
     private final Set<String> pinned = new HashSet<>();
     private final Set<String> confined = new HashSet<>();
     private final Map<String, Set<String>> tickets = new HashMap<>();
@@ -51,8 +48,6 @@ final class Directory {
             nodes.putIfAbsent(box(node), node);
         }
         topology.all(Primitive.class).forEach(primitive -> primitive.machine().ifPresent(machine -> makers.putIfAbsent(machine, primitive)));
-        topology.all(Switch.class).forEach(unit -> unit.networks().forEach(network ->
-                switches.computeIfAbsent(network, _ -> new ArrayList<>()).add(unit)));
         topology.all(LocationConstraint.class).forEach(this::note);
         topology.all(TicketConstraint.class).forEach(constraint -> constraint.resources().stream().flatMap(name -> facts.resources().meant(name).stream())
                 .forEach(resource -> tickets.computeIfAbsent(resource, _ -> new LinkedHashSet<>()).add(constraint.ticket())));
@@ -174,10 +169,6 @@ final class Directory {
     /// The element whose box shows a node.
     ElementId box(Node node) {
         return node.machine().filter(machine -> topology.find(machine, Machine.class).isPresent()).orElse(node.element());
-    }
-
-    List<Switch> switches(ElementId network) {
-        return switches.getOrDefault(network, List.of());
     }
 
     /// The feed behind a PDU, or the feed itself.

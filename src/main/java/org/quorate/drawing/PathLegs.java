@@ -94,8 +94,10 @@ final class PathLegs {
                 new Door(new Point(box.right(), y), new Point(box.right() + porch, y), 0)));
         DoubleStream.of(box.x(), box.centerX(), box.right(), other.right() - INSET * unit, other.right() + 2 * porch)
                 .map(x -> Math.max(box.x() + inset, Math.min(x, box.right() - inset))).distinct().forEach(x -> {
-                    doors.add(new Door(new Point(x, box.y()), new Point(x, box.y() - porch), 0));
-                    doors.add(new Door(new Point(x, box.bottom()), new Point(x, box.bottom() + porch), 0));
+                    // Names are at the left.
+                    double toll = (box.right() - x) / Math.max(1, box.width());
+                    doors.add(new Door(new Point(x, box.y()), new Point(x, box.y() - porch), toll));
+                    doors.add(new Door(new Point(x, box.bottom()), new Point(x, box.bottom() + porch), toll));
                 });
         return doors;
     }

@@ -1,6 +1,7 @@
 package org.quorate.drawing;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.model.Diagram.Point;
+import org.quorate.model.ElementId;
 
 /// Draws paths as thick lines through their stops. An assumed path is dashed. A cut path ends at a cross, with its reason nearby.
 final class PathLook {
@@ -34,6 +36,8 @@ final class PathLook {
     private final Set<Shape> lines = new LinkedHashSet<>();
     private final Set<Shape> marks = new LinkedHashSet<>();
     private final Map<Point, String> cuts = new LinkedHashMap<>();
+    /// Each failed part gets one reason.
+    private final Set<ElementId> explained = new HashSet<>();
 
     /// @param links the links that the view draws
     PathLook(Scene scene, BarLook bars, View view, List<Link> links) {
@@ -65,26 +69,29 @@ final class PathLook {
 
     private void add(PathTrace trace) {
         boolean isCut = trace.status() == Route.Status.CUT;
+        List<Point> line = new ArrayList<>();
         Rect last = null;
-        Point tip = null;
         for (PathTrace.Stop stop : trace.stops()) {
             Optional<Link> link = siteLinks.stream().filter(each -> each.id().equals(BoxId.of(stop.element()))).findFirst();
             Rect box = bounds(stop).orElse(null);
             if (link.isPresent() && last != null) {
                 List<Point> route = leaving(last, link.get().route());
-                addLeg(last, at(route.getFirst()), trace);
-                tip = addLine(isCut && stop.equals(trace.stops().getLast()) ? firstHalf(route) : route, trace);
-                last = at(tip);
-            } else if (box != null && (last == null || !box.overlaps(last))) {
-                tip = last == null ? new Point(box.centerX(), box.y()) : addLeg(last, box, trace);
-                last = box;
-                if (!isCut) {
-                    marks.add(new Shape.Frame(box.grown(view.unit()), Token.ACCENT, 2));
+                extend(line, last, at(route.getFirst()));
+                line.addAll(isCut && stop.equals(trace.stops().getLast()) ? firstHalf(route) : route);
+                last = at(line.getLast());
+            } else if (box != null) {
+                if (last != null && !box.overlaps(last)) {
+                    extend(line, last, box);
                 }
+                last = box;
             }
         }
-        if (isCut && tip != null) {
-            cuts.putIfAbsent(tip, trace.reason());
+        addLine(line, trace.status());
+        if (!isCut) {
+            trace.stops().forEach(stop -> bounds(stop).ifPresent(box -> marks.add(new Shape.Frame(box.grown(view.unit()), Token.ACCENT, 2))));
+        } else if (last != null) {
+            Point tip = line.isEmpty() ? new Point(last.centerX(), last.y()) : line.getLast();
+            cuts.putIfAbsent(tip, explained.add(trace.stops().getLast().element()) ? trace.reason() : "");
         }
     }
 
@@ -115,14 +122,21 @@ final class PathLook {
         return new Rect(point.x(), point.y(), 0, 0);
     }
 
-    private Point addLeg(Rect from, Rect to, PathTrace trace) {
-        return addLine(legs.computeIfAbsent(List.of(from, to), _ -> router.between(from, to)), trace);
+    /// Continues a line along the edge of the box that it has reached, and on to the next box.
+    private void extend(List<Point> line, Rect from, Rect to) {
+        List<Point> leg = legs.computeIfAbsent(List.of(from, to), _ -> router.between(from, to));
+        if (!line.isEmpty()) {
+            Point entry = line.getLast();
+            Point exit = leg.getFirst();
+            double edge = entry.y() <= from.y() || exit.y() <= from.y() ? from.y() : from.bottom();
+            line.addAll(List.of(new Point(entry.x(), edge), new Point(exit.x(), edge)));
+        }
+        line.addAll(leg);
     }
 
-    /// Returns the end of the line.
-    private Point addLine(List<Point> route, PathTrace trace) {
-        Token ink = trace.status() == Route.Status.CUT ? Token.ERROR : Token.ACCENT;
-        Shape.Dash dash = trace.status() == Route.Status.ASSUMED ? DASHED : Shape.Dash.SOLID;
+    private void addLine(List<Point> route, Route.Status status) {
+        Token ink = status == Route.Status.CUT ? Token.ERROR : Token.ACCENT;
+        Shape.Dash dash = status == Route.Status.ASSUMED ? DASHED : Shape.Dash.SOLID;
         Detours.parts(route).forEach(part -> {
             // The dashes of overlapping lines coincide.
             double phase = Math.abs(part.x() + part.y()) * view.zoom() % (DASHED.on() + DASHED.off());
@@ -130,7 +144,6 @@ final class PathLook {
         });
         // Fills the corners.
         route.forEach(corner -> lines.add(new Shape.Fill(at(corner).grown(LINE / 2 / view.zoom()), ink)));
-        return route.getLast();
     }
 
     private void addCross(Point tip) {

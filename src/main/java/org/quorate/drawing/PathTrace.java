@@ -69,11 +69,18 @@ public record PathTrace(List<Stop> stops, Route.Status status, String reason) {
             } else if (element != null && !(element instanceof Site || element instanceof Rack)) {
                 stops.add(new Stop(part.element(), Optional.empty(), Optional.empty()));
             }
-            if (cutBy.contains(part)) {
+            if (endsAt(part, cutBy, facts)) {
                 break;
             }
         }
         return stops.stream().distinct().toList();
+    }
+
+    /// A port whose switch is not known is cut by the last switch of its network.
+    private static boolean endsAt(Part part, List<Part> cutBy, Facts facts) {
+        return cutBy.contains(part) || (part.aspect() == Part.Aspect.SWITCHES && cutBy.stream()
+                .flatMap(cause -> facts.topology().find(cause.element(), Switch.class).stream())
+                .anyMatch(device -> device.networks().contains(part.element())));
     }
 
     /// A chain can list site links after the switches beyond them. This moves them before the first such switch.

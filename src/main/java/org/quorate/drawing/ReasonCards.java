@@ -12,17 +12,17 @@ import org.quorate.model.Diagram.Point;
 /// Writes the reasons of cut paths into the free space that is nearest to each cut.
 final class ReasonCards {
 
-    /// The consequences panel lists all reasons.
+    /// The consequences panel lists further reasons.
     private static final int MOST_CARDS = 3;
 
     /// Lengths in pixels.
     private static final double WIDTH = 220;
     private static final double INDENT = 26;
     private static final double GAP = 8;
-    private static final double STEP = 16;
+    private static final double STEP = 20;
 
     /// How many steps from its cut a card can be.
-    private static final int REACH = 24;
+    private static final int REACH = 32;
 
     private final View view;
     private final TextMeasure measure;

@@ -19,7 +19,7 @@ public record Standing(State state, String words, String brief, String least) {
     boolean tellsTheSame(Standing before) {
         return switch (state) {
             case DEAD -> before.state == State.DEAD || before.state == State.LOST;
-            case FENCED, UNFENCEABLE, BLOCKED, LOST -> before.state == state;
+            case FENCED, UNFENCEABLE, BLOCKED, LOST, UNAVAILABLE -> before.state == state;
             case UNQUORATE, CUT_OFF, RESTING, STARTING, RECOVERED, MOVED -> before.equals(this);
         };
     }
@@ -46,6 +46,8 @@ public record Standing(State state, String words, String brief, String least) {
         MOVED(Icon.MOVED, Token.WARNING, Token.WARNING_SOFT),
         /// it may still run on a node that cannot be fenced, and so nowhere else
         BLOCKED(Icon.REFUSED, Token.ERROR, Token.ERROR_SOFT),
+        /// it runs, but without its storage or its clients
+        UNAVAILABLE(Icon.FAILED, Token.ERROR, Token.ERROR_SOFT),
         /// it runs nowhere
         LOST(Icon.STOPPED, Token.ERROR, Token.ERROR_SOFT);
 
@@ -75,7 +77,7 @@ public record Standing(State state, String words, String brief, String least) {
         boolean isOut() {
             return switch (this) {
                 case DEAD, FENCED, UNFENCEABLE, MOVED -> true;
-                case UNQUORATE, CUT_OFF, RESTING, STARTING, RECOVERED, BLOCKED, LOST -> false;
+                case UNQUORATE, CUT_OFF, RESTING, STARTING, RECOVERED, BLOCKED, LOST, UNAVAILABLE -> false;
             };
         }
     }

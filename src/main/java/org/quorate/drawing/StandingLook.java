@@ -55,7 +55,7 @@ final class StandingLook {
             case STARTING, RECOVERED -> pen.brackets(Token.RECOVER, Math.min(14, pen.height() / 2), 3);
             case UNQUORATE -> pen.fill(0, 0, pen.width(), pen.px(6), Token.ERROR);
             case CUT_OFF, RESTING -> pen.strongFrame(Token.WARNING);
-            case BLOCKED, LOST -> pen.strongFrame(Token.ERROR);
+            case BLOCKED, LOST, UNAVAILABLE -> pen.strongFrame(Token.ERROR);
         }
         return new Group(group.id(), group.name() + ", " + now.words(), group.layer(), group.bounds(), pen.shapes());
     }
@@ -72,7 +72,7 @@ final class StandingLook {
     }
 
     private static Shape grounded(Shape shape, Rect box, Standing.State state) {
-        boolean gone = state == Standing.State.BLOCKED || state == Standing.State.LOST;
+        boolean gone = state == Standing.State.BLOCKED || state == Standing.State.LOST || state == Standing.State.UNAVAILABLE;
         return gone && shape instanceof Shape.Fill(Rect rect, Ink _) && rect.equals(box) ? new Shape.Fill(rect, Token.ERROR_SOFT) : shape;
     }
 

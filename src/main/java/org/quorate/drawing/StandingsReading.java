@@ -20,8 +20,11 @@ import org.quorate.layout.Arrangement;
 import org.quorate.layout.Box;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
+import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.Network;
 import org.quorate.model.Pdu;
+import org.quorate.model.Switch;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
@@ -72,7 +75,9 @@ public final class StandingsReading {
                 .forEach(fate -> reading.instance(snapshot, new Snapshot.Run(fate, Progress.SETTLED, Optional.empty(), List.of()), true));
         Set<BoxId> dark = now.dead().stream().map(Death::part).filter(part -> part.aspect() == Part.Aspect.CONTROLLER)
                 .flatMap(part -> arrangement.show(part.element()).stream()).map(Placed::id).collect(Collectors.toSet());
-        return new Standings(reading.states, reading.arrivals, reading.moves, dark);
+        List<PathTrace> cuts = snapshot.cutFlows().stream()
+                .flatMap(cut -> PathTrace.of(cut.route(), cut.state(), cut.reason(), snapshot.facts()).stream()).toList();
+        return new Standings(reading.states, reading.arrivals, reading.moves, dark, cuts);
     }
 
     /// Minutes and seconds: `1:05`.
@@ -97,13 +102,33 @@ public final class StandingsReading {
         for (Death death : now.dead()) {
             boolean whole = death.part().aspect() == Part.Aspect.WHOLE;
             boolean told = arrangement.show(death.part().element()).filter(placed -> states.containsKey(placed.id())).isPresent();
-            if (whole && !told) {
+            Element element = facts.topology().find(death.part().element()).orElse(null);
+            if (whole && (element instanceof Switch || element instanceof Network)) {
+                deadBars(element, now.after().outage(facts));
+            } else if (whole && !told) {
                 put(death.part().element(), new Standing(State.DEAD, death.cause().map(cause -> lost(death.part(), cause)).orElse("failed")));
             } else if (!whole && death.cause().isEmpty()) {
                 arrangement.show(death.part().element()).filter(placed -> !states.containsKey(placed.id()))
                         .ifPresent(placed -> states.put(placed.id(), new Standing(State.UNQUORATE, death.part().aspect().word() + " failed")));
             }
         }
+    }
+
+    /// A network has a bar in each site. A switch shares the bars of its networks with the other switches of its site.
+    private void deadBars(Element element, Outage outage) {
+        NetworkBars bars = new NetworkBars(arrangement);
+        if (!(element instanceof Switch device)) {
+            bars.all(element.id()).forEach(bar -> states.put(bar.id(), new Standing(State.DEAD, "failed")));
+            return;
+        }
+        device.networks().stream().flatMap(bars::all).forEach(bar -> {
+            List<Switch> all = bars.switches(bar, facts.topology());
+            List<String> down = all.stream().filter(each -> !outage.works(each.id())).map(Switch::name).toList();
+            if (!down.isEmpty()) {
+                State state = down.size() == all.size() ? State.DEAD : State.CUT_OFF;
+                states.putIfAbsent(bar.id(), new Standing(state, Names.first(down, 2) + " down", "switch down"));
+            }
+        });
     }
 
     private String lost(Part part, Part cause) {
@@ -184,14 +209,18 @@ public final class StandingsReading {
         Optional<String> at = run.node();
         Optional<String> first = boxes.start(fate);
         boolean stopped = run.progress() == Progress.SETTLED && at.isEmpty() && fate.turn() != Turn.ENDED;
-        if (stopped && box(fate).isEmpty()) {
+        boolean isUnavailable = snapshot.unavailable(run).isPresent();
+        if ((stopped || isUnavailable) && box(fate).isEmpty()) {
             boxes.of(fate).flatMap(arrangement::visible).filter(around -> around.kind() == Box.Kind.VM)
                     .filter(vm -> Stream.ofNullable(states.get(vm.id())).allMatch(state -> state.state() == State.RECOVERED))
-                    .ifPresent(vm -> states.put(vm.id(), new Standing(State.LOST, fate.instance() + " stopped")));
+                    .ifPresent(vm -> states.put(vm.id(), stopped ? new Standing(State.LOST, fate.instance() + " stopped")
+                            : new Standing(State.UNAVAILABLE, fate.instance() + " unavailable", "down")));
         }
         box(fate).ifPresent(box -> {
             if (stopped) {
                 states.put(box.id(), fate.turn() == Turn.BLOCKED ? new Standing(State.BLOCKED, "blocked") : new Standing(State.LOST, "stopped"));
+            } else if (isUnavailable) {
+                states.put(box.id(), new Standing(State.UNAVAILABLE, "unavailable", "down"));
             } else if (at.isPresent() && !at.equals(boxes.origin(fate)) && !boxes.isOn(box.id(), at.get())) {
                 arrive(fate.instance(), box, first, at.get(), starts);
             } else if (at.isPresent() && machine(at.get()).filter(machine -> gone.containsKey(machine.id())).isPresent()) {

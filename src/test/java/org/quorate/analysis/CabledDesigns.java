@@ -5,9 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.Play;
+import org.quorate.simulate.whatif.playback.Snapshot;
 
 /// Reads the designs in `src/test/resources/paths`.
 public final class CabledDesigns {
@@ -27,5 +32,12 @@ public final class CabledDesigns {
         } catch (IOException | UnusableFileException failed) {
             throw new AssertionError(failed);
         }
+    }
+
+    /// Returns the stable state after some events, one after the other.
+    public static Snapshot after(Design design, String... events) {
+        Play play = Play.on(design);
+        List<Outcome> outcomes = Stream.of(events).map(event -> play.then(event)).toList();
+        return Snapshot.of(Facts.of(design.topology()), outcomes, outcomes.getLast().settled());
     }
 }

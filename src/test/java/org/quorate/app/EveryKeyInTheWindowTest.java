@@ -109,6 +109,11 @@ class EveryKeyInTheWindowTest {
         }
         select(window);
         window.actions().run(Command.INSERT_SITE);
+        // An uplink or mirror can change only if there are two other objects.
+        for (Command command : List.of(Command.INSERT_SWITCH, Command.INSERT_STORAGE)) {
+            select(window);
+            window.actions().run(command);
+        }
         window.actions().run(Command.INSERT_SERVICE);
         connect(window, "site1", "site2");
         for (Command command : List.of(Command.COLOCATE_SELECTED, Command.ORDER_SELECTED)) {

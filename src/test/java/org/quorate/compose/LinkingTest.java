@@ -113,11 +113,11 @@ class LinkingTest {
     }
 
     @Test
-    void sites_are_linked_once() {
+    void sites_can_have_several_links() {
         Design two = Room.designs().site("annex").design();
         Design linked = best(two, link(two, "hall", "annex"));
         assertThat(linked.topology().all(SiteLink.class)).hasSize(1);
-        assertThat(link(linked, "annex", "hall")).isEqualTo(Verdict.refused("annex and hall are already connected"));
+        assertThat(best(linked, link(linked, "hall", "annex")).topology().all(SiteLink.class).map(SiteLink::name).distinct()).hasSize(2);
     }
 
     @ParameterizedTest

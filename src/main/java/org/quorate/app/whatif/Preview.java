@@ -28,7 +28,7 @@ record Preview(String sentence, Arrangement arrangement, Optional<Standings> sta
         all.add(next);
         boolean returns = next.events().stream().allMatch(Event.Return.class::isInstance);
         return new Preview(words(next), arrangement,
-                returns ? Optional.empty() : Optional.of(StandingsReading.at(arrangement, Snapshot.of(facts, all, next.settled()))));
+                returns ? Optional.empty() : Optional.of(StandingsReading.at(arrangement, Snapshot.of(facts, all, next.settled(), List::of))));
     }
 
     private static String words(Outcome outcome) {
@@ -42,7 +42,12 @@ record Preview(String sentence, Arrangement arrangement, Optional<Standings> sta
         if (stuck > 0) {
             parts.add(Count.of(stuck, "node") + " cannot be fenced");
         }
-        parts.add(lost == 0 ? "no resource stays stopped" : Count.of(lost, "resource stays", "resources stay") + " stopped");
+        if (!outcome.unavailable().isEmpty()) {
+            parts.add(Count.of(outcome.unavailable().size(), "resource") + " unavailable");
+        }
+        if (lost > 0 || outcome.unavailable().isEmpty()) {
+            parts.add(lost == 0 ? "no resource stays stopped" : Count.of(lost, "resource stays", "resources stay") + " stopped");
+        }
         return String.join(", ", parts);
     }
 }

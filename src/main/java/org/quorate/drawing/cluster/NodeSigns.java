@@ -29,14 +29,14 @@ final class NodeSigns {
     }
 
     static Token ink(NodeActivity activity) {
-        return activity.isFailed() ? Token.ERROR : Token.WARNING;
+        return activity.isFailed() || activity == NodeActivity.SERVICE_DOWN ? Token.ERROR : Token.WARNING;
     }
 
     static Icon icon(NodeActivity activity) {
         return switch (activity) {
             case NORMAL -> Icon.OK;
             case STANDBY, MAINTENANCE -> Icon.PAUSED;
-            case DOWN, UNREACHABLE -> Icon.FAILED;
+            case DOWN, UNREACHABLE, SERVICE_DOWN -> Icon.FAILED;
             case FENCING, FENCED -> Icon.FENCED;
             case NOT_FENCED -> Icon.REFUSED;
             case WAITING -> Icon.STOPPED;

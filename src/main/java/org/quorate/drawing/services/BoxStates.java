@@ -80,14 +80,15 @@ final class BoxStates {
         return byPrimitive.getOrDefault(name, List.of());
     }
 
-    /// A group is represented by its first member that is affected and recovers, or else by its first member.
+    /// A group is represented by a member that is unavailable, by one that is affected and recovers, or else by its first member.
     private List<Instance> instances(Resource resource) {
         if (resource instanceof Bundle bundle) {
             return IntStream.range(0, bundle.replicas()).mapToObj(replica -> replica(bundle, replica)).flatMap(Optional::stream).toList();
         }
         List<List<Instance>> members = facts.resources().primitives(resource).map(member -> ofPrimitive(member.name())).toList();
-        return members.reversed().stream()
-                .filter(member -> member.stream().anyMatch(each -> !each.isUndisturbed() && each.phase() != Phase.STOPPED)).findFirst()
+        return members.stream().filter(member -> member.stream().anyMatch(each -> each.phase() == Phase.UNAVAILABLE)).findFirst()
+                .or(() -> members.reversed().stream()
+                        .filter(member -> member.stream().anyMatch(each -> !each.isUndisturbed() && each.phase() != Phase.STOPPED)).findFirst())
                 .or(() -> members.stream().filter(member -> member.stream().anyMatch(each -> each.node().isPresent())).findFirst())
                 .or(() -> members.stream().findFirst()).orElse(List.of());
     }
@@ -124,6 +125,7 @@ final class BoxStates {
             case RESTARTED -> new Chip("restarted on " + node, node, changed, instance.node());
             case STARTING -> new Chip("starting on " + node, "starting", changed, instance.node());
             case DOWN -> new Chip("down on " + before, "down", Tone.FAILED, Optional.empty());
+            case UNAVAILABLE -> new Chip("unavailable on " + node, "unavailable", Tone.FAILED, instance.node());
             case BLOCKED -> new Chip("blocked on " + before, "blocked", Tone.FAILED, Optional.empty());
             case STOPPED -> new Chip(before + " down", "1 down", Tone.FAILED, Optional.empty());
         };
@@ -136,7 +138,7 @@ final class BoxStates {
             return phases.entrySet().stream().map(each -> Chip.of(each.getValue() + " " + each.getKey().word(), switch (each.getKey()) {
                 case RUNNING -> Tone.RUNNING;
                 case MOVED, RESTARTED, STARTING -> Tone.CHANGED;
-                case DOWN, BLOCKED, STOPPED -> Tone.FAILED;
+                case DOWN, BLOCKED, STOPPED, UNAVAILABLE -> Tone.FAILED;
             })).toList();
         }
         Map<String, Long> nodes =

@@ -21,7 +21,7 @@ record Instance(Optional<String> before, Optional<String> node, Phase phase, boo
     /// Describes the progress of an instance, in the words of a fold's chips.
     enum Phase {
         RUNNING("running"), MOVED("moved"), RESTARTED("restarted"), STARTING("restarting"), DOWN("down"), BLOCKED("blocked"),
-        STOPPED("stopped");
+        STOPPED("stopped"), UNAVAILABLE("unavailable");
 
         private final String word;
 
@@ -59,8 +59,9 @@ record Instance(Optional<String> before, Optional<String> node, Phase phase, boo
             boolean settled = run.progress() == Snapshot.Progress.SETTLED;
             boolean starting = run.progress() == Snapshot.Progress.STARTING;
             Optional<String> node = run.node();
-            instances.put(fate.instance(), new Instance(before, node, phase(run, before, node), run.isPromoted(),
-                    now.downtime(fate).filter(_ -> settled || starting).map(Downtime::seconds)));
+            Phase phase = snapshot.unavailable(run).isPresent() ? Phase.UNAVAILABLE : phase(run, before, node);
+            instances.put(fate.instance(), new Instance(before, node, phase, run.isPromoted(),
+                    now.downtime(fate).filter(_ -> (settled || starting) && phase != Phase.UNAVAILABLE).map(Downtime::seconds)));
         }
         return instances;
     }

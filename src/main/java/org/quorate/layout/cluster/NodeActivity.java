@@ -4,6 +4,8 @@ package org.quorate.layout.cluster;
 public enum NodeActivity {
     NORMAL(""), STANDBY("Standby"), MAINTENANCE("Maintenance"), DOWN("Down"), UNREACHABLE("Unreachable"), FENCING("Fencing"),
     FENCED("Fenced"), NOT_FENCED("Not fenced"), WAITING("Waiting"), STARTING("Starting"), ARRIVED("Moved here"),
+    /// the node works, but a service on it has lost its storage or its clients
+    SERVICE_DOWN("Service down"),
     /// the outline at the member that held the connection before
     LEFT("Was here");
 

@@ -2,6 +2,7 @@ package org.quorate.layout.cluster;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,12 +29,14 @@ public final class ShownNodes {
     private final Outage outage;
     private final Map<String, Snapshot.Run> runs = new HashMap<>();
     private final Map<String, NodeActivity> fencing = new HashMap<>();
+    private final Set<String> withUnavailableService = new HashSet<>();
 
     private ShownNodes(Snapshot step) {
         this.step = step;
         ClusterCondition after = step.outcome().after();
         outage = after.outage(step.facts());
         step.runs().forEach(run -> runs.put(run.fate().instance(), run));
+        runs.values().forEach(run -> step.unavailable(run).ifPresent(each -> withUnavailableService.add(each.node())));
         step.past().stream().flatMap(outcome -> outcome.fenced().stream())
                 .filter(each -> after.down().contains(each.node()) || after.stuck().contains(each.node()))
                 .forEach(each -> fencing.put(each.node(), result(each)));
@@ -134,6 +137,9 @@ public final class ShownNodes {
     }
 
     private NodeActivity resting(Node node) {
+        if (withUnavailableService.contains(node.name())) {
+            return NodeActivity.SERVICE_DOWN;
+        }
         ClusterCondition after = step.outcome().after();
         return after.maintenance().contains(node.name()) ? NodeActivity.MAINTENANCE
                 : after.standby().contains(node.name()) ? NodeActivity.STANDBY : configured(step.facts(), node);

@@ -9,11 +9,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.quorate.analysis.CabledDesigns;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.layout.cluster.ClusterChoices;
 import org.quorate.layout.cluster.NodeActivity;
 import org.quorate.layout.cluster.NodeBox;
+import org.quorate.layout.cluster.ShownNode;
+import org.quorate.layout.cluster.ShownNodes;
 import org.quorate.model.Element;
 import org.quorate.model.Host;
 import org.quorate.model.Rack;
@@ -76,5 +79,11 @@ class ClusterWhatIfTest {
     @Test
     void aFailedSwitchBreaksOnlyItsLink() {
         assertThat(failing(Switch.class, "sw-2").getLast().links()).extracting(link -> link.broken().size()).containsExactly(0, 3);
+    }
+
+    @Test
+    void theNodeOfAnUnreachableServiceIsMarked() {
+        assertThat(ShownNodes.at(CabledDesigns.after(CabledDesigns.design("client-switch"), "sw-public"))).map(ShownNode::activity)
+                .containsExactly(NodeActivity.SERVICE_DOWN, NodeActivity.NORMAL, NodeActivity.NORMAL);
     }
 }

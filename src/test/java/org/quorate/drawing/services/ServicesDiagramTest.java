@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.analysis.CabledDesigns;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.drawing.services.BoxState.Condition;
@@ -174,5 +175,13 @@ class ServicesDiagramTest {
         Chip up = new Chip("node2", "node2", Tone.RUNNING, Optional.of("node2"));
         assertThat(BoxLook.others(down, List.of(up, up))).extracting(Chip::brief, Chip::tone).containsExactly("2 up", Tone.RUNNING);
         assertThat(BoxLook.others(down, List.of(down)).text()).isEqualTo("+1");
+    }
+
+    @Test
+    void anUnreachableServiceIsDown() {
+        Snapshot step = CabledDesigns.after(CabledDesigns.design("client-switch"), "sw-public");
+        ServicesDiagram diagram = DiagramLaws.whole(step.facts()).at(step);
+
+        assertThat(chips(diagram, step.facts().resources().find("shop").orElseThrow().id().value())).containsExactly("unavailable on n1");
     }
 }

@@ -46,7 +46,7 @@ record FlowRow(String title, String ends, Route.Status status, List<String> cuts
             List<Part> parts = new ArrayList<>(route.singlePoints());
             if (TO_NODES.contains(route.flow().purpose())) {
                 List<Part> node = route.paths().getFirst().to().endpoint().needs().stream().filter(part -> part.aspect() == Part.Aspect.WHOLE).toList();
-                parts.removeIf(part -> !node.stream().allMatch(tree.outage(part)::works));
+                parts.removeIf(part -> !node.stream().allMatch(tree.outage(List.of(part))::works));
             }
             return new Assessed(route, state, parts);
         }
@@ -75,13 +75,18 @@ record FlowRow(String title, String ends, Route.Status status, List<String> cuts
     private static FlowRow folded(List<Assessed> all, Facts facts) {
         List<Flow> flows = all.stream().map(each -> each.route().flow()).toList();
         Map<Boolean, List<Part>> parts = all.stream().flatMap(each -> each.parts().stream()).distinct()
-                .collect(Collectors.partitioningBy(part -> all.stream().allMatch(each -> each.parts().contains(part))));
+                .collect(Collectors.partitioningBy(part -> cutsEvery(part, all, facts)));
         List<String> cutsAll = names(parts.getOrDefault(true, List.of()), facts);
         List<String> cutsSome = names(parts.getOrDefault(false, List.of()), facts);
         String title = flows.getFirst().purpose().label() + ": " + listed(flows.stream().map(Flow::subject));
         String ends = listed(flows.stream().map(flow -> flow.source().name())) + " → " + listed(flows.stream().map(FlowRow::destination));
         List<PathTrace> traces = all.stream().flatMap(each -> PathTrace.of(each.route(), each.state(), "", facts).stream()).distinct().toList();
         return new FlowRow(title, ends, all.getFirst().state().status(), cutsAll, cutsSome, assumptionsOf(all), traces);
+    }
+
+    private static boolean cutsEvery(Part part, List<Assessed> all, Facts facts) {
+        Outage outage = facts.faultTree().outage(List.of(part));
+        return all.stream().noneMatch(each -> each.route().isOpen(outage));
     }
 
     private static List<String> assumptionsOf(List<Assessed> all) {
@@ -103,7 +108,7 @@ record FlowRow(String title, String ends, Route.Status status, List<String> cuts
     }
 
     private static String listed(Stream<String> names) {
-        return Names.listed(names.distinct().toList(), MOST_NAMES);
+        return Names.listed(names.distinct().sorted().toList(), MOST_NAMES);
     }
 
     private static String name(Element element) {

@@ -1,7 +1,9 @@
 package org.quorate.app.whatif.consequences;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
 import org.quorate.app.whatif.consequences.Row.Sign;
@@ -9,7 +11,9 @@ import org.quorate.app.whatif.consequences.Row.Verdict;
 import org.quorate.app.whatif.play.ImpactSummary;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.playback.Snapshot;
+import org.quorate.simulate.whatif.reach.CutFlow;
 import org.quorate.simulate.whatif.state.Warning;
+import org.quorate.text.Count;
 
 /// What follows, at the moment that is looked at, row by row.
 ///
@@ -19,12 +23,15 @@ import org.quorate.simulate.whatif.state.Warning;
 /// @param unfolded   whether what stays where it is is listed
 record Consequences(Snapshot snapshot, Optional<ImpactSummary> summary, Optional<Verdict> opinion, Optional<Row.Prevention> prevention, boolean unfolded) {
 
+    private static final int MOST_REASONS = 5;
+
     List<Row> rows() {
         Facts facts = snapshot.facts();
         Outcome outcome = snapshot.outcome();
         List<Row> rows = new ArrayList<>();
         summary.ifPresent(known -> rows.add(Conclusion.of(known, snapshot)));
         Casualties.of(facts, outcome.dead()).ifPresent(rows::add);
+        cutFlows().ifPresent(rows::add);
         rows.addAll(Ballots.of(snapshot));
         rows.addAll(Fences.of(snapshot));
         if (snapshot.isCounted() && snapshot.targets().isEmpty()) {
@@ -36,6 +43,18 @@ record Consequences(Snapshot snapshot, Optional<ImpactSummary> summary, Optional
         prevention.ifPresent(rows::add);
         rows.addAll(Runs.of(facts, snapshot, unfolded));
         return rows;
+    }
+
+    /// One reason for each purpose and failed part.
+    private Optional<Verdict> cutFlows() {
+        List<CutFlow> all = snapshot.cutFlows();
+        Map<List<Object>, String> reasons = new LinkedHashMap<>();
+        all.forEach(cut -> reasons.putIfAbsent(List.of(cut.route().flow().purpose(), cut.state()), cut.reason()));
+        List<String> lines = new ArrayList<>(reasons.values().stream().limit(MOST_REASONS).toList());
+        if (all.size() > lines.size()) {
+            lines.add("and " + Count.of(all.size() - lines.size(), "more flow"));
+        }
+        return all.isEmpty() ? Optional.empty() : Optional.of(new Verdict(Sign.DEAD, Count.of(all.size(), "flow is", "flows are") + " cut", lines));
     }
 
     private static Verdict verdict(Warning warning) {

@@ -46,13 +46,17 @@ final class Runs {
 
     private List<Row> rows(boolean unfolded) {
         Set<String> devices = facts.topology().fenceDevices().map(Primitive::name).collect(Collectors.toSet());
-        List<Run> runs = snapshot.runs().stream().filter(run -> run.fate().isListed() && !devices.contains(run.fate().resource())).toList();
+        List<Run> listed = snapshot.runs().stream().filter(run -> run.fate().isListed() && !devices.contains(run.fate().resource())).toList();
+        List<Run> runs = listed.stream().filter(run -> snapshot.unavailable(run).isEmpty()).toList();
         List<Run> changing = runs.stream().filter(run -> run.fate().turn() != Turn.KEPT).sorted(Comparator.comparing(Runs::rank)).toList();
         List<Run> staying = runs.stream().filter(run -> run.fate().turn() == Turn.KEPT && origin(run.fate()).isEmpty()).toList();
         List<Row> rows = new ArrayList<>();
-        if (!runs.isEmpty()) {
+        if (!listed.isEmpty()) {
             rows.add(new Row.Heading("Resource placement", snapshot.isSettled() ? "before → after" : "before → at " + StandingsReading.clock(snapshot.since() + snapshot.millis())));
         }
+        listed.forEach(run -> snapshot.unavailable(run).ifPresent(down ->
+                rows.add(row(run.fate(), run.fate().from().orElse(NOWHERE), down.node(), Sign.DEAD, "unavailable",
+                        down.origin().equals(down.resource()) ? down.kind().text(1) : "runs, but needs " + down.origin()))));
         changing.forEach(run -> rows.add(instance(run)));
         runs.stream().map(Run::fate).filter(fate -> fate.turn() == Turn.KEPT).forEach(fate -> origin(fate)
                 .ifPresent(from -> rows.add(row(fate, from, fate.to().orElse(NOWHERE), Sign.MOVED, "moved earlier", "moved by an earlier event"))));

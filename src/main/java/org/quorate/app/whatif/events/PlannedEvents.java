@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
@@ -17,6 +18,8 @@ import org.quorate.layout.BoxId;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Resource;
+import org.quorate.model.SiteLink;
+import org.quorate.model.Switch;
 import org.quorate.model.TicketConstraint;
 import org.quorate.model.VirtualMachine;
 import org.quorate.simulate.schedule.Assignment;
@@ -51,6 +54,11 @@ final class PlannedEvents {
         nodes(all, "Clean shutdown", node -> node.isClusterNode() && states.isUp(node), node -> new Event.Shutdown(Part.of(node.element())));
         several(all, "Fail cloud API", facts.faultTree().cloudApis().stream().filter(api -> !states.hasFailed(api))
                 .map(api -> (EventChoice) new Play(words.of(api), new Event.Fail(api))).toList());
+        several(all, "Fail switch", failures(facts.topology().all(Switch.class)));
+        several(all, "Fail site link", failures(facts.topology().all(SiteLink.class)));
+        AddressEvents addresses = new AddressEvents(facts, condition);
+        several(all, "Make address unreachable", addresses.losses());
+        several(all, "Make address reachable", addresses.returns(_ -> true));
         several(all, "Restore", returning());
         replication(all, _ -> true);
         several(all, "Ticket", tickets());
@@ -63,6 +71,12 @@ final class PlannedEvents {
 
     private void nodes(List<EventChoice> all, String text, Predicate<Node> fits, Function<Node, Event> event) {
         several(all, text, facts.nodes().all().stream().filter(fits).map(node -> (EventChoice) new Play(node.name(), event.apply(node))).toList());
+    }
+
+    /// for objects that have no box to click
+    private List<EventChoice> failures(Stream<? extends Element> objects) {
+        return objects.filter(each -> !states.hasFailed(Part.of(each.id())))
+                .<EventChoice>map(each -> new Play(each.name(), new Event.Fail(Part.of(each.id())))).toList();
     }
 
     private static void several(List<EventChoice> all, String text, List<EventChoice> choices) {
@@ -141,6 +155,7 @@ final class PlannedEvents {
         if (parts.contains(whole) && !states.hasFailed(whole)) {
             all.add(new Play("Fail", new Event.Fail(whole)));
         }
+        several(all, "Fail switch", failures(facts.topology().all(Switch.class).filter(each -> each.networks().contains(element))));
         several(all, "Fail component", parts.stream().filter(part -> !part.equals(whole) && !states.hasFailed(part))
                 .map(part -> (EventChoice) new Play(name(part), new Event.Fail(part))).toList());
         if (parts.contains(whole) && facts.topology().find(element).filter(PlannedEvents::canCrash).isPresent() && !states.hasFailed(whole)) {
@@ -178,6 +193,9 @@ final class PlannedEvents {
             all.add(new Play("Clean shutdown", new Event.Shutdown(Part.of(node.element()))));
             apart(all, node);
         }
+        AddressEvents addresses = new AddressEvents(facts, condition);
+        several(all, "Make address unreachable", addresses.losses(node));
+        several(all, "Make address reachable", addresses.returns(node.name()::equals));
         if (states.canReturn(node)) {
             all.add(new Play("Start " + node.name(), new Event.Return(Part.of(node.element()))));
         }

@@ -18,6 +18,7 @@ import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.playback.Snapshot;
+import org.quorate.simulate.whatif.reach.CutFlow;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
 
@@ -35,6 +36,7 @@ public final class Playthrough {
     private Optional<ClusterCondition> condition = Optional.empty();
     private List<Gap> gaps = List.of();
     private List<ImpactSummary> summaries = List.of();
+    private List<List<CutFlow>> cutFlows = List.of();
     private Optional<Rolling> rolling = Optional.empty();
     private int now;
     private Optional<TimelineStep.Kind> covered = Optional.empty();
@@ -162,7 +164,8 @@ public final class Playthrough {
             return Optional.empty();
         }
         Moment moment = moments.get(now);
-        return Optional.of(Snapshot.of(session.facts(), outcomes.subList(0, moment.outcome() + 1), moment.step().typical()));
+        List<CutFlow> cut = covered.isPresent() ? List.of() : cutFlows.get(moment.outcome());
+        return Optional.of(Snapshot.of(session.facts(), outcomes.subList(0, moment.outcome() + 1), moment.step().typical(), () -> cut));
     }
 
     /// Of the outcome that is looked at; empty while a part of it is covered, or when it has no events.
@@ -222,6 +225,7 @@ public final class Playthrough {
             condition = Optional.of(played.after());
             gaps = played.gaps();
             summaries = played.summaries();
+            cutFlows = played.cutFlows();
             moments = Moment.of(outcomes);
             then.run();
         });
@@ -231,12 +235,14 @@ public final class Playthrough {
         return (int) moments.stream().takeWhile(moment -> moment.outcome() < outcomes.size() - 1).count();
     }
 
-    private record Played(List<Outcome> outcomes, ClusterCondition after, List<Gap> gaps, List<ImpactSummary> summaries) {
+    private record Played(List<Outcome> outcomes, ClusterCondition after, List<Gap> gaps, List<ImpactSummary> summaries,
+                          List<List<CutFlow>> cutFlows) {
 
         static Played of(WhatIf engine, List<List<Event>> instants) {
             List<Outcome> outcomes = engine.play(instants);
             return new Played(outcomes, outcomes.isEmpty() ? engine.running() : outcomes.getLast().after(), engine.gaps(outcomes),
-                    IntStream.range(0, outcomes.size()).mapToObj(i -> ImpactSummary.of(engine, outcomes.subList(0, i), outcomes.get(i))).toList());
+                    IntStream.range(0, outcomes.size()).mapToObj(i -> ImpactSummary.of(engine, outcomes.subList(0, i), outcomes.get(i))).toList(),
+                    outcomes.stream().map(outcome -> outcome.cutFlows(engine.facts())).toList());
         }
     }
 

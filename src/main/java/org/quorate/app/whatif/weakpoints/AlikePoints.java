@@ -25,11 +25,12 @@ record AlikePoints(List<WeakPoint> points) {
         points = List.copyOf(points);
     }
 
-    private record Pattern(Kind kind, boolean quorum, int unfenceable, int lost) {
+    private record Pattern(Kind kind, boolean quorum, int unfenceable, int lost, int unavailable) {
 
         static Pattern of(WeakPoint point) {
             Toll toll = point.toll();
-            return new Pattern(point.culprits().getFirst().kind(), toll.quorum(), toll.unfenceable().size(), toll.lost().size());
+            return new Pattern(point.culprits().getFirst().kind(), toll.quorum(), toll.unfenceable().size(), toll.lost().size(),
+                    toll.unavailable().size());
         }
     }
 
@@ -80,6 +81,9 @@ record AlikePoints(List<WeakPoint> points) {
         }
         if (!first.lost().isEmpty()) {
             deeds.add("stops %s%s".formatted(Count.of(first.lost().size(), "resource"), areOwn() ? " of its own" : ""));
+        }
+        if (!first.unavailable().isEmpty()) {
+            deeds.add("makes %s unavailable".formatted(Count.of(first.unavailable().size(), "resource")));
         }
         return deeds;
     }

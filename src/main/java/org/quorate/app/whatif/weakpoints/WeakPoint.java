@@ -35,10 +35,11 @@ record WeakPoint(List<Culprit> culprits, Gravity gravity, Toll toll) {
     /// @param quorum      whether quorum is lost
     /// @param unfenceable nodes that are lost and cannot be fenced
     /// @param lost        resources that run nowhere any more
-    record Toll(boolean quorum, List<String> unfenceable, List<String> lost) {
+    /// @param unavailable resources that run without their storage or their clients
+    record Toll(boolean quorum, List<String> unfenceable, List<String> lost, List<String> unavailable) {
 
         /// the group says it
-        static final Toll UNTOLD = new Toll(false, List.of(), List.of());
+        static final Toll UNTOLD = new Toll(false, List.of(), List.of(), List.of());
 
         Toll {
             unfenceable = List.copyOf(unfenceable);
@@ -56,6 +57,10 @@ record WeakPoint(List<Culprit> culprits, Gravity gravity, Toll toll) {
             if (!lost.isEmpty()) {
                 sentences.add("%s %s stopped.".formatted(Names.listed(lost, NAMED), Count.form(lost.size(), "stays", "stay")));
             }
+            if (!unavailable.isEmpty()) {
+                sentences.add("%s %s unavailable.".formatted(Names.listed(unavailable, NAMED),
+                        Count.form(unavailable.size(), "runs, but is", "run, but are")));
+            }
             return String.join(" ", sentences);
         }
     }
@@ -64,7 +69,7 @@ record WeakPoint(List<Culprit> culprits, Gravity gravity, Toll toll) {
     enum Gravity {
         QUORUM("mdi2a-alert-octagon", "error-icon", "Quorum lost"),
         FENCING("mdi2s-shield-off-outline", "error-icon", "Cannot be fenced"),
-        SERVICES("mdi2a-alert", "warning-icon", "Services stopped");
+        SERVICES("mdi2a-alert", "warning-icon", "Services down");
 
         private final String icon;
         private final String style;
@@ -95,7 +100,8 @@ record WeakPoint(List<Culprit> culprits, Gravity gravity, Toll toll) {
                 .sorted(Comparator.comparing(SweepResult.Failure::quorate).thenComparing(failure -> -failure.unfenceable().size())
                         .thenComparing(failure -> -failure.down().size()))
                 .map(failure -> new WeakPoint(failure.failed().stream().map(naming).toList(), gravity(failure),
-                        new Toll(!failure.quorate(), failure.unfenceable(), failure.down()))).toList();
+                        new Toll(!failure.quorate(), failure.unfenceable(), failure.lost(), List.copyOf(failure.unavailable().keySet()))))
+                .toList();
     }
 
     /// Those of one part that stop nothing, and take the last way to fence a node along.
@@ -105,7 +111,7 @@ record WeakPoint(List<Culprit> culprits, Gravity gravity, Toll toll) {
                 .forEach(set -> nodes.computeIfAbsent(set.getFirst(), _ -> new ArrayList<>()).add(node)));
         return result.failures().stream().filter(failure -> failure.failed().size() == 1 && failure.isHarmless()).map(failure -> failure.failed().getFirst())
                 .flatMap(part -> Stream.ofNullable(nodes.get(part))
-                        .map(names -> new WeakPoint(List.of(naming.apply(part)), Gravity.FENCING, new Toll(false, names, List.of())))).toList();
+                        .map(names -> new WeakPoint(List.of(naming.apply(part)), Gravity.FENCING, new Toll(false, names, List.of(), List.of())))).toList();
     }
 
     private static Gravity gravity(SweepResult.Failure failure) {

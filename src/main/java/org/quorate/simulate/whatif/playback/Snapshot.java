@@ -1,13 +1,15 @@
 package org.quorate.simulate.whatif.playback;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.lab.Unavailable;
+import org.quorate.analysis.Flow;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
@@ -17,6 +19,8 @@ import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.reach.CutFlow;
+import org.quorate.simulate.whatif.reach.Unavailable;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
 import org.quorate.simulate.whatif.timeline.TimelineStep.Kind;
 
@@ -36,7 +40,10 @@ public final class Snapshot {
     private final Supplier<List<CutFlow>> cutFlows;
     private final Map<String, Unavailable> unavailable = new HashMap<>();
 
-    private Snapshot(Facts facts, List<Outcome> past, Outcome now, long millis, Optional<Observed> observed) {
+    private Snapshot(Facts facts, List<Outcome> past, Outcome now, long millis, Optional<Observed> observed,
+                     Supplier<List<CutFlow>> cutFlows) {
+        this.cutFlows = cutFlows;
+        now.unavailable().forEach(each -> unavailable.put(each.instance(), each));
         this.observed = observed;
         this.facts = facts;
         this.past = past;
@@ -51,7 +58,14 @@ public final class Snapshot {
     /// @param outcomes one after the other, at least one
     /// @param millis   since the events of the last one
     public static Snapshot of(Facts facts, List<Outcome> outcomes, long millis) {
-        return new Snapshot(facts, List.copyOf(outcomes.subList(0, outcomes.size() - 1)), outcomes.getLast(), millis, Optional.empty());
+        Outcome last = outcomes.getLast();
+        return of(facts, outcomes, millis, () -> last.cutFlows(facts));
+    }
+
+    /// @param cutFlows those of the last outcome, for callers that have computed them
+    public static Snapshot of(Facts facts, List<Outcome> outcomes, long millis, Supplier<List<CutFlow>> cutFlows) {
+        return new Snapshot(facts, List.copyOf(outcomes.subList(0, outcomes.size() - 1)), outcomes.getLast(), millis, Optional.empty(),
+                cutFlows);
     }
 
     /// The progress of a real cluster, which replaces the reading of a timeline.
@@ -64,7 +78,7 @@ public final class Snapshot {
     ///
     /// @param now the result so far, without a timeline
     public static Snapshot observed(Facts facts, List<Outcome> past, Outcome now, long millis, Observed observed) {
-        return new Snapshot(facts, List.copyOf(past), now, millis, Optional.of(observed));
+        return new Snapshot(facts, List.copyOf(past), now, millis, Optional.of(observed), List::of);
     }
 
     /// Whether it shows a real cluster. The scheduler's state and decision in the outcome then describe only the configuration.
@@ -180,6 +194,27 @@ public final class Snapshot {
     public List<Run> runs() {
         return observed.map(Observed::runs)
                 .orElseGet(() -> now.fates().stream().filter(fate -> fate.turn() != Turn.IDLE).map(this::run).toList());
+    }
+
+    /// Why an instance that runs at this moment cannot serve.
+    public Optional<Unavailable> unavailable(Run run) {
+        return Optional.ofNullable(unavailable.get(run.fate().instance())).filter(each -> run.place().equals(Optional.of(each.node())));
+    }
+
+    /// The flows that have lost their path, without Corosync links that another link replaces and fence devices that are down themselves.
+    public List<CutFlow> cutFlows() {
+        List<CutFlow> all = cutFlows.get();
+        Map<List<String>, Long> cutLinks = all.stream().map(cut -> cut.route().flow()).filter(flow -> flow.purpose() == Flow.Purpose.MEMBERSHIP)
+                .collect(Collectors.groupingBy(Snapshot::ends, Collectors.counting()));
+        return all.stream().filter(cut -> switch (cut.route().flow().purpose()) {
+            case MEMBERSHIP -> cutLinks.get(ends(cut.route().flow())) >= facts.links().count();
+            case FENCING -> cut.route().paths().stream().allMatch(path -> Collections.disjoint(path.to().endpoint().needs(), cut.state().cutBy()));
+            default -> true;
+        }).toList();
+    }
+
+    private static List<String> ends(Flow flow) {
+        return List.of(flow.source().name(), flow.destinations().getFirst().name());
     }
 
     private Target target(FencingOutcome fencing) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.analysis.CabledDesigns;
 import org.quorate.analysis.Facts;
 import org.quorate.app.whatif.consequences.Row.Fold;
 import org.quorate.app.whatif.consequences.Row.Instance;
@@ -304,5 +305,15 @@ class ConsequencesTest {
             assertThat(all(rows(template("two-node-qdevice"), millis, "qnetd-1", "host:node1"), Instance.class)).isNotEmpty()
                     .noneMatch(row -> row.to().equals(row.turn()));
         }
+    }
+
+    @Test
+    void anUnreachableServiceIsDownAndItsFlowIsExplained() throws UnclearEventException {
+        List<Row> rows = rows(CabledDesigns.design("client-switch"), END, "sw-public");
+
+        assertThat(all(rows, Verdict.class).getFirst().sign()).isEqualTo(Sign.ERROR);
+        assertThat(verdict(rows, "flow is cut").lines()).singleElement().asString().contains("sw-public");
+        assertThat(all(rows, Row.Instance.class)).map(Row.Instance::sign).containsOnly(Sign.DEAD);
+        assertThat(all(rows, Row.Fold.class)).isEmpty();
     }
 }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.analysis.CabledDesigns;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.layout.BoxId;
@@ -132,5 +133,18 @@ class PlannedEventsTest {
             assertThat(texts(new PlannedEvents(cloned, engine.words(), engine.running()).of(box)))
                     .contains("Fail on node2", "Crash on node2");
         }
+    }
+
+    @Test
+    void aGatewayIsLostAndReturns() {
+        Design design = CabledDesigns.design("gateway");
+        PlannedEvents events = new PlannedEvents(Facts.of(design.topology()), Play.engine(design).words(),
+                Play.on(design).then("unreachable:192.0.2.254@n1").after());
+
+        assertThat(texts(events.all())).contains("Make address unreachable > 192.0.2.254 > From all nodes", "Fail switch > sw0",
+                "Make address unreachable > 192.0.2.254 > From n2", "Make address reachable > 192.0.2.254 from n1")
+                .doesNotContain("Make address unreachable > 192.0.2.254 > From n1");
+        assertThat(texts(events.of(ElementId.of("n2")))).contains("Make address unreachable > 192.0.2.254")
+                .noneMatch(text -> text.startsWith("Make address reachable"));
     }
 }

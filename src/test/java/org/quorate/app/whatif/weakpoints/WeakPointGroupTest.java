@@ -122,4 +122,12 @@ class WeakPointGroupTest {
         assertThat(((WeakPointLine.Fold) lines(unfenceable, Set.of()).getLast()).points().effect())
                 .isEqualTo("rack0, rack1, rack2 and rack3: each causes loss of quorum and leaves 1 node that cannot be fenced.");
     }
+
+    @Test
+    void anUnavailableServiceIsNotCalledStopped() {
+        Failure failure = new Failure(List.of(SWITCH), true, List.of(), List.of(), Map.of("web", "no path"), Map.of());
+
+        assertThat(groups(new SweepResult(List.of(failure), 1, 1, List.of(), Map.of(), Map.of())).getFirst().points()).map(WeakPoint::effect)
+                .containsExactly("web runs, but is unavailable.");
+    }
 }
