@@ -39,6 +39,7 @@ public enum Icon {
     UNDER_WAY("sync", 0xF04E6),
     STOPPED("stop", 0xF04DB),
     PAUSED("pause", 0xF03E4),
+    DISCONNECTED("link-off", 0xF0338),
     REFUSED("cancel", 0xF073A),
     /// it runs elsewhere now
     MOVED("arrow-right", 0xF0054),

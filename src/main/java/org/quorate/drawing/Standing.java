@@ -47,7 +47,7 @@ public record Standing(State state, String words, String brief, String least) {
         /// it may still run on a node that cannot be fenced, and so nowhere else
         BLOCKED(Icon.REFUSED, Token.ERROR, Token.ERROR_SOFT),
         /// it runs, but without its storage or its clients
-        UNAVAILABLE(Icon.FAILED, Token.ERROR, Token.ERROR_SOFT),
+        UNAVAILABLE(Icon.DISCONNECTED, Token.ERROR, Token.ERROR_SOFT),
         /// it runs nowhere
         LOST(Icon.STOPPED, Token.ERROR, Token.ERROR_SOFT);
 

@@ -11,8 +11,8 @@ import org.quorate.analysis.Route;
 
 class FlowRowTest {
 
-    private static List<FlowRow> rows(String design, String object) {
-        Facts facts = Facts.of(CabledDesigns.design(design).topology());
+    private static List<FlowRow> rows(String design, String object, String... edits) {
+        Facts facts = Facts.of(CabledDesigns.design(design, edits).topology());
         return FlowRow.of(facts.topology().elements().stream().filter(each -> each.name().equals(object)).findFirst().orElseThrow(), facts);
     }
 
@@ -46,6 +46,6 @@ class FlowRowTest {
 
     @Test
     void aPortOnTheWrongSwitchHasNoPath() {
-        assertThat(rows("port-on-wrong-switch", "n1")).anyMatch(row -> row.status() == Route.Status.CUT && !row.cutsAll().isEmpty());
+        assertThat(rows("mirrored-rooms", "app", "san, through: san-a", "san, through: sw-a")).anyMatch(row -> row.status() == Route.Status.CUT && row.cutsAll().contains("sw-a"));
     }
 }
