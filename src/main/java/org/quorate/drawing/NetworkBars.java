@@ -20,7 +20,8 @@ record NetworkBars(Arrangement arrangement) {
     }
 
     Stream<Placed> all(ElementId network) {
-        return arrangement.boxes().stream().filter(box -> box.kind() == Box.Kind.NETWORK && box.id().element().equals(Optional.of(network)));
+        return arrangement.boxes().stream()
+                .filter(box -> box.kind() == Box.Kind.NETWORK && box.id().element().equals(Optional.of(network)));
     }
 
     /// Returns the box of any stop but a site link.

@@ -62,7 +62,8 @@ final class PathLegs {
                     edges.addAll(List.of(bar, bar.grown(-bar.height() / 3)));
                     bars.apply(box).forEach(part -> walls.add(textOf(part, part.height())));
                 }
-                case ROOT, FENCE_STRIP -> {}
+                case ROOT, FENCE_STRIP -> {
+                }
                 default -> walls.add(routes.outer(box).bounds());
             }
         }

@@ -88,7 +88,8 @@ final class PathLook {
         }
         addLine(line, trace.status());
         if (!isCut) {
-            trace.stops().forEach(stop -> bounds(stop).ifPresent(box -> marks.add(new Shape.Frame(box.grown(view.unit()), Token.ACCENT, 2))));
+            trace.stops()
+                    .forEach(stop -> bounds(stop).ifPresent(box -> marks.add(new Shape.Frame(box.grown(view.unit()), Token.ACCENT, 2))));
         } else if (last != null) {
             Point tip = line.isEmpty() ? new Point(last.centerX(), last.y()) : line.getLast();
             cuts.putIfAbsent(tip, explained.add(trace.stops().getLast().element()) ? trace.reason() : "");

@@ -117,7 +117,7 @@ public final class StepCells {
 
     private List<Cell> ofResource(Snapshot now, Resource resource) {
         List<Run> runs = instanceNames(now.facts(), resource).flatMap(name -> byResource.getOrDefault(name, List.of()).stream()).toList();
-        Cell state = runs.stream().map(StepCells::state).min(Comparator.comparingInt(cell -> WORST_FIRST.indexOf(cell.state())))
+        Cell state = runs.stream().map(run -> state(now, run)).min(Comparator.comparingInt(cell -> WORST_FIRST.indexOf(cell.state())))
                 .orElse(Cell.readOnly("Stopped", State.PLAIN));
         return List.of(state, names(runs.stream().flatMap(run -> run.fate().from().stream())),
                 names(runs.stream().flatMap(run -> run.place().stream())), outage(now, runs));
@@ -131,7 +131,10 @@ public final class StepCells {
                 : facts.resources().primitives(resource).map(Primitive::name);
     }
 
-    private static Cell state(Run run) {
+    private static Cell state(Snapshot now, Run run) {
+        if (now.unavailable(run).isPresent()) {
+            return Cell.readOnly("Unavailable", State.ERROR);
+        }
         return switch (run.progress()) {
             case UNTOUCHED ->
                     Cell.readOnly(run.place().isPresent() ? "Running" : "Stopped", run.place().isPresent() ? State.GOOD : State.PLAIN);
@@ -162,7 +165,8 @@ public final class StepCells {
 
     /// The longest outage among the instances.
     private static Cell outage(Snapshot now, List<Run> runs) {
-        if (runs.stream().anyMatch(run -> run.fate().turn() == Turn.LOST || run.fate().turn() == Turn.BLOCKED)) {
+        if (runs.stream().anyMatch(run -> run.fate().turn() == Turn.LOST || run.fate().turn() == Turn.BLOCKED
+                || now.unavailable(run).isPresent())) {
             return now.isObserved() && !now.isSettled() ? NONE : Cell.readOnly("Indefinite", State.PLAIN);
         }
         return runs.stream().flatMap(run -> now.outcome().downtime(run.fate()).stream()).map(Downtime::seconds)

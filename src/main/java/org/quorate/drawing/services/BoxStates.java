@@ -88,7 +88,8 @@ final class BoxStates {
         List<List<Instance>> members = facts.resources().primitives(resource).map(member -> ofPrimitive(member.name())).toList();
         return members.stream().filter(member -> member.stream().anyMatch(each -> each.phase() == Phase.UNAVAILABLE)).findFirst()
                 .or(() -> members.reversed().stream()
-                        .filter(member -> member.stream().anyMatch(each -> !each.isUndisturbed() && each.phase() != Phase.STOPPED)).findFirst())
+                        .filter(member -> member.stream().anyMatch(each -> !each.isUndisturbed() && each.phase() != Phase.STOPPED))
+                        .findFirst())
                 .or(() -> members.stream().filter(member -> member.stream().anyMatch(each -> each.node().isPresent())).findFirst())
                 .or(() -> members.stream().findFirst()).orElse(List.of());
     }

@@ -15,6 +15,7 @@ import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.analysis.CabledDesigns;
 import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
@@ -169,5 +170,15 @@ class WhatIfModeTest {
         window.settle();
         assertThat(state.getText()).isEqualTo("State: Fresh start");
         assertThat(Placement.estimate(window.session().facts()).node("web")).contains("node1");
+    }
+
+    @Test
+    void theTimelineNamesAnOutageThatTheClusterDoesNotNotice(TestWindow window) throws Exception {
+        window.open(CabledDesigns.design("client-switch"));
+        window.fail("sw-public");
+        window.settle();
+
+        assertThat(window.labels(".label")).noneMatch(text -> text != null && text.contains("continues unchanged"))
+                .anyMatch(text -> text != null && text.contains("shop runs, but is unreachable"));
     }
 }

@@ -45,7 +45,8 @@ record FlowRow(String title, String ends, Route.Status status, List<String> cuts
             }
             List<Part> parts = new ArrayList<>(route.singlePoints());
             if (TO_NODES.contains(route.flow().purpose())) {
-                List<Part> node = route.paths().getFirst().to().endpoint().needs().stream().filter(part -> part.aspect() == Part.Aspect.WHOLE).toList();
+                List<Part> node = route.paths().getFirst().to().endpoint().needs().stream()
+                        .filter(part -> part.aspect() == Part.Aspect.WHOLE).toList();
                 parts.removeIf(part -> !node.stream().allMatch(tree.outage(List.of(part))::works));
             }
             return new Assessed(route, state, parts);
@@ -63,8 +64,9 @@ record FlowRow(String title, String ends, Route.Status status, List<String> cuts
     /// Folds the flows that have one subject, then the subjects that have the same paths.
     static List<FlowRow> of(Element element, Facts facts) {
         Outage none = facts.faultTree().outage(Set.of(), Set.of());
-        Map<List<Object>, List<Assessed>> bySubject = new NeededFlows(facts).of(element).stream().map(route -> Assessed.of(route, none, facts.faultTree()))
-                .collect(Collectors.groupingBy(Assessed::subjectKey, LinkedHashMap::new, Collectors.toList()));
+        Map<List<Object>, List<Assessed>> bySubject =
+                new NeededFlows(facts).of(element).stream().map(route -> Assessed.of(route, none, facts.faultTree()))
+                        .collect(Collectors.groupingBy(Assessed::subjectKey, LinkedHashMap::new, Collectors.toList()));
         Map<List<List<Object>>, List<Assessed>> byPaths = new LinkedHashMap<>();
         for (List<Assessed> flows : bySubject.values()) {
             byPaths.computeIfAbsent(flows.stream().map(Assessed::pathKey).toList(), _ -> new ArrayList<>()).addAll(flows);
@@ -80,7 +82,8 @@ record FlowRow(String title, String ends, Route.Status status, List<String> cuts
         List<String> cutsSome = names(parts.getOrDefault(false, List.of()), facts);
         String title = flows.getFirst().purpose().label() + ": " + listed(flows.stream().map(Flow::subject));
         String ends = listed(flows.stream().map(flow -> flow.source().name())) + " → " + listed(flows.stream().map(FlowRow::destination));
-        List<PathTrace> traces = all.stream().flatMap(each -> PathTrace.of(each.route(), each.state(), "", facts).stream()).distinct().toList();
+        List<PathTrace> traces =
+                all.stream().flatMap(each -> PathTrace.of(each.route(), each.state(), "", facts).stream()).distinct().toList();
         return new FlowRow(title, ends, all.getFirst().state().status(), cutsAll, cutsSome, assumptionsOf(all), traces);
     }
 

@@ -29,7 +29,8 @@ final class AddressEvents {
     AddressEvents(Facts facts, ClusterCondition condition) {
         this.condition = condition;
         Map<String, Set<String>> places = new LinkedHashMap<>();
-        condition.placement().forEach((instance, node) -> places.computeIfAbsent(Assignment.resource(instance), _ -> new TreeSet<>()).add(node));
+        condition.placement()
+                .forEach((instance, node) -> places.computeIfAbsent(Assignment.resource(instance), _ -> new TreeSet<>()).add(node));
         places.forEach((name, nodes) -> {
             if (facts.resources().find(name).orElse(null) instanceof Primitive resource) {
                 facts.nodes().find(nodes.iterator().next()).stream().flatMap(node -> facts.flows().of(resource, node).stream())

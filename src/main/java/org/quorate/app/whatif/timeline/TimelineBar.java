@@ -21,8 +21,10 @@ import javafx.scene.layout.VBox;
 import javafx.util.Duration;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.app.control.Buttons;
+import org.quorate.app.whatif.play.ImpactSummary;
 import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.drawing.StandingsReading;
+import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
 
 /// The steps of what happens with their estimated times; stepped, played and replayed. Playing goes from step to step: nothing travels.
@@ -170,7 +172,11 @@ public final class TimelineBar extends VBox {
         } else {
             Playthrough.Moment moment = playthrough.moments().get(playthrough.now());
             time.setText(StandingsReading.clock(moment.time()));
-            words.setText(sentence(moment.step().text()));
+            Outcome outcome = playthrough.outcomes().get(moment.outcome());
+            // "continues unchanged" would hide an outage that the cluster does not notice
+            boolean isUnnoticed = outcome.timeline().size() == 1 && !outcome.unavailable().isEmpty();
+            words.setText(playthrough.summary().filter(_ -> isUnnoticed).map(ImpactSummary::verdict)
+                    .orElseGet(() -> sentence(moment.step().text())));
             detail.setText(detail(moment));
         }
         words.setTooltip(new Tooltip(words.getText()));

@@ -46,6 +46,7 @@ class FlowRowTest {
 
     @Test
     void aPortOnTheWrongSwitchHasNoPath() {
-        assertThat(rows("mirrored-rooms", "app", "san, through: san-a", "san, through: sw-a")).anyMatch(row -> row.status() == Route.Status.CUT && row.cutsAll().contains("sw-a"));
+        assertThat(rows("mirrored-rooms", "app", "san, through: san-a", "san, through: sw-a"))
+                .anyMatch(row -> row.status() == Route.Status.CUT && row.cutsAll().contains("sw-a"));
     }
 }
