@@ -61,7 +61,7 @@ public enum Verb {
     /// the block device that it writes to; only in the built-in catalogue
     WRITES(1),
     /// how its monitor detects a cut path; only in the built-in catalogue
-    DETECTS(2, List.of("storage", "attempts", "pause", "timeout", "dampen", "minimum")),
+    DETECTS(2, List.of("storage", "attempts", "pause", "timeout", "dampen", "minimum", "devices", "failed")),
     /// the SNMP version that a fence agent uses by default; only in the built-in catalogue
     SNMP(1, List.of("1", "2c", "3", "unset"));
 

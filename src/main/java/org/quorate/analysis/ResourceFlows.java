@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.quorate.agents.Asset;
 import org.quorate.agents.Traffic;
+import org.quorate.agents.Verb;
 import org.quorate.analysis.Flow.Purpose;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
@@ -42,6 +43,8 @@ final class ResourceFlows {
         facts.topology().find(resource.machine(), VirtualMachine.class).ifPresent(vm -> flows.addAll(toDisks(vm, node)));
         flows.addAll(toHosts(Purpose.STORAGE, Traffic.Kind.STORAGE, resource, node));
         flows.addAll(toHosts(Purpose.CONNECTIVITY_TEST, Traffic.Kind.CONNECTIVITY_TEST, resource, node));
+        facts.agent(resource).values(Verb.DETECTS, "devices").flatMap(SEPARATOR::splitAsStream)
+                .forEach(device -> flows.addAll(toDevice(Purpose.CONNECTIVITY_TEST, node, device)));
         facts.agent(resource).owned(Asset.ADDRESS).forEach(address -> flows.add(clients(resource, node, address)));
         return flows;
     }

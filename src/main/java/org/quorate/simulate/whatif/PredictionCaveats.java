@@ -41,7 +41,8 @@ public final class PredictionCaveats {
         Stream<Gap> ofAgents = outcome.fates().stream().flatMap(fate -> facts.resources().find(fate.resource()).stream()
                 .flatMap(
                         resource -> resource instanceof Primitive primitive ? ofAgent(outcome, primitive, fate).stream() : Stream.empty()));
-        Stream<Gap> ofClients = PathCaveats.ofClients(facts, outcome.after());
+        Stream<Gap> ofClients = Stream.concat(PathCaveats.ofClients(facts, outcome.after()), outcome.fates(Turn.MOVED).flatMap(
+                fate -> fate.to().flatMap(facts.nodes()::find).stream().flatMap(node -> PathCaveats.ofAddress(facts, fate.instance(), node))));
         Stream<Gap> ofOperators = outcome.after().former().stream().filter(each -> outcome.after().up().contains(each.node()))
                 .map(each -> new Gap(
                         "whether an administrator has recovered the former primary of %s on %s".formatted(each.resource(), each.node()),

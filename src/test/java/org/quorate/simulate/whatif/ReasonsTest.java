@@ -24,7 +24,8 @@ class ReasonsTest {
 
     @Test
     void ofWhatBecomesOfResources() {
-        List<FateReason> all = List.of(new FateReason.Unplaced(Reason.BANNED), new FateReason.NowhereLeft(), new FateReason.NoClusterNode(),
+        List<FateReason> all = List.of(new FateReason.Unplaced(Reason.BANNED), new FateReason.NoPath("db needs lun", Optional.empty()),
+                new FateReason.NowhereLeft(), new FateReason.NoClusterNode(),
                 new FateReason.QuorumLost(QuorumLoss.SUICIDE), new FateReason.NodeReset("node1"), new FateReason.StopFails("node1"),
                 new FateReason.NobodyMayFence("node1"),
                 new FateReason.MayStillRun("node1", false), new FateReason.StartsWait(NODES), new FateReason.Failed(),
@@ -39,7 +40,7 @@ class ReasonsTest {
                 new FateReason.TakesOver("db:0", "node1"), new FateReason.PromotedElsewhere("db:0", "node1"));
 
         assertThat(all).extracting(Object::getClass).as("all reasons").isEqualTo(List.of(FateReason.class.getPermittedSubclasses()));
-        assertThat(all).extracting(FateReason::word).containsExactly("banned", "nowhere-left", "no-cluster-node", "no-quorum",
+        assertThat(all).extracting(FateReason::word).containsExactly("banned", "no-path", "nowhere-left", "no-cluster-node", "no-quorum",
                 "node-reset", "stop-fails", "nobody-may-fence", "may-still-run", "starts-wait", "failed",
                 "started-in-vain", "not-rejoined", "recovered", "unnoticed", "left-blocked", "machine-dead",
                 "machine-unreachable", "machine-restarted", "needed-starts-anew", "taken-along",

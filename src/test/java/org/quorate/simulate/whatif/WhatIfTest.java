@@ -197,7 +197,7 @@ class WhatIfTest {
     @Test
     void aRemoteNodeWhoseNetworkIsDeadIsNotSaidToBeDead() {
         Outcome outcome = Play.on(remote().network("net", Network.Purpose.CLUSTER).switches("sw", "net").port("remote1-host", "net", "sw")).then("net");
-        assertThat(outcome.fate("remote1")).hasValueSatisfying(fate -> assertThat(fate.why()).isEqualTo("the host or VM is unreachable"));
+        assertThat(outcome.fate("remote1")).hasValueSatisfying(fate -> assertThat(fate.why()).isEqualTo("remote1 needs its remote connection; every path from node1 uses net"));
     }
 
     @Test

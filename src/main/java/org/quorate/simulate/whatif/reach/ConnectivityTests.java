@@ -20,7 +20,7 @@ import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.PathLimits;
 import org.quorate.simulate.whatif.state.PathEffects.TestChange;
 
-/// Computes the node attributes that ping and ethmonitor set during an outage. Each target adds an equal share of the usual value.
+/// Computes the node attributes that ping, ethmonitor and storage-mon set during an outage. Each target adds an equal share of a number.
 ///
 /// Source: ocf:pacemaker:ping (`ping_update`); ocf:heartbeat:ethmonitor (`if_monitor`)
 final class ConnectivityTests {
@@ -50,7 +50,7 @@ final class ConnectivityTests {
     /// Whether the value is so low that the agent reports its own failure.
     boolean fails(Primitive test, List<Route> routes) {
         int minimum = facts.agent(test).value(Verb.DETECTS, "minimum").flatMap(Numbers::integer).orElse(0);
-        return minimum > 0 && evaluate(test, "", routes).stream().anyMatch(result -> Long.parseLong(result.change().value()) < minimum);
+        return minimum > 0 && evaluate(test, "", routes).stream().anyMatch(result -> Numbers.integer(result.change().value()).orElse(minimum) < minimum);
     }
 
     private List<Result> evaluate(Primitive test, String node, List<Route> routes) {
@@ -59,10 +59,11 @@ final class ConnectivityTests {
             return List.of();
         }
         List<Result> found = new ArrayList<>();
-        facts.agent(test).attributes().forEach((attribute, usual) -> Numbers.integer(usual).ifPresent(full -> {
-            String value = Long.toString((long) full * (routes.size() - cut.size()) / routes.size());
+        facts.agent(test).attributes().forEach((attribute, usual) -> {
+            String value = Numbers.integer(usual).map(full -> Long.toString((long) full * (routes.size() - cut.size()) / routes.size()))
+                    .or(() -> facts.agent(test).value(Verb.DETECTS, "failed").filter(_ -> !cut.isEmpty())).orElse(usual);
             found.add(new Result(new TestChange(test, node, attribute, value, cut.size(), routes.size()), usual, cut));
-        }));
+        });
         return found;
     }
 
@@ -93,7 +94,7 @@ final class ConnectivityTests {
     }
 
     private boolean reads(String instance, String attribute) {
-        return facts.resources().find(Assignment.resource(instance)).stream().flatMap(each -> facts.locations().of(each).stream())
+        return attribute.startsWith("#health") || facts.resources().find(Assignment.resource(instance)).stream().flatMap(each -> facts.locations().of(each).stream())
                 .flatMap(ToldAttributes::asked).anyMatch(attribute::equals);
     }
 

@@ -12,10 +12,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
+import org.quorate.analysis.Attachment;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Flow;
 import org.quorate.analysis.Flow.Purpose;
 import org.quorate.analysis.Gap;
+import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.PathAssumption;
@@ -44,15 +46,18 @@ public final class PathCaveats {
         Map<Kind, Set<String>> subjects = new EnumMap<>(Kind.class);
         for (ClusterCondition condition : conditions) {
             Outage outage = condition.outage(facts);
-            Set<ElementId> networks = damagedNetworks(facts, outage);
+            List<Part> ports = outage.failed().stream().filter(part -> part.aspect() == Part.Aspect.PORT).toList();
+            Set<ElementId> networks = networksOf(facts, outage.deadParts().stream().filter(part -> !ports.contains(part)));
             boolean isLinkDown = facts.topology().all(SiteLink.class).anyMatch(link -> !outage.works(link.id()));
-            if (networks.isEmpty() && !isLinkDown) {
+            if (networks.isEmpty() && ports.isEmpty() && !isLinkDown) {
                 continue;
             }
             condition.placement().forEach((instance, node) -> {
                 for (Route route : Reach.of(facts).routes(instance, node, condition.placement())) {
+                    boolean isAffected = mayUse(facts, route, networks)
+                            || mayUse(facts, route, networksOf(facts, ports.stream().filter(port -> isAtEnd(route, port))));
                     route.state(outage).assumptions().stream()
-                            .filter(each -> each.kind() == Kind.NO_SITE_LINK ? isLinkDown : mayUse(facts, route, networks))
+                            .filter(each -> each.kind() == Kind.NO_SITE_LINK ? isLinkDown : isAffected)
                             .map(each -> subjectOf(route, each))
                             .forEach(each -> subjects.computeIfAbsent(each.kind(), _ -> new TreeSet<>()).add(each.subject()));
                 }
@@ -71,9 +76,14 @@ public final class PathCaveats {
                 : new PathAssumption(Kind.NO_PORT, flow.purpose() == Purpose.CLIENTS ? flow.subject() : flow.destinations().getFirst().name());
     }
 
-    private static Set<ElementId> damagedNetworks(Facts facts, Outage outage) {
+    private static boolean isAtEnd(Route route, Part port) {
+        return route.paths().stream().flatMap(path -> Stream.of(path.from(), path.to()))
+                .anyMatch(end -> end.endpoint().needs().contains(Part.of(port.element())));
+    }
+
+    private static Set<ElementId> networksOf(Facts facts, Stream<Part> parts) {
         Topology topology = facts.topology();
-        return outage.deadParts().stream().flatMap(part -> switch (topology.find(part.element()).orElse(null)) {
+        return parts.flatMap(part -> switch (topology.find(part.element()).orElse(null)) {
             case Machine machine when part.aspect() == Part.Aspect.PORT -> Stream.of(machine.ports().get(part.number() - 1).network());
             case Switch device when part.aspect() == Part.Aspect.WHOLE -> device.networks().stream();
             case Network network -> Stream.of(network.id());
@@ -90,6 +100,16 @@ public final class PathCaveats {
         }
         return networks.stream().flatMap(id -> facts.topology().find(id, Network.class).stream()).map(Network::purpose)
                 .anyMatch(purpose -> purpose != Network.Purpose.CLUSTER && purpose != Network.Purpose.MANAGEMENT);
+    }
+
+    /// Returns an assumption if an instance serves clients on a node that lists ports, but none on the network of the clients.
+    public static Stream<Gap> ofAddress(Facts facts, String instance, Node node) {
+        List<ElementId> cabled = facts.endpoints().of(node).attachments().stream().map(Attachment::network).toList();
+        return Reach.of(facts).user(instance).stream().flatMap(PathCaveats::clientNetworks)
+                .filter(network -> !cabled.isEmpty() && !cabled.contains(network)).flatMap(id -> facts.topology().find(id).stream())
+                .map(network -> new Gap("whether %s has a port on %s".formatted(node.name(), network.name()), "yes",
+                        "%s lists no port on %s: assuming that it has one. Otherwise, floating IP addresses on that network do not work there"
+                                .formatted(node.name(), network.name())));
     }
 
     /// Returns one assumption for the VMs among some moved resources whose disks are on no known storage.
@@ -127,7 +147,11 @@ public final class PathCaveats {
     }
 
     private static boolean hasClients(Facts facts, Network network) {
-        return Reach.of(facts).users().stream().flatMap(user -> user.example().stream()).filter(flow -> flow.purpose() == Purpose.CLIENTS)
-                .flatMap(flow -> flow.source().attachments().stream()).anyMatch(each -> each.network().equals(network.id()));
+        return Reach.of(facts).users().stream().flatMap(PathCaveats::clientNetworks).anyMatch(network.id()::equals);
+    }
+
+    private static Stream<ElementId> clientNetworks(Reach.User user) {
+        return user.example().stream().filter(flow -> flow.purpose() == Purpose.CLIENTS)
+                .flatMap(flow -> flow.source().attachments().stream()).map(Attachment::network);
     }
 }

@@ -27,7 +27,8 @@ record ReplicationLinks(Facts facts, Outage outage, Map<String, String> placemen
         Set<Link> cut = new HashSet<>();
         for (ReplicaState state : replication.states()) {
             List<Node> replicas = state.members().stream().sorted()
-                    .sorted(Comparator.comparing(name -> !state.primary().equals(Optional.of(name))))
+                    .sorted(Comparator.comparing((String name) -> earlier.contains(new Link(state.resource(), name, true)))
+                            .thenComparing(name -> !state.primary().equals(Optional.of(name))))
                     .flatMap(name -> facts.nodes().find(name).stream()).filter(isUp).toList();
             List<Node> linked = largestGroup(state.set().resource(), replicas);
             for (Node replica : replicas) {
