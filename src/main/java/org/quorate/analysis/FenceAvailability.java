@@ -33,7 +33,6 @@ public final class FenceAvailability {
     private final SbdFacts sbd;
     private final Fencing fencing;
     private final FencePaths paths;
-    private final FencingMatrix matrix;
     private final Facts facts;
     private final Map<List<?>, List<Node>> survivors;
     private final WatchdogWait watchdog;
@@ -57,7 +56,6 @@ public final class FenceAvailability {
         sbd = facts.sbd();
         fencing = facts.fencing();
         paths = facts.fencePaths();
-        matrix = facts.fencingMatrix();
         this.facts = facts;
         routes = paths.routes();
         healthy = routes.healthy();
@@ -158,7 +156,7 @@ public final class FenceAvailability {
     /// The devices that an outage has left of no use for any of their targets.
     public List<FenceDevice> broken(Outage outage) {
         Map<String, Boolean> broken = new java.util.HashMap<>();
-        matrix.byDevice().flatMap(row -> tries(row.node()).stream()).flatMap(each -> each.uses().stream()).forEach(use -> broken.merge(use.device(),
+        facts.nodes().all().stream().flatMap(node -> tries(node).stream()).flatMap(each -> each.uses().stream()).forEach(use -> broken.merge(use.device(),
                 use.needs().stream().anyMatch(need -> need.otherwise() instanceof FenceFailure.Now now && now.kind() != Kind.NO_CRASH && !need.holds().test(outage))
                         || isCutOff(use, outage),
                 Boolean::logicalAnd));
@@ -271,7 +269,7 @@ public final class FenceAvailability {
     }
 
     private List<Try> read(Node node) {
-        return matrix.byDevice().filter(row -> row.node().equals(node)).findFirst().stream().flatMap(row -> row.ways().stream())
+        return node.kind() == Node.Kind.GUEST ? List.of() : paths.row(node).ways().stream()
                 .map(way -> new Try(new Fencing.Step(way.level(), way.cells().stream().map(FencingMatrix.Cell::device).toList()),
                         never(way), way.verdict().has(Verdict.Cause.TARGETS_UNKNOWN),
                         way.cells().stream().map(cell -> use(cell.device(), node)).toList())).toList();

@@ -2,8 +2,11 @@ package org.quorate.analysis;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
@@ -27,6 +30,8 @@ public final class FencePaths {
 
     private final Facts facts;
     private final FenceRoutes routes;
+    private final Map<Node, FencingMatrix.ByDevice> rows = new ConcurrentHashMap<>();
+    private final Map<String, List<Node>> executors = new ConcurrentHashMap<>();
     private final Topology topology;
     private final Fencing fencing;
     private final Locations locations;
@@ -45,6 +50,21 @@ public final class FencePaths {
         wiring = new FenceWiring(facts, routes);
     }
 
+    /// Rows are computed on demand, because the trial of a fix asks for few nodes.
+    FencingMatrix.ByDevice row(Node node) {
+        return kept(rows, node, () -> FencingMatrix.rowOf(node, fencing, this));
+    }
+
+    /// Holds no lock during the computation, which waits for other facts.
+    private static <K, V> V kept(Map<K, V> cache, K key, Supplier<V> computation) {
+        V value = cache.get(key);
+        if (value == null) {
+            value = computation.get();
+            cache.putIfAbsent(key, value);
+        }
+        return value;
+    }
+
     FenceRoutes routes() {
         return routes;
     }
@@ -58,7 +78,7 @@ public final class FencePaths {
     ///
     /// Source: daemons/fenced/fenced_scheduler.c (`register_if_fencing_device`), lib/pengine/status.c (`pcmk_sched_location_only`)
     public List<Node> executors(FenceDevice device) {
-        return locations.allowedClusterNodes(device.primitive());
+        return kept(executors, device.name(), () -> locations.allowedClusterNodes(device.primitive()));
     }
 
     /// @param name of a device as a level gives it, or [Fencing#WATCHDOG]
@@ -74,6 +94,10 @@ public final class FencePaths {
     }
 
     private Verdict path(FenceDevice device, Node node) {
+        if (!facts.routes().mayBeCutWithoutFailure()
+                && routes.destinations(device, node).allMatch(each -> each.host().isEmpty() && each.resource().isEmpty())) {
+            return Verdict.WORKS;
+        }
         List<Node> others = executors(device).stream().filter(each -> !each.equals(node) && routes.healthy().works(each)).toList();
         return routes.failure(device, node, others, routes.healthy(), Optional.empty()).map(cut -> Verdict.of(Cause.NO_PATH, cut.text()))
                 .orElseGet(() -> Verdict.all(Stream.of(resources(device, node), targetHost(device, node, others))));
@@ -93,7 +117,7 @@ public final class FencePaths {
     private Verdict targetHost(FenceDevice device, Node node, List<Node> executors) {
         Optional<ElementId> host = facts.endpoints().of(node).host();
         if (host.isEmpty() || executors.isEmpty() || device.agent().isLastResort() || device.behaviour().is(AgentTrait.ONE_HYPERVISOR)
-                || routes.destinations(device, node, executors.getFirst()).noneMatch(each -> each.host().equals(host))) {
+                || routes.destinations(device, node).noneMatch(each -> each.host().equals(host))) {
             return Verdict.WORKS;
         }
         Outage outage = facts.faultTree().outage(Part.of(host.get()));
@@ -102,7 +126,7 @@ public final class FencePaths {
     }
 
     private boolean isNetworkKnown(FenceDevice device, Node node) {
-        return facts.flows().fencing(node, device, node).filter(flow -> !flow.destinations().getFirst().attachments().isEmpty()).isPresent();
+        return routes.of(device, node).getFirst().destinations().stream().anyMatch(each -> !each.attachments().isEmpty());
     }
 
     private Verdict address(FenceDevice device) {

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.agents.Verb;
@@ -18,13 +17,16 @@ final class FenceRoutes {
     /// Flows from the node that executes a device. The routes of a node are built when it is first asked.
     final class Group {
 
-        private final Function<Node, List<Flow>> flows;
+        private final List<Flow> flows;
+        private final List<Endpoint> destinations;
         private final int tolerated;
         private final Map<ElementId, List<CachedRoute>> byNode = new ConcurrentHashMap<>();
 
+        /// @param flows     from any node
         /// @param tolerated the number of flows that may be cut
-        private Group(Function<Node, List<Flow>> flows, int tolerated) {
+        private Group(List<Flow> flows, int tolerated) {
             this.flows = flows;
+            destinations = flows.stream().flatMap(flow -> flow.destinations().stream()).toList();
             this.tolerated = tolerated;
         }
 
@@ -42,12 +44,14 @@ final class FenceRoutes {
             return cut <= tolerated;
         }
 
-        private Stream<Endpoint> destinations(Node node) {
-            return from(node, Optional.empty()).flatMap(route -> route.flow().destinations().stream());
+        List<Endpoint> destinations() {
+            return destinations;
         }
 
         private List<CachedRoute> routes(Node node) {
-            return byNode.computeIfAbsent(node.element(), _ -> flows.apply(node).stream().map(flow -> new CachedRoute(facts, flow)).toList());
+            return byNode.computeIfAbsent(node.element(), _ -> flows.stream()
+                    .map(flow -> new Flow(flow.purpose(), flow.subject(), facts.endpoints().of(node), flow.destinations(), flow.ports()))
+                    .map(flow -> new CachedRoute(facts, flow)).toList());
         }
     }
 
@@ -55,7 +59,7 @@ final class FenceRoutes {
 
     private final Facts facts;
     private final List<String> disks;
-    private final Group toDisks;
+    private final Lazy<Group> toDisks;
     private final Map<Key, List<Group>> groups = new ConcurrentHashMap<>();
     private final Lazy<Outage> healthy;
 
@@ -63,7 +67,8 @@ final class FenceRoutes {
         this.facts = facts;
         disks = facts.sbd().disks().value().orElse(List.of());
         // sbd(8): a message must be written to more than half of the disks
-        toDisks = new Group(node -> disks.stream().map(disk -> facts.flows().sbd(node, disk)).toList(), (disks.size() - 1) / 2);
+        toDisks = new Lazy<>(() -> new Group(disks.stream().map(disk -> facts.flows().sbd(facts.nodes().all().getFirst(), disk)).toList(),
+                (disks.size() - 1) / 2));
         healthy = new Lazy<>(() -> facts.faultTree().outage(List.of()));
     }
 
@@ -75,26 +80,26 @@ final class FenceRoutes {
     List<Group> of(FenceDevice device, Node target) {
         Key key = new Key(device.name(), Optional.of(target.element()).filter(_ -> FencingFlows.differsByTarget(device)));
         return groups.computeIfAbsent(key, _ -> {
-            Group hardware = new Group(node -> facts.flows().fencing(node, device, target).stream().toList(), 0);
+            Group hardware = new Group(facts.flows().fencing(target, device, target).stream().toList(), 0);
             if (device.behaviour().value(Verb.PINGS).isPresent()) {
-                return List.of(hardware, new Group(node -> facts.flows().pings(node, device), device.toleratedPingFailures()));
+                return List.of(hardware, new Group(facts.flows().pings(target, device), device.toleratedPingFailures()));
             }
-            return device.agent() == FenceAgent.SBD ? List.of(hardware, toDisks) : List.of(hardware);
+            return device.agent() == FenceAgent.SBD ? List.of(hardware, toDisks.get()) : List.of(hardware);
         });
     }
 
-    Stream<Endpoint> destinations(FenceDevice device, Node target, Node executor) {
-        return of(device, target).stream().flatMap(group -> group.destinations(executor));
+    Stream<Endpoint> destinations(FenceDevice device, Node target) {
+        return of(device, target).stream().flatMap(group -> group.destinations().stream());
     }
 
     List<Primitive> neededResources(FenceDevice device, Node target, Node executor) {
         return of(device, target).stream().filter(group -> !group.isOpen(executor, healthy(), Optional.of(Map.of())))
-                .flatMap(group -> group.destinations(executor)).flatMap(each -> each.resource().stream()).distinct().toList();
+                .flatMap(group -> group.destinations().stream()).flatMap(each -> each.resource().stream()).distinct().toList();
     }
 
     /// Returns the SBD disks to which a node has no path.
     List<String> lostDisks(Node node, Outage outage, Optional<Map<String, String>> placement) {
-        List<Route> routes = toDisks.from(node, placement).toList();
+        List<Route> routes = toDisks.get().from(node, placement).toList();
         return IntStream.range(0, disks.size()).filter(i -> !routes.get(i).isOpen(outage)).mapToObj(disks::get).toList();
     }
 

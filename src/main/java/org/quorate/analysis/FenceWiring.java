@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.address.IpAddress;
 import org.quorate.fencing.FenceEndpoint;
 import org.quorate.model.ElementId;
@@ -25,6 +27,7 @@ public final class FenceWiring {
 
     private final Topology topology;
     private final Power power;
+    private final Lazy<Map<Optional<String>, List<Host>>> hostsByBmc;
     private final FenceRoutes routes;
     private final SharedFencePath shared;
     /// For each address of a fence device, the BMCs and the network ports that devices select there.
@@ -36,6 +39,8 @@ public final class FenceWiring {
         shared = new SharedFencePath(facts, routes);
         topology = facts.topology();
         power = new Power(topology);
+        hostsByBmc = new Lazy<>(() -> topology.all(Host.class)
+                .collect(Collectors.groupingBy(host -> host.controller().flatMap(ManagementController::address))));
         topology.fenceDevices().forEach(device -> FenceDevice.addressOf(device).ifPresent(address -> {
             bmcsByAddress.computeIfAbsent(address, _ -> new HashSet<>()).add(FenceEndpoint.bmcSelector(device));
             portsByAddress.computeIfAbsent(address, _ -> new HashSet<>()).add(FenceEndpoint.port(device));
@@ -81,8 +86,10 @@ public final class FenceWiring {
     /// device's address, or whose power supplies are on the mapped outlets. Empty: not known.
     public Optional<Host> behind(FenceDevice device, String name) {
         Optional<String> address = identifyingAddress(device);
-        List<Host> hosts = topology.all(Host.class).filter(host -> switch (device.agent()) {
-            case CONTROLLER -> address.isPresent() && host.controller().flatMap(ManagementController::address).equals(address);
+        Stream<Host> candidates = device.agent() == FenceAgent.CONTROLLER ? hostsByBmc.get().getOrDefault(address, List.of()).stream()
+                : topology.all(Host.class);
+        List<Host> hosts = candidates.filter(host -> switch (device.agent()) {
+            case CONTROLLER -> address.isPresent();
             case OUTLET -> !device.ports(name).isEmpty() && cut(device, name, host).stream().anyMatch(supply -> supply.outlet().isPresent());
             case CHASSIS, HYPERVISOR, FABRIC, SBD, WATCHDOG, KDUMP, SOFTWARE, PRETENCE, OTHER -> false;
         }).toList();

@@ -24,10 +24,10 @@ public record FencingMatrix(List<Row> rows) {
         rows = List.copyOf(rows);
     }
 
-    static FencingMatrix of(Fencing fencing, FencePaths paths, Nodes nodes, Resources resources, Locations locations) {
+    static FencingMatrix of(FencePaths paths, Nodes nodes, Resources resources, Locations locations) {
         List<Row> rows = new ArrayList<>();
         List<Row> byDevice = nodes.all().stream().filter(node -> node.kind() != Node.Kind.GUEST)
-                .<Row>map(node -> rowOf(node, fencing, paths)).toList();
+                .<Row>map(paths::row).toList();
         rows.addAll(byDevice);
         Map<ElementId, Primitive> machines = new HashMap<>();
         resources.all().filter(Primitive.class::isInstance).map(Primitive.class::cast).filter(primitive -> primitive.guestNode().isPresent())

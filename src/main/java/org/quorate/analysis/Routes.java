@@ -15,6 +15,7 @@ public final class Routes {
     private final Facts facts;
     private final SiteGraph sites;
     private final SwitchGraph switches;
+    private final Lazy<Boolean> mayBeCut = new Lazy<>(this::lacksANetwork);
 
     Routes(Facts facts) {
         this.facts = facts;
@@ -34,9 +35,13 @@ public final class Routes {
         return route(flow, endpoint -> facts.endpoints().placed(endpoint, placement), true);
     }
 
-    /// Whether uplinks or site links divide a network without any failure.
-    public boolean hasDividedNetwork() {
-        return facts.topology().all(Network.class).map(Network::id)
+    /// Whether a port is on a switch without its network, or uplinks or site links divide a network.
+    public boolean mayBeCutWithoutFailure() {
+        return mayBeCut.get();
+    }
+
+    private boolean lacksANetwork() {
+        return !WrongPort.in(facts.topology()).isEmpty() || facts.topology().all(Network.class).map(Network::id)
                 .anyMatch(network -> sites.divides(network) || (switches.hasUplinks() && switches.divides(network)));
     }
 

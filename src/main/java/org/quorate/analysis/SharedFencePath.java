@@ -19,25 +19,39 @@ final class SharedFencePath {
 
     private final Facts facts;
     private final FenceRoutes routes;
+    private final boolean hasTransit;
     private final Map<Pair, List<Route>> links = new ConcurrentHashMap<>();
 
     SharedFencePath(Facts facts, FenceRoutes routes) {
         this.facts = facts;
         this.routes = routes;
+        hasTransit = facts.topology().all(SiteLink.class).findAny().isPresent()
+                || facts.topology().all(Switch.class).anyMatch(each -> !each.uplinks().isEmpty());
     }
 
     Set<ElementId> parts(FenceDevice device, Node node) {
         List<Node> peers = facts.nodes().clusterNodes().stream().filter(peer -> !peer.equals(node)).toList();
-        if (peers.isEmpty() || isIsolated(node, peers, routes.healthy())) {
+        FenceRoutes.Group hardware = routes.of(device, node).getFirst();
+        if (peers.isEmpty() || !mayShare(hardware) || isIsolated(node, peers, routes.healthy())) {
             return Set.of();
         }
-        FenceRoutes.Group hardware = routes.of(device, node).getFirst();
         Stream<NetworkPath> paths = hardware.from(peers.getFirst(), Optional.empty()).flatMap(route -> route.paths().stream());
         return paths.flatMap(this::carriers).distinct().filter(carrier -> {
             Outage outage = facts.faultTree().outage(Part.of(carrier));
             return outage.works(node) && isIsolated(node, peers, outage)
                     && peers.stream().noneMatch(peer -> hardware.isOpen(peer, outage, Optional.empty()));
         }).collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /// Saves building routes for a device on switches of its own.
+    private boolean mayShare(FenceRoutes.Group hardware) {
+        return hasTransit || hardware.destinations().stream().flatMap(each -> each.attachments().stream())
+                .flatMap(each -> carrier(each).stream()).anyMatch(this::carriesFirstLink);
+    }
+
+    private boolean carriesFirstLink(ElementId carrier) {
+        return facts.links().network(0).filter(network -> network.equals(carrier)
+                || facts.topology().find(carrier, Switch.class).filter(each -> each.carries(network)).isPresent()).isPresent();
     }
 
     private boolean isIsolated(Node node, List<Node> peers, Outage outage) {

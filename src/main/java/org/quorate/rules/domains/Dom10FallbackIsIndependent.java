@@ -45,10 +45,10 @@ final class Dom10FallbackIsIndependent implements Rule {
     }
 
     private static Optional<Dependency> dependency(Facts facts, Node node) {
-        return facts.failureDomains().withSiteLinks().stream().filter(domain -> switch (domain.kind()) {
+        return facts.failureDomains().withSiteLinks().reversed().stream().filter(domain -> switch (domain.kind()) {
             case NETWORK, SWITCH, FEED, PDU, SITE_LINK -> true;
             case SITE, RACK, STORAGE, HOST -> false;
         }).filter(domain -> facts.fenceAvailability().losesFencing(node, facts.failureDomains().outage(domain)))
-                .reduce((_, later) -> later).map(domain -> new Dependency(node, domain));
+                .findFirst().map(domain -> new Dependency(node, domain));
     }
 }

@@ -5,24 +5,16 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Endpoint;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Flow;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Verdict;
+import org.quorate.analysis.WrongPort;
 import org.quorate.finding.Severity;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
-import org.quorate.model.Host;
-import org.quorate.model.Machine;
-import org.quorate.model.ManagementController;
-import org.quorate.model.Network;
-import org.quorate.model.Pdu;
-import org.quorate.model.PhysicalElement;
-import org.quorate.model.Port;
-import org.quorate.model.SharedStorage;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.rules.Problem;
@@ -36,8 +28,6 @@ final class Net22NetworksAreCarried implements Rule {
 
     private static final int NAMED = 3;
 
-    private record Plug(PhysicalElement owner, Switch device, Network network) {}
-
     @Override
     public String id() {
         return "NET-22";
@@ -50,32 +40,16 @@ final class Net22NetworksAreCarried implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        List<Plug> wrong = facts.topology().all(PhysicalElement.class)
-                .flatMap(owner -> ports(owner).flatMap(port -> wrongPlug(facts, owner, port).stream())).distinct().toList();
-        if (wrong.isEmpty() && !facts.routes().hasDividedNetwork()) {
+        if (!facts.routes().mayBeCutWithoutFailure()) {
             return Stream.empty();
         }
+        List<WrongPort> wrong = WrongPort.in(facts.topology());
         Map<ElementId, List<Flow>> cut = cutFlows(facts);
-        Stream<Problem> ofPorts = Problem.byCause(wrong, plug -> List.of(plug.device(), plug.network()),
+        Stream<Problem> ofPorts = Problem.byCause(wrong, port -> List.of(port.device(), port.network()),
                 same -> withImpact(facts, ofPorts(same), cut.getOrDefault(same.getFirst().device().id(), List.of())));
         return Stream.concat(ofPorts,
-                cut.entrySet().stream().filter(each -> wrong.stream().noneMatch(plug -> plug.device().id().equals(each.getKey())))
+                cut.entrySet().stream().filter(each -> wrong.stream().noneMatch(port -> port.device().id().equals(each.getKey())))
                         .map(each -> withImpact(facts, ofTransit(facts, each.getKey(), each.getValue()), each.getValue())));
-    }
-
-    private static Stream<Port> ports(PhysicalElement element) {
-        return switch (element) {
-            case Host host -> Stream.concat(host.ports().stream(), host.controller().flatMap(ManagementController::port).stream());
-            case Machine machine -> machine.ports().stream();
-            case SharedStorage storage -> storage.ports().stream();
-            case Pdu pdu -> pdu.port().stream();
-            default -> Stream.empty();
-        };
-    }
-
-    private static Optional<Plug> wrongPlug(Facts facts, PhysicalElement owner, Port port) {
-        return facts.topology().find(port.through(), Switch.class).filter(device -> !device.carries(port.network()))
-                .flatMap(device -> facts.topology().find(port.network(), Network.class).map(network -> new Plug(owner, device, network)));
     }
 
     /// Returns the flows that have no path, by the first switch or site link that cuts them.
@@ -89,12 +63,12 @@ final class Net22NetworksAreCarried implements Rule {
         return cut;
     }
 
-    private static Problem ofPorts(List<Plug> plugs) {
-        Plug first = plugs.getFirst();
+    private static Problem ofPorts(List<WrongPort> ports) {
+        WrongPort first = ports.getFirst();
         return Problem.of("%s %s connected to network %s through %s, which does not carry that network.".formatted(
-                Names.listed(plugs.stream().map(plug -> plug.owner().name()).toList(), NAMED), Count.form(plugs.size(), "is", "are"),
+                Names.listed(ports.stream().map(port -> port.owner().name()).toList(), NAMED), Count.form(ports.size(), "is", "are"),
                 first.network().name(), first.device().name()),
-                Stream.concat(plugs.stream().map(plug -> plug.owner().id()), Stream.of(first.device().id(), first.network().id())).toList())
+                Stream.concat(ports.stream().map(port -> port.owner().id()), Stream.of(first.device().id(), first.network().id())).toList())
                 .withCase("port");
     }
 
