@@ -30,7 +30,7 @@ final class Res01OrderingCycle implements Rule {
     public Stream<Problem> check(Facts facts) {
         Stream<Problem> ordered = facts.startOrder().cycles().stream().filter(cycle -> !cycle.throughNodes())
                 .map(cycle -> twice(facts, cycle).orElseGet(() -> problem(cycle)));
-        return Stream.concat(ordered, new StorageLoops(facts).problems());
+        return Stream.concat(ordered, new StorageLoops(facts).problems().map(problem -> problem.withCase("storage")));
     }
 
     /// A member of a group waits for the one before it, and so for itself.

@@ -70,7 +70,7 @@ final class StorageLoops {
         Primitive server = servers(flow).findFirst().orElseThrow();
         String message = server.id().equals(id) ? "%s needs storage that it serves itself.".formatted(user)
                 : "%s needs storage from %s, which cannot start before %s.".formatted(user, server.name(), user);
-        return Problem.of(message, Stream.of(id, server.id()).distinct().toList()).withCase("storage")
+        return Problem.of(message, Stream.of(id, server.id()).distinct().toList())
                 .because("After a cold start, the storage never becomes available.");
     }
 }
