@@ -3,6 +3,7 @@ package org.quorate.simulate.schedule;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Spreads the instances of a clone, or the containers of a bundle, over nodes.
 ///
@@ -96,27 +97,17 @@ abstract class Instances {
 
     /// Bans an instance from the nodes that cannot take another one.
     void restrict(Rsc parent, Rsc instance) {
-        for (int node = 0; node < work.nodes; node++) {
-            if (instance.table.at(node) != Scores.ABSENT) {
-                limit(parent, instance, node, parent.item.cloneNodeMax);
-            }
-        }
+        instance.table.exclude(node -> obstacle(parent, instance, node));
+        instance.children.forEach(member -> member.table.exclude(node -> instance.table.at(node) == Scores.ABSENT ? null : obstacle(parent, instance, node)));
     }
 
-    private void limit(Rsc parent, Rsc instance, int node, int mostPerNode) {
+    private @Nullable ScoreOrigin obstacle(Rsc parent, Rsc instance, int node) {
         if (!work.standing.isAvailable(node)) {
-            exclude(instance, node, ScoreOrigin.UNAVAILABLE);
-        } else if (parent.table.at(node) < 0) {
-            exclude(instance, node, ScoreOrigin.PARENT);
-        } else if (instance.item.orphan || parent.counts[node] >= mostPerNode) {
-            exclude(instance, node, ScoreOrigin.INSTANCE_LIMIT);
+            return ScoreOrigin.UNAVAILABLE;
         }
-    }
-
-    private static void exclude(Rsc rsc, int node, ScoreOrigin origin) {
-        if (rsc.table.at(node) > -Scores.INFINITY) {
-            rsc.table.add(node, -Scores.INFINITY, origin);
+        if (parent.table.at(node) < 0) {
+            return ScoreOrigin.PARENT;
         }
-        rsc.children.forEach(child -> exclude(child, node, origin));
+        return instance.item.orphan || parent.counts[node] >= parent.item.cloneNodeMax ? ScoreOrigin.INSTANCE_LIMIT : null;
     }
 }

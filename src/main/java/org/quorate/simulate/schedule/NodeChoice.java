@@ -101,7 +101,7 @@ final class NodeChoice {
         int mostFree = utilization.ban(rsc);
         int preferred = prefer >= 0 ? prefer : mostFree;
         int current = work.current(rsc);
-        int best = best(rsc.table, current);
+        int best = isUnbeaten(rsc.table, preferred) ? preferred : best(rsc.table, current);
         int chosen = best >= 0 && preferred >= 0 && rsc.table.at(preferred) != Scores.ABSENT && rsc.table.at(preferred) >= rsc.table.at(best)
                 && work.available(rsc.table, preferred) ? preferred : -1;
         if (chosen < 0 && best >= 0) {
@@ -121,6 +121,12 @@ final class NodeChoice {
             rsc.reason = rsc.reason != null ? rsc.reason : why(rsc, before);
         }
         return usable;
+    }
+
+    /// Saves the search among all nodes for each instance that stays. With balanced placement, the search also detects uncertainty.
+    private boolean isUnbeaten(Table table, int preferred) {
+        return preferred >= 0 && work.options.strategy() != ClusterOptions.Strategy.BALANCED && work.available(table, preferred)
+                && table.isHighest(preferred);
     }
 
     /// a running resource stays where it is if that is no worse than the best, but only where there is something to gain

@@ -2,6 +2,7 @@ package org.quorate.simulate.schedule;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -120,6 +121,29 @@ final class Table {
         return (ledger == null ? Ledger.EMPTY : ledger).byNode(nodes);
     }
 
+    /// Rules out the nodes for which there is a reason.
+    void exclude(IntFunction<@Nullable ScoreOrigin> reason) {
+        for (int i = 0; i < open.length; i++) {
+            ScoreOrigin origin = scores[i] > -Scores.INFINITY ? reason.apply(open[i]) : null;
+            if (origin != null) {
+                own();
+                scores[i] = -Scores.INFINITY;
+                record(open[i], -Scores.INFINITY, origin);
+            }
+        }
+    }
+
+    /// Whether no node has a higher score than this one.
+    boolean isHighest(int node) {
+        int own = at(node);
+        for (int score : scores) {
+            if (score > own) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /// Rules all nodes out.
     void ban(ScoreOrigin origin) {
         for (int i = 0; ledger != null && i < open.length; i++) {
@@ -150,6 +174,8 @@ final class Table {
     }
 
     private int place(int node) {
-        return node < open.length && open[node] == node ? node : Arrays.binarySearch(open, node);
+        // the open nodes are usually consecutive
+        int guess = open.length == 0 ? -1 : node - open[0];
+        return guess < 0 || (guess < open.length && open[guess] == node) ? guess : Arrays.binarySearch(open, node);
     }
 }
