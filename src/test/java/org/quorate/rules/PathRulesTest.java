@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.analysis.CabledDesigns.design;
 import static org.quorate.rules.ExpectedProblem.on;
 
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterNode;
@@ -95,5 +96,21 @@ class PathRulesTest {
         RuleVerdict.of("RES-01", design("managed-server", "{name: n2}, {name: n3}", "{name: kvm}", "  virtualMachines:",
                 "  virtualMachines:\n    - {name: n2, host: kvm, storage: [target]}\n    - {name: n3, host: kvm, storage: [target]}"))
                 .finds(on("node.n2", "resource.vm").ofCase("storage"), on("node.n3", "resource.vm").ofCase("storage"));
+    }
+
+    @Test
+    void aRemoteNodeIsFarAlongAChainOfLinks() {
+        Design design = design("fence-over-cut-link", "  sites:", "  sites:\n    - {name: hub}", "to: annex, roundTrip: 1}",
+                "to: hub, roundTrip: 6}\n    - {name: onward, from: hub, to: annex, roundTrip: 6}", "    - {node: n3}\n", "",
+                "  resources:", "  resources:\n    - {primitive: n3, agent: 'ocf:pacemaker:remote'}");
+        RuleVerdict.of("REM-27", design).finds(on("resource.n3", "fibre", "onward").stating("12"));
+    }
+
+    @Test
+    void aMirrorKeepsSbdDisksOutsideASite() {
+        Function<String, Design> withMirrors = mirrors -> design("three-rooms", "      place: c", "      place: b", "[array-b]}", mirrors
+                + "}, {name: second, device: /dev/sdb}", "disks: [", "disks: [/dev/sdb, /dev/sdc, ");
+        RuleVerdict.of("DOM-04", withMirrors.apply("[array-b]")).findsNothing();
+        RuleVerdict.of("DOM-04", withMirrors.apply("[]")).finds(on("a"));
     }
 }

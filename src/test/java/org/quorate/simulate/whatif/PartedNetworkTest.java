@@ -167,7 +167,7 @@ class PartedNetworkTest {
 
         assertThat(Play.partitions(outcome)).isEqualTo("node1+ node2,node3,node4-");
         assertThat(outcome.partitions()).extracting(PartitionOutcome::votes).containsExactly(4, 3);
-        assertThat(Play.fenced(outcome)).isEqualTo("node2 by node1 fence-node2; node3 by node1 fence-node3; node4 by node1 fence-node4");
+        assertThat(Play.fenced(outcome)).as("the BMCs are behind the cut link").isEqualTo("node2 by nobody; node3 by nobody; node4 by nobody");
         assertThat(Play.times(outcome, Kind.STOP)).isEqualTo("STOP 12.0");
         assertThat(Play.partitions(Play.on(sites()).then("A-B", "B-C", "host1"))).as("nor do they go on when it dies").isEqualTo("node2,node3,node4-");
     }

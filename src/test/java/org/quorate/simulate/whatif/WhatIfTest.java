@@ -103,7 +103,7 @@ class WhatIfTest {
                 row("a ticket that is lost leaves what it freezes", ticketed("freeze"), "grant:t then revoke:t", "node1,node2,node3+", "", ""),
                 row("a site link that is cut leaves the larger site", Designs.cluster().site("A").site("B").siteLink("A", "B", 1.0).hosts(3).place("host1", "A")
                         .place("host2", "A").place("host3", "B").fenceEach().resource("web").location("web", "node3", "100").location("web", "node1", "50"), "A-B",
-                        "node1,node2+ node3-", "node3 by node1 fence-node3", "web node3>node1 MOVED"),
+                        "node1,node2+ node3-", "node3 by nobody", "web node3>- BLOCKED"),
                 row("its controller is dead with it", powered(), "pdu1", "node2,node3+", "node1 by nobody", "web node1>- BLOCKED"),
                 row("one of two supplies is no loss", powered(), "pdu2", "node1,node2,node3+", "", ""),
                 row("a device fails, and then its target", three(), "fence-node1 then host1", "node2,node3+", "node1 by nobody", "web node1>- BLOCKED"),
