@@ -72,7 +72,8 @@ final class FencingFlows {
     List<Flow> pings(Node executor, FenceDevice device) {
         return device.behaviour().value(Verb.PINGS).stream().flatMap(hosts -> Stream.of(hosts.split("[,\\s]+", -1)))
                 .filter(host -> !host.isEmpty()).map(host -> endpoints.at(host.replaceFirst("^inet6?:", "")))
-                .map(host -> new Flow(Flow.Purpose.CONNECTIVITY_TEST, device.name(), endpoints.of(executor), List.of(host), List.of("icmp")))
+                .map(host -> new Flow(Flow.Purpose.CONNECTIVITY_TEST, device.name(), endpoints.of(executor), List.of(host),
+                        List.of("icmp")))
                 .toList();
     }
 }

@@ -75,7 +75,8 @@ final class SharedFencePath {
     private Optional<ElementId> carrier(Attachment attachment) {
         return attachment.through().or(() -> {
             List<ElementId> switches =
-                    facts.topology().all(Switch.class).filter(each -> each.networks().contains(attachment.network())).map(Switch::id).toList();
+                    facts.topology().all(Switch.class).filter(each -> each.networks().contains(attachment.network())).map(Switch::id)
+                            .toList();
             return switches.size() > 1 ? Optional.empty() : Optional.of(switches.stream().findFirst().orElse(attachment.network()));
         });
     }

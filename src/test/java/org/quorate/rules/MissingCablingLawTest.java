@@ -29,7 +29,7 @@ class MissingCablingLawTest {
     private final Checker checker = new Checker(Rules.standard());
 
     @ParameterizedTest
-    @ValueSource(booleans = { true, false })
+    @ValueSource(booleans = {true, false})
     void lessDetailCausesNoWarning(boolean hasAddresses) throws IOException, UnusableFileException {
         String file = Files.readString(Path.of("src/test/resources/paths/three-rooms.yaml"));
         String sound = hasAddresses ? file : file.replaceAll(", addresses: \\[[^]]*]|, address: 10\\.0\\.[01]\\.\\d", "");

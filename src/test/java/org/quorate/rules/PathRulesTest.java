@@ -38,15 +38,18 @@ class PathRulesTest {
 
     @Test
     void twoCandidatesForAnAddressNeedWiring() {
-        RuleVerdict.of("NET-04", design("vcenter-by-address", "10.0.9.2,", "10.0.9.50,")).finds(on("esx2", "vcenter").ofCase("ambiguous").as(Severity.WARNING));
+        RuleVerdict.of("NET-04", design("vcenter-by-address", "10.0.9.2,", "10.0.9.50,"))
+                .finds(on("esx2", "vcenter").ofCase("ambiguous").as(Severity.WARNING));
         RuleVerdict.of("NET-04", design("vcenter-by-address", "10.0.9.2,", "10.0.9.50,", "fence-vc,", "fence-vc, wiring: {unit: vcenter},"))
                 .findsNothing();
     }
 
     @Test
     void aFloatingAddressNeedsAPortOnEachEligibleNode() {
-        RuleVerdict.of("NET-16", design("vip-not-cabled")).finds(on("resource.vip", "public").ofCase("floating").as(Severity.INFO).stating("n2", "n3"));
-        RuleVerdict.of("NET-16", design("vip-not-cabled", ", {network: public, through: sw-public, address: 192.0.2.1}", "")).findsNothing();
+        RuleVerdict.of("NET-16", design("vip-not-cabled"))
+                .finds(on("resource.vip", "public").ofCase("floating").as(Severity.INFO).stating("n2", "n3"));
+        RuleVerdict.of("NET-16", design("vip-not-cabled", ", {network: public, through: sw-public, address: 192.0.2.1}", ""))
+                .findsNothing();
     }
 
     @Test
@@ -73,7 +76,9 @@ class PathRulesTest {
     @Test
     void fencingDependsOnAManagedVm() {
         RuleVerdict.of("FEN-63", design("managed-server")).finds(on("resource.fence", "resource.vm").ofCase("loop"));
-        RuleVerdict.of("FEN-63", design("managed-server", "name: demo", "name: demo\n  sbd: {}\n  properties: {stonith-watchdog-timeout: 10s}"))
+        RuleVerdict
+                .of("FEN-63",
+                        design("managed-server", "name: demo", "name: demo\n  sbd: {}\n  properties: {stonith-watchdog-timeout: 10s}"))
                 .findsNothing();
     }
 
@@ -88,7 +93,8 @@ class PathRulesTest {
         RuleVerdict.of("RES-01", design("managed-server")).findsNothing();
         RuleVerdict.of("RES-01", design("managed-server", "  constraints:", "  constraints:\n    - {order: o, first: data, then: vm}"))
                 .finds(on("resource.data", "resource.vm").ofCase("storage"));
-        RuleVerdict.of("RES-01", design("managed-server", "name: server,", "name: server, storage: [target],")).finds(on("resource.vm").ofCase("storage"));
+        RuleVerdict.of("RES-01", design("managed-server", "name: server,", "name: server, storage: [target],"))
+                .finds(on("resource.vm").ofCase("storage"));
     }
 
     @Test

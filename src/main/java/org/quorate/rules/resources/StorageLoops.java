@@ -31,10 +31,12 @@ final class StorageLoops {
     /// Removes the resources that can start until none is left, or the rest wait for each other.
     private Stream<Problem> ofResources(Node anyNode) {
         Map<Primitive, List<Flow>> waiting = new LinkedHashMap<>();
-        facts.topology().all(Primitive.class).forEach(user -> facts.flows().of(user, anyNode).stream().filter(StorageLoops::isServedByCluster)
-                .forEach(flow -> waiting.computeIfAbsent(user, _ -> new ArrayList<>()).add(flow)));
+        facts.topology().all(Primitive.class)
+                .forEach(user -> facts.flows().of(user, anyNode).stream().filter(StorageLoops::isServedByCluster)
+                        .forEach(flow -> waiting.computeIfAbsent(user, _ -> new ArrayList<>()).add(flow)));
         do {
-            waiting.values().forEach(flows -> flows.removeIf(flow -> servers(flow).anyMatch(server -> !waitsFor(server, waiting.keySet()))));
+            waiting.values()
+                    .forEach(flows -> flows.removeIf(flow -> servers(flow).anyMatch(server -> !waitsFor(server, waiting.keySet()))));
         } while (waiting.values().removeIf(List::isEmpty));
         List<Primitive> servers = waiting.values().stream().flatMap(List::stream).flatMap(StorageLoops::servers).distinct().toList();
         return waiting.entrySet().stream().filter(each -> servers.stream().anyMatch(server -> waitsFor(server, Set.of(each.getKey()))))

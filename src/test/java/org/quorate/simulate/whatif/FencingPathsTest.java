@@ -23,8 +23,8 @@ class FencingPathsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({ "fence-over-cut-link, fibre, n3, fibre", "fence-through-dead-esxi, esx1, n1, esx1", "vcenter-by-address, esx1, v1, esx1",
-            "sbd-target-on-node, host:n1, n1, n1", "managed-server, host:n1, n1, n1" })
+    @CsvSource({"fence-over-cut-link, fibre, n3, fibre", "fence-through-dead-esxi, esx1, n1, esx1", "vcenter-by-address, esx1, v1, esx1",
+            "sbd-target-on-node, host:n1, n1, n1", "managed-server, host:n1, n1, n1"})
     void aDeviceWithoutAPathFailsAndNamesTheCause(String name, String event, String node, String cause) {
         Outcome outcome = Play.on(design(name)).then(event);
         assertThat(Play.fenced(outcome)).isEqualTo(node + " by nobody");
@@ -74,8 +74,8 @@ class FencingPathsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({ "0, host:n3, 1", "0, unreachable:192.0.2.254, 2", "0, unreachable:192.0.2.254@n1, 1", "1, unreachable:192.0.2.254, 1",
-            "1, public, 2" })
+    @CsvSource({"0, host:n3, 1", "0, unreachable:192.0.2.254, 2", "0, unreachable:192.0.2.254@n1, 1", "1, unreachable:192.0.2.254, 1",
+            "1, public, 2"})
     void aPingDeviceNeedsItsTargets(int tolerated, String event, int level) {
         Design design = design("three-rooms", "[bmc3]", "[probe, bmc3]", "  resources:\n", """
                   resources:
@@ -87,8 +87,8 @@ class FencingPathsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({ "vcenter-by-address, NEEDS_TARGET_HOST, v1", "sbd-target-on-node, NEEDS_TARGET_HOST, n1",
-            "managed-server, NEEDS_RESOURCE, n1 n2 n3", "fence-over-cut-link, CLUSTER_NETWORK, n3" })
+    @CsvSource({"vcenter-by-address, NEEDS_TARGET_HOST, v1", "sbd-target-on-node, NEEDS_TARGET_HOST, n1",
+            "managed-server, NEEDS_RESOURCE, n1 n2 n3", "fence-over-cut-link, CLUSTER_NETWORK, n3"})
     void theMatrixStatesTheCondition(String name, Verdict.Cause cause, String nodes) {
         assertThat(Facts.of(design(name).topology()).fencingMatrix().byDevice().filter(row -> row.verdict().has(cause))
                 .map(row -> row.node().name())).containsExactly(nodes.split(" ", -1));

@@ -31,7 +31,8 @@ final class Fen63NotByAFloatingAddress implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        List<FencingMatrix.ByDevice> dependent = facts.fencingMatrix().byDevice().filter(row -> row.dependsOn(Verdict.Cause.NEEDS_RESOURCE)).toList();
+        List<FencingMatrix.ByDevice> dependent =
+                facts.fencingMatrix().byDevice().filter(row -> row.dependsOn(Verdict.Cause.NEEDS_RESOURCE)).toList();
         return facts.fencing().devices().stream().filter(device -> facts.fencing().isEnabled() && device.enabled())
                 .filter(device -> device.agent() != FenceAgent.CONTROLLER)
                 .flatMap(device -> {
@@ -46,7 +47,8 @@ final class Fen63NotByAFloatingAddress implements Rule {
                 .map(FencingMatrix.ByDevice::node)
                 .flatMap(node -> facts.fencePaths().neededResources(device, node).stream()
                         .filter(resource -> node.isClusterNode() || facts.locations().allows(resource, node)))
-                .findFirst().map(resource -> Problem.of("%s depends on %s, which this cluster runs.".formatted(device.name(), resource.name()),
+                .findFirst()
+                .map(resource -> Problem.of("%s depends on %s, which this cluster runs.".formatted(device.name(), resource.name()),
                         device.primitive().id(), resource.id()).withCase("loop")
                         .because("Pacemaker starts %s only after a lost node is fenced, so recovery or a cold start can be blocked."
                                 .formatted(resource.name())));
