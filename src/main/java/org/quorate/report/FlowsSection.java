@@ -27,14 +27,16 @@ final class FlowsSection {
     }
 
     static List<Html> of(Facts facts) {
-        Table table = new Table().column("Purpose", 19).column("From", 21).column("To", 29).column("Ports", 18).column("Network", 13);
+        Table table = new Table().column("Purpose", 18).column("From", 17).column("To", 30).column("Ports", 23).column("Network", 12);
         folded(facts).forEach((kind, pairs) -> table.row(kind.purpose().label(), names(pairs.stream().map(Pair::source)),
                 destinations(pairs), String.join(", ", kind.ports()), kind.network().isEmpty() ? "unknown" : kind.network()));
         List<String> missing = facts.flows().withUnknownPeers().stream().map(Primitive::name).toList();
-        String gap = missing.isEmpty() ? ""
-                : " Also allow the traffic between the nodes of %s, whose addresses are not in the design.".formatted(Ranges.of(missing));
-        return table.isEmpty() ? List.of() : List.of(Html.of("h3", "Network flows"),
-                Html.of("p", "To list the addresses, run quorate export --format flows." + gap), table.html("prepare"));
+        List<Html> section = new ArrayList<>(List.of(Html.of("h2", "Network flows"), table.html("inventory")));
+        if (!missing.isEmpty()) {
+            section.add(Html.of("p",
+                    "Also allow the traffic between the nodes of %s, whose addresses are not in the design.".formatted(Ranges.of(missing))));
+        }
+        return table.isEmpty() ? List.of() : section;
     }
 
     private static Map<Kind, List<Pair>> folded(Facts facts) {

@@ -90,10 +90,9 @@ public final class ReportText {
                 foundations.accepted(), foundations.notes(), foundations.unknown(), foundations.ground(),
                 review.changes().map(Changes::values).orElse(List.of()),
                 review.changes().filter(_ -> !review.isRefused()).map(changes -> changes.applying(review.rules())).orElse(List.of()),
-                new Inventory(review).section(), ClusterSection.of(review), sizing.join(), services.join(), figure.join(),
-                Software.of(review),
-                review.isRefused() ? List.of() : Checklist.of(review),
-                review.isRefused() ? List.of() : FlowsSection.of(review.facts()), Checklist.outside(review),
+                new Inventory(review).section(), ClusterSection.of(review), sizing.join(), FlowsSection.of(review.facts()),
+                services.join(), figure.join(), Software.of(review),
+                review.isRefused() ? List.of() : Checklist.of(review), Checklist.outside(review),
                 tests.join(), upkeep.join(), signatures(review, front.hasRisks()));
     }
 

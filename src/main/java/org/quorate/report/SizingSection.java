@@ -1,13 +1,17 @@
 package org.quorate.report;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.simulate.sizing.FailoverLoad;
 import org.quorate.simulate.sizing.Sizing;
 import org.quorate.simulate.sizing.SizingText;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.text.Ranges;
 
 /// Lists the sizing figures and, for a cluster with remote or guest nodes, the load of each member.
 final class SizingSection {
@@ -23,9 +27,10 @@ final class SizingSection {
         sizing.load().map(Sizing.Load::connections).filter(connections -> !connections.all().isEmpty()).ifPresent(connections -> {
             Table table = new Table().column(SizingText.COLUMNS.getFirst(), 24);
             SizingText.COLUMNS.stream().skip(1).forEach(title -> table.numbers(title, 19));
-            connections.members().forEach(member -> table
-                    .row(Stream.concat(Stream.of(Table.rowHead(member)), text.row(member, true).stream().skip(1).map(Table::number))
-                            .toArray()));
+            Map<List<String>, List<String>> alike = connections.members().stream().collect(
+                    Collectors.groupingBy(member -> text.row(member, true).stream().skip(1).toList(), LinkedHashMap::new, Collectors.toList()));
+            alike.forEach((figures, members) -> table
+                    .row(Stream.concat(Stream.of(Table.rowHead(Ranges.of(members))), figures.stream().map(Table::number)).toArray()));
             parts.add(table.html("sizing"));
         });
         return parts;
