@@ -18,6 +18,8 @@ import org.quorate.model.Resource;
 final class PeerFlows {
 
     private static final String NODE = "<node>";
+    /// VirtualDomain's placeholder in URIs
+    private static final String MIGRATION_TARGET = "%n";
     private static final String ATTRIBUTE = "attribute:";
     private static final String MAP = "map:";
 
@@ -80,6 +82,6 @@ final class PeerFlows {
             // A suffix belongs to the first label of a qualified name.
             return Optional.of(node.name().replaceFirst("^[^.]*", "$0" + Matcher.quoteReplacement(host.substring(NODE.length()))));
         }
-        return Optional.of(host.replace("%n", node.name()));
+        return Optional.of(host.replace(MIGRATION_TARGET, node.name()));
     }
 }

@@ -78,6 +78,12 @@ class FlowsExporterTest {
     }
 
     @Test
+    void storageHasThePortsOfItsProtocol() {
+        assertThat(Answer.to("export", "samples/three-node-remotes-guests.yaml", "--format", "flows").out())
+                .containsPattern("Storage,node1,.*,san-1,.*,tcp,3260,");
+    }
+
+    @Test
     void someFenceAgentsListen() {
         assertThat(rows("Fencing", "{primitive: dump, agent: 'stonith:fence_kdump', parameters: {pcmk_host_list: n1}}"))
                 .containsExactly("n1,10.0.0.1,n2,10.0.0.2,udp,7410,ring", "n1,10.0.5.1,n2,10.0.5.2,udp,7410,data");
