@@ -84,7 +84,8 @@ final class FlowInventory {
         Endpoint node = endpoints.of(executor);
         Optional<Traffic> notice = device.behaviour().traffic(Traffic.Kind.FENCING_NOTICE);
         if (notice.isPresent()) {
-            return executor.equals(target) ? Stream.empty() : Stream.of(fenceFlow(device, endpoints.of(target), node, notice.get().ports()));
+            return executor.equals(target) ? Stream.empty()
+                    : Stream.of(fenceFlow(device, endpoints.of(target), node, notice.get().ports()));
         }
         Optional<Flow> request = flows.fencing(executor, device, target).or(() -> toUnknownHardware(node, device));
         Optional<Traffic> callback = device.behaviour().traffic(Traffic.Kind.FENCING_CALLBACK);
@@ -93,7 +94,8 @@ final class FlowInventory {
         }
         Endpoint hardware = request.get().destinations().getFirst();
         Endpoint receiver = hardware.withAddress(callback.get().hosts().stream().findFirst().or(hardware::address));
-        return Stream.of(fenceFlow(device, node, receiver, request.get().ports()), fenceFlow(device, hardware, node, callback.get().ports()));
+        return Stream.of(fenceFlow(device, node, receiver, request.get().ports()),
+                fenceFlow(device, hardware, node, callback.get().ports()));
     }
 
     private static Optional<Flow> toUnknownHardware(Endpoint node, FenceDevice device) {

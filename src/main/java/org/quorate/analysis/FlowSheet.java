@@ -63,7 +63,8 @@ public final class FlowSheet {
             return destination;
         }
         return destination.withAttachments(destination.attachments().stream().filter(each -> facts.topology()
-                .find(each.network(), Network.class).flatMap(network -> contains(network, destination.address().get())).orElse(true)).toList());
+                .find(each.network(), Network.class).flatMap(network -> contains(network, destination.address().get())).orElse(true))
+                .toList());
     }
 
     /// Prefers an address on the destination's network. The configuration can have one that the ports lack.

@@ -149,7 +149,8 @@ public final class Flows {
         if (network.isEmpty()) {
             return end.withAttachments(List.of());
         }
-        boolean isRouted = !end.attachments().isEmpty() && end.attachments().stream().map(Attachment::network).noneMatch(network.get()::equals);
+        boolean isRouted =
+                !end.attachments().isEmpty() && end.attachments().stream().map(Attachment::network).noneMatch(network.get()::equals);
         return isRouted ? end : end.on(network.get());
     }
 

@@ -54,7 +54,8 @@ public final class ListeningPorts {
             }
             receivers.add(part.element());
             if (facts.topology().find(part.element(), Machine.class).isPresent()) {
-                facts.nodes().find(destination.name()).or(() -> facts.nodes().on(part.element())).map(Node::element).ifPresent(receivers::add);
+                facts.nodes().find(destination.name()).or(() -> facts.nodes().on(part.element())).map(Node::element)
+                        .ifPresent(receivers::add);
                 break;
             }
         }

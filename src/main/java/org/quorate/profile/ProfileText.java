@@ -122,7 +122,8 @@ final class ProfileText {
             try {
                 AgentDescriptions.bundled().with(Map.of(agent.name(), statements.text()));
                 if (!format.equals(FORMAT_4) && AgentDescriptions.needsFormat4(statements.text())) {
-                    reading.problem(statements, agent.name() + ": connects and the filters server and port require format 4. Use quorate: 4.");
+                    reading.problem(statements,
+                            agent.name() + ": connects and the filters server and port require format 4. Use quorate: 4.");
                 }
             } catch (IllegalArgumentException malformed) {
                 reading.problem(statements, "%s: %s".formatted(agent.name(), malformed.getMessage()));

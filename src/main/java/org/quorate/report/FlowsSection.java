@@ -34,7 +34,8 @@ final class FlowsSection {
         List<Html> section = new ArrayList<>(List.of(Html.of("h2", "Network flows"), table.html("inventory")));
         if (!missing.isEmpty()) {
             section.add(Html.of("p",
-                    "Also allow the traffic between the nodes of %s, whose addresses are not in the design.".formatted(Ranges.of(missing))));
+                    "Also allow the traffic between the nodes of %s, whose addresses are not in the design."
+                            .formatted(Ranges.of(missing))));
         }
         return table.isEmpty() ? List.of() : section;
     }
@@ -46,7 +47,8 @@ final class FlowsSection {
             ports.computeIfAbsent(pair, _ -> new LinkedHashSet<>()).add(row.port());
         }
         Map<Kind, List<Pair>> folded = new LinkedHashMap<>();
-        ports.forEach((pair, used) -> folded.computeIfAbsent(new Kind(pair.purpose(), used, pair.network()), _ -> new ArrayList<>()).add(pair));
+        ports.forEach(
+                (pair, used) -> folded.computeIfAbsent(new Kind(pair.purpose(), used, pair.network()), _ -> new ArrayList<>()).add(pair));
         return folded;
     }
 
@@ -58,6 +60,7 @@ final class FlowsSection {
 
     private static String names(Stream<String> names) {
         Comparator<String> byStem = Comparator.comparing(name -> name.replaceAll("\\d+", ""));
-        return Ranges.of(names.distinct().sorted(byStem.thenComparingInt(String::length).thenComparing(Comparator.naturalOrder())).toList());
+        return Ranges
+                .of(names.distinct().sorted(byStem.thenComparingInt(String::length).thenComparing(Comparator.naturalOrder())).toList());
     }
 }

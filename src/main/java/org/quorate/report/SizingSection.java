@@ -28,7 +28,8 @@ final class SizingSection {
             Table table = new Table().column(SizingText.COLUMNS.getFirst(), 24);
             SizingText.COLUMNS.stream().skip(1).forEach(title -> table.numbers(title, 19));
             Map<List<String>, List<String>> alike = connections.members().stream().collect(
-                    Collectors.groupingBy(member -> text.row(member, true).stream().skip(1).toList(), LinkedHashMap::new, Collectors.toList()));
+                    Collectors.groupingBy(member -> text.row(member, true).stream().skip(1).toList(), LinkedHashMap::new,
+                            Collectors.toList()));
             alike.forEach((figures, members) -> table
                     .row(Stream.concat(Stream.of(Table.rowHead(Ranges.of(members))), figures.stream().map(Table::number)).toArray()));
             parts.add(table.html("sizing"));

@@ -37,11 +37,13 @@ class TrafficTest {
             """)
     void parametersDecidePortsAndHosts(String type, String parameters, Traffic.Kind kind, String expected) {
         Map<String, String> values =
-                Stream.of(parameters.split(" ")).map(pair -> pair.split("=", 2)).collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
+                Stream.of(parameters.split(" ")).map(pair -> pair.split("=", 2))
+                        .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
         AgentName agent = kind == Traffic.Kind.FENCING ? fenceAgent(type) : AgentName.ocf("heartbeat", type);
 
-        Traffic traffic = AgentDescriptions.bundled().describe(agent).of("a", name -> Optional.ofNullable(values.get(name)), "SECRET"::equals)
-                .traffic(kind).orElseThrow();
+        Traffic traffic =
+                AgentDescriptions.bundled().describe(agent).of("a", name -> Optional.ofNullable(values.get(name)), "SECRET"::equals)
+                        .traffic(kind).orElseThrow();
 
         assertThat(Stream.concat(traffic.ports().stream(), traffic.hosts().stream())).containsExactly(expected.split(" "));
     }

@@ -63,8 +63,8 @@ class OwnAgentsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"agents: {a: is server}", "quorate: 5", "quorate: 3\nagents: {a: connects clients 80/tcp}",
-        "quorate: 3\nagents: {a: 'uses address {url|server}'}", "quorate: 4\nagents: {a: connects clients 80}",
-        "quorate: 3\nagents: {a: is nothing}",
+            "quorate: 3\nagents: {a: 'uses address {url|server}'}", "quorate: 4\nagents: {a: connects clients 80}",
+            "quorate: 3\nagents: {a: is nothing}",
             "quorate: 3\nagents: {a: [is server]}"})
     void aMistakeIsRefused(String profile) {
         assertThatThrownBy(() -> ProfileText.parse("p", profile, Rules.standard())).isInstanceOf(UnusableFileException.class);
@@ -72,7 +72,8 @@ class OwnAgentsTest {
 
     @Test
     void format4DescribesTraffic() throws IOException {
-        String design = Files.writeString(folder.resolve("shop.yaml"), DESIGN.replace("machines: node1", "url: 'https://power:8443/'")).toString();
+        String design =
+                Files.writeString(folder.resolve("shop.yaml"), DESIGN.replace("machines: node1", "url: 'https://power:8443/'")).toString();
         Files.writeString(folder.resolve("team.yaml"), "quorate: 4\nagents:\n  fence_shop: connects fencing {url|port}/tcp {url|server}\n");
 
         assertThat(Answer.to("export", design, "--format", "flows").out()).contains("Fencing,node2,,power,power,tcp,8443,\n");

@@ -31,7 +31,8 @@ public final class FlowsExporter implements Exporter {
         Facts facts = Facts.of(design.topology());
         List<List<String>> rows = Stream.concat(Stream.of(HEADER), new FlowSheet(facts).rows().stream().map(FlowsExporter::cells)).toList();
         List<LeftOut> missing = facts.flows().withUnknownPeers().stream().map(resource -> LeftOut.of(resource.id(),
-                "Traffic between the nodes of %s: its addresses are not in the design. Add these flows manually.".formatted(resource.name())))
+                "Traffic between the nodes of %s: its addresses are not in the design. Add these flows manually."
+                        .formatted(resource.name())))
                 .toList();
         return new ExportResult(CsvText.of(rows), missing, List.of());
     }

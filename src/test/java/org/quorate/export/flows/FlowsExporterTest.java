@@ -56,7 +56,8 @@ class FlowsExporterTest {
 
     @Test
     void onlyAMigratingVmNeedsMigrationPorts() {
-        String vm = "{primitive: vm, agent: 'ocf:heartbeat:VirtualDomain', parameters: {migration_transport: ssh}, meta: {allow-migrate: X}}";
+        String vm =
+                "{primitive: vm, agent: 'ocf:heartbeat:VirtualDomain', parameters: {migration_transport: ssh}, meta: {allow-migrate: X}}";
 
         assertThat(rows("Live migration", vm.replace("X", "true"))).contains("n1,,n2,n2,tcp,22,", "n2,,n1,n1,tcp,49152-49215,");
         assertThat(rows("Live migration", vm.replace("X", "false"))).isEmpty();
