@@ -91,7 +91,8 @@ record EventEffects(Facts facts, Hardware hardware, ResourceStandIns resources) 
         List<LabMachine> nodes = hardware.machines().stream().filter(each -> each.role() != LabMachine.Role.QNETD)
                 .filter(hardware::canRun).toList();
         Map<Primitive, List<LabMachine>> refused = new LinkedHashMap<>();
-        facts.topology().all(Primitive.class).forEach(each -> refused.put(each, nodes.stream().filter(node -> !canRun(each, node)).toList()));
+        facts.topology().all(Primitive.class)
+                .forEach(each -> refused.put(each, nodes.stream().filter(node -> !canRun(each, node)).toList()));
         change.run();
         Stream<Primitive> repaired = refused.entrySet().stream()
                 .filter(each -> each.getValue().stream().anyMatch(node -> canRun(each.getKey(), node))).map(Map.Entry::getKey);

@@ -116,16 +116,19 @@ public final class LabComparison {
         StepComparison.Place predicted = place(expected, isBlocked ? unavailable : outcome.unavailable(),
                 fates.stream().flatMap(fate -> Stream.ofNullable(outcome.downtimes().get(fate.instance()))).map(Downtime::typical)
                         .max(Long::compare));
-        StepComparison.Place observed = place(seen, unavailable, downtime(resource, state).filter(_ -> !seen.isEmpty() && !outcome.events().isEmpty()));
+        StepComparison.Place observed =
+                place(seen, unavailable, downtime(resource, state).filter(_ -> !seen.isEmpty() && !outcome.events().isEmpty()));
         return new StepComparison.ResourceRow(resource, predicted, observed, Agreement.of(predicted.isSameAs(observed)));
     }
 
     private static StepComparison.Place place(List<LabState.Instance> instances, List<Unavailable> unavailable, Optional<Long> downtime) {
         List<String> notServing = instances.stream()
-                .filter(own -> unavailable.stream().anyMatch(each -> each.resource().equals(own.resource()) && each.node().equals(own.node())))
+                .filter(own -> unavailable.stream()
+                        .anyMatch(each -> each.resource().equals(own.resource()) && each.node().equals(own.node())))
                 .map(LabState.Instance::node).sorted().toList();
         return new StepComparison.Place(instances.stream().map(LabState.Instance::node).sorted().toList(),
-                instances.stream().filter(LabState.Instance::promoted).map(LabState.Instance::node).sorted().toList(), notServing, downtime);
+                instances.stream().filter(LabState.Instance::promoted).map(LabState.Instance::node).sorted().toList(), notServing,
+                downtime);
     }
 
     /// As in predictions, a failure counts from the events, and an orderly stop from its beginning. A node that loses quorum

@@ -92,8 +92,9 @@ class LabComparisonTest {
         LabState start = state(facts, List.of("a", "b", "c", "d"), true, 0, "a", "a");
         LabComparison comparison = new LabComparison(facts, start, Optional.empty());
         Outcome predicted = comparison.predict(List.of(WhatIf.of(facts).words().event("unreachable:192.0.2.7@a")));
-        LabState cut = new LabState(0, true, predicted.after().outage(facts), start.partitions(), start.nodes(), start.instances(), List.of(),
-                List.of(), List.of());
+        LabState cut =
+                new LabState(0, true, predicted.after().outage(facts), start.partitions(), start.nodes(), start.instances(), List.of(),
+                        List.of(), List.of());
 
         assertThat(comparison.unavailable(cut)).extracting(each -> each.resource()).containsExactly("first", "second");
         assertThat(comparison.compare(predicted, cut).differences()).isEmpty();
