@@ -156,10 +156,8 @@ public final class FenceAvailability {
     /// The devices that an outage has left of no use for any of their targets.
     public List<FenceDevice> broken(Outage outage) {
         Map<String, Boolean> broken = new java.util.HashMap<>();
-        facts.nodes().all().stream().flatMap(node -> tries(node).stream()).flatMap(each -> each.uses().stream()).forEach(use -> broken.merge(use.device(),
-                use.needs().stream().anyMatch(need -> need.otherwise() instanceof FenceFailure.Now now && now.kind() != Kind.NO_CRASH && !need.holds().test(outage))
-                        || isCutOff(use, outage),
-                Boolean::logicalAnd));
+        facts.nodes().all().stream().flatMap(node -> tries(node).stream()).flatMap(each -> each.uses().stream())
+                .forEach(use -> broken.merge(use.device(), lacksHardware(use, outage) || isCutOff(use, outage), Boolean::logicalAnd));
         return fencing.devices().stream().filter(device -> broken.getOrDefault(device.name(), false)).toList();
     }
 
@@ -235,7 +233,8 @@ public final class FenceAvailability {
     }
 
     /// fencing oneself is the last choice
-    private Optional<Node> executor(Use use, Node target, Collection<Node> executors, Outage outage, boolean itself, Map<String, String> running) {
+    private Optional<Node> executor(Use use, Node target, Collection<Node> executors, Outage outage, boolean itself,
+            Map<String, String> running) {
         String monitor = running.get(use.device());
         Node chosen = null;
         for (Node node : executors) {
@@ -257,6 +256,11 @@ public final class FenceAvailability {
             }
         }
         return true;
+    }
+
+    private static boolean lacksHardware(Use use, Outage outage) {
+        return use.needs().stream().anyMatch(
+                need -> need.otherwise() instanceof FenceFailure.Now now && now.kind() != Kind.NO_CRASH && !need.holds().test(outage));
     }
 
     private boolean isCutOff(Use use, Outage outage) {
@@ -315,7 +319,8 @@ public final class FenceAvailability {
             case HYPERVISOR -> topology.find(target.machine(), VirtualMachine.class).flatMap(VirtualMachine::host)
                     .filter(_ -> device.behaviour().is(AgentTrait.ONE_HYPERVISOR))
                     .map(host -> works(host, Kind.HYPERVISOR_DEAD, name(host)));
-            case SBD -> Optional.of(new Need(_ -> sbd.disks().isUnknown() || sbd.disks().value().isPresent(), FenceFailure.of(Kind.DISKS_LOST)));
+            case SBD -> Optional.of(new Need(_ -> sbd.disks().isUnknown() || sbd.disks().value().isPresent(),
+                    FenceFailure.of(Kind.DISKS_LOST)));
             case CHASSIS, FABRIC, WATCHDOG, PRETENCE, OTHER -> Optional.empty();
             case KDUMP -> Optional.of(new Need(_ -> false, FenceFailure.of(Kind.NO_CRASH, device.name(), target.name())));
             case SOFTWARE -> Optional.of(new Need(outage -> outage.works(target), FenceFailure.of(Kind.SYSTEM_DEAD, target.name())));
@@ -351,6 +356,7 @@ public final class FenceAvailability {
 
     /// The shared storage that an SBD disk is on; empty: not known.
     public Optional<ElementId> storage(String disk) {
-        return SharedVolume.in(topology).stream().filter(volume -> volume.holds(disk)).map(volume -> volume.copies().getFirst()).findFirst();
+        return SharedVolume.in(topology).stream().filter(volume -> volume.holds(disk)).map(volume -> volume.copies().getFirst())
+                .findFirst();
     }
 }

@@ -35,7 +35,8 @@ public sealed interface FenceFailure {
             if (kind == Kind.NO_PATH) {
                 return kind.text.formatted(names.getFirst(), Names.listed(parts));
             }
-            String cause = parts.isEmpty() ? "" : " because %s %s down".formatted(Names.listed(parts), Count.form(parts.size(), "is", "are"));
+            String cause = parts.isEmpty() ? ""
+                    : " because %s %s down".formatted(Names.listed(parts), Count.form(parts.size(), "is", "are"));
             return kind.text.formatted(names.toArray()) + cause;
         }
     }

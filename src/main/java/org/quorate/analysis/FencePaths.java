@@ -104,7 +104,8 @@ public final class FencePaths {
     }
 
     private Verdict resources(FenceDevice device, Node node) {
-        return Verdict.all(neededResources(device, node).stream().map(each -> Verdict.of(Cause.NEEDS_RESOURCE, each.name() + " is running")));
+        return Verdict.all(neededResources(device, node).stream()
+                .map(each -> Verdict.of(Cause.NEEDS_RESOURCE, each.name() + " is running")));
     }
 
     /// The managed VMs and floating IP addresses without which a device cannot fence a node.

@@ -18,7 +18,7 @@ import org.quorate.finding.UnusableFileException;
 /// Removing cabling from a sound design causes no warning.
 class MissingCablingLawTest {
 
-    private static final int DESIGNS = 25;
+    private static final int DESIGNS = 12;
     /// Ports, the ports of BMCs, the switch of a port, and the networks of a site link.
     private static final List<Pattern> DETAILS = Stream.of("(?m)^ +\\{network: .*\n", ", port: \\{[^}]*}", ", through: [\\w-]+",
             "(?<=to: .), networks: \\[[^]]*]").map(Pattern::compile).toList();

@@ -53,8 +53,8 @@ final class Dom01QuorumSurvivesDomain implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         QuorumOutlook outlook = QuorumOutlook.of(facts);
-        return facts.nodes().clusterNodes().size() < 2 ? Stream.empty() : DomainProblem.merged(facts.failureDomains().withSiteLinks().stream()
-                .filter(domain -> isShared(facts, domain))
+        return facts.nodes().clusterNodes().size() < 2 ? Stream.empty() : DomainProblem.merged(facts.failureDomains().withSiteLinks()
+                .stream().filter(domain -> isShared(facts, domain))
                 .flatMap(domain -> problem(facts, outlook, domain).map(problem -> new DomainProblem(domain, problem))));
     }
 

@@ -63,7 +63,8 @@ final class Net06LinksApart implements Rule {
 
     private static boolean hasOnlyOtherPorts(Facts facts, Node node) {
         return facts.links().plugged(node.machine()).filter(machine -> machine.ports().stream().noneMatch(port -> IntStream
-                .range(0, facts.links().count()).anyMatch(link -> facts.links().network(link).equals(Optional.of(port.network()))))).isPresent();
+                .range(0, facts.links().count()).anyMatch(link -> facts.links().network(link).equals(Optional.of(port.network())))))
+                .isPresent();
     }
 
     /// The nodes that lose their own connections or, if a switch further away splits the cluster, those that leave the largest partition.

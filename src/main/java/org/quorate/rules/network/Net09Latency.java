@@ -42,8 +42,8 @@ final class Net09Latency implements Rule {
         double time = crossing.roundTrip();
         List<ElementId> sites = crossing.links().getFirst().from().equals(other) ? List.of(other, one) : List.of(one, other);
         Problem problem = Problem.of(String.format(Locale.ROOT,
-                "The round-trip time between the cluster nodes at %s and %s is %.1f ms; expected at most 2 ms.", name(facts, sites.getFirst()),
-                name(facts, sites.getLast()), time),
+                "The round-trip time between the cluster nodes at %s and %s is %.1f ms; expected at most 2 ms.",
+                name(facts, sites.getFirst()), name(facts, sites.getLast()), time),
                 Stream.concat(crossing.links().stream().map(SiteLink::id), sites.stream()).toList())
                 .because("High latency can make corosync unstable, so that healthy nodes are treated as failed.");
         return time > 300 ? problem.as(Severity.ERROR) : problem;

@@ -44,7 +44,8 @@ final class Rem27RemotesAreNear implements Rule {
                         .filter(crossing -> crossing.roundTrip() > FAR).toList())
                 .min(Comparator.comparingDouble(each -> each.isEmpty() ? 0 : each.getFirst().roundTrip())).orElse(List.of());
         return slow.stream()
-                .map(crossing -> Problem.of("The round-trip time from remote node %s to every cluster node is %s ms; expected at most %s ms."
+                .map(crossing -> Problem
+                        .of("The round-trip time from remote node %s to every cluster node is %s ms; expected at most %s ms."
                         .formatted(remote.node().name(), number(crossing.roundTrip()), number(FAR)),
                         Stream.concat(Stream.of(remote.node().element()), crossing.links().stream().map(SiteLink::id)).toList())
                         .because("Operations on the remote node can time out."));

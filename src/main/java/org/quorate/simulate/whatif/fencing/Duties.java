@@ -61,7 +61,8 @@ final class Duties {
             seen(before, unstoppable, Cause.OPERATION, outage, partitions, winner, duties);
         }
         if (winner.isEmpty() && policy == QuorumLoss.SUICIDE) {
-            partitions.forEach(partition -> members.nodes(partition).forEach(node -> add(before, node, partition, Cause.NO_QUORUM, outage, duties)));
+            partitions.forEach(partition -> members.nodes(partition)
+                    .forEach(node -> add(before, node, partition, Cause.NO_QUORUM, outage, duties)));
         }
         if (winner.isEmpty() && policy.stopsAll()) {
             partitions.forEach(partition -> members.nodes(partition).stream().filter(node -> locks.getFenced(before, node.name()))

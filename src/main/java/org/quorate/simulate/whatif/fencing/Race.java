@@ -32,7 +32,8 @@ public final class Race {
     }
 
     /// Which of the partitions that go on survives; what is uncertain about it is added to the warnings.
-    int winner(List<Integer> acting, List<BitSet> partitions, Members members, ClusterCondition before, Outage outage, List<Warning> warnings) {
+    int winner(List<Integer> acting, List<BitSet> partitions, Members members, ClusterCondition before, Outage outage,
+            List<Warning> warnings) {
         List<Shot> shots = acting.stream().map(i -> shot(i, acting, partitions, members, before, outage))
                 .sorted(Comparator.comparingLong(Shot::least).thenComparingLong(Shot::most).thenComparingInt(Shot::partition)).toList();
         Shot first = shots.getFirst();
