@@ -69,6 +69,11 @@ public record Assignment(String engine, Map<String, Placed> places, List<String>
 
     /// The resource that an instance is of: its name without the number.
     public static String resource(String instance) {
-        return instance.indexOf(':') < 0 ? instance : instance.replaceFirst(":\\d+$", "");
+        int colon = instance.lastIndexOf(':');
+        boolean isNumbered = colon >= 0 && colon + 1 < instance.length();
+        for (int i = colon + 1; isNumbered && i < instance.length(); i++) {
+            isNumbered = Character.isDigit(instance.charAt(i));
+        }
+        return isNumbered ? instance.substring(0, colon) : instance;
     }
 }

@@ -58,6 +58,7 @@ public final class SchedulingProblem {
     /// the connection of each remote and guest node; null: there is none
     final Item[] connections;
     private final Map<String, Item> byId = new HashMap<>();
+    private final Map<String, List<String>> instances;
     private final Map<String, SchedulerNode> nodesByName = new HashMap<>();
     /// when rules and failures are judged
     final java.time.Instant now;
@@ -85,6 +86,8 @@ public final class SchedulingProblem {
         canLoop = !OrderingLoops.among(top, allOrderings).isEmpty() || StalledActions.canInvolveGuests(items, allOrderings);
         tickets = List.copyOf(reading.tickets);
         initial = reading.initial;
+        instances = items.stream().filter(Item::isPrimitive)
+                .collect(Collectors.groupingBy(item -> item.base, Collectors.mapping(item -> item.id, Collectors.toUnmodifiableList())));
         toldByAgents = items.stream().flatMap(item -> item.sets.keySet().stream()).collect(Collectors.toUnmodifiableSet());
         capacity = reading.capacity;
         connections = reading.connections;
@@ -248,7 +251,7 @@ public final class SchedulingProblem {
 
     /// The instances of a primitive, itself when it is in no clone, in the order in which they are read.
     public List<String> instances(String primitive) {
-        return items.stream().filter(item -> item.isPrimitive() && item.base.equals(primitive)).map(item -> item.id).toList();
+        return instances.getOrDefault(primitive, List.of());
     }
 
     /// The primitive instances of a primitive, group, clone or bundle.
@@ -258,7 +261,8 @@ public final class SchedulingProblem {
 
     /// Returns the bundle replica that an instance is a part of.
     public Optional<BundleReplica> replicaOf(String instance) {
-        return item(instance).flatMap(part -> Stream.iterate(part, Objects::nonNull, each -> each.parent)
+        return item(instance).filter(part -> !part.top().replicas.isEmpty())
+                .flatMap(part -> Stream.iterate(part, Objects::nonNull, each -> each.parent)
                 .flatMap(bundle -> IntStream.range(0, bundle.replicas.size()).filter(number -> bundle.replicas.get(number).has(part))
                         .mapToObj(number -> bundle.replicas.get(number).described(bundle, number)))
                 .findFirst());

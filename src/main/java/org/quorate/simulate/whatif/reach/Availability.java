@@ -1,5 +1,6 @@
 package org.quorate.simulate.whatif.reach;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,7 +9,6 @@ import java.util.Optional;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Flow.Purpose;
 import org.quorate.analysis.Outage;
-import org.quorate.analysis.Route;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.SchedulingProblem;
@@ -23,6 +23,8 @@ public final class Availability {
     private final SchedulingProblem problem;
     private final Map<String, String> placement;
     private final Map<String, Unavailable> found = new HashMap<>();
+    /// The running instances by primitive and node. It is filled only if something is unavailable.
+    private final Map<List<String>, List<String>> located = new HashMap<>();
 
     private Availability(Facts facts, ClusterCondition condition) {
         this.facts = facts;
@@ -39,6 +41,10 @@ public final class Availability {
 
     private List<Unavailable> find(Outage outage) {
         placement.forEach((instance, node) -> own(instance, node, outage).ifPresent(each -> found.put(instance, each)));
+        if (found.isEmpty()) {
+            return List.of();
+        }
+        placement.forEach((instance, node) -> located.computeIfAbsent(List.of(Assignment.resource(instance), node), _ -> new ArrayList<>()).add(instance));
         int known = 0;
         while (found.size() > known) {
             known = found.size();
@@ -66,12 +72,12 @@ public final class Availability {
                 .or(() -> needs.needed(primitive).stream().flatMap(needed -> ofAll(nearest(needed, node)).stream()).findFirst())
                 .or(() -> ofAll(needs.addresses(primitive).stream().flatMap(address -> on(address, node).stream()).toList())
                         .filter(cause -> cause.kind() == Kind.UNREACHABLE))
-                .or(() -> ofStorageServer(instance, node));
+                .or(() -> ofStorageServer(instance));
     }
 
     /// A VM or service of this cluster that has lost its own storage serves none.
-    private Optional<Unavailable> ofStorageServer(String instance, String node) {
-        return reach.routes(instance, node, placement).stream().map(Route::flow).filter(flow -> flow.purpose() == Purpose.STORAGE)
+    private Optional<Unavailable> ofStorageServer(String instance) {
+        return reach.user(instance).stream().flatMap(user -> user.example().stream()).filter(flow -> flow.purpose() == Purpose.STORAGE)
                 .map(flow -> flow.destinations().stream().map(copy -> copy.resource().map(Primitive::name).orElse("")).toList())
                 .flatMap(servers -> ofAll(servers).stream()).filter(cause -> cause.kind() == Kind.STORAGE).findFirst();
     }
@@ -83,7 +89,7 @@ public final class Availability {
     }
 
     private List<String> on(String primitive, String node) {
-        return problem.instances(primitive).stream().filter(instance -> node.equals(placement.get(instance))).toList();
+        return located.getOrDefault(List.of(primitive, node), List.of());
     }
 
     /// Returns a cause if none of some alternatives is available.

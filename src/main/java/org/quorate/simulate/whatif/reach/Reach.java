@@ -38,6 +38,7 @@ public final class Reach {
         private final List<Flow> example;
         private final Set<Purpose> purposes = EnumSet.noneOf(Purpose.class);
         private final Map<String, List<CachedRoute>> routes = new ConcurrentHashMap<>();
+        private final Map<String, Boolean> moves = new ConcurrentHashMap<>();
 
         private User(Primitive primitive, Optional<Remote> remote, List<Flow> example) {
             this.primitive = primitive;
@@ -102,6 +103,11 @@ public final class Reach {
     List<Route> routes(String instance, String node, Map<String, String> placement) {
         return user(instance).flatMap(user -> facts.nodes().find(node).map(found -> routes(user, found, Optional.of(placement))))
                 .orElse(List.of());
+    }
+
+    boolean dependsOnPlacement(User user, Node node) {
+        return user.moves.computeIfAbsent(node.name(),
+                _ -> routes(user, node, Optional.empty()).stream().anyMatch(route -> route.flow().movesWithResources()));
     }
 
     private List<CachedRoute> build(User user, Node node) {

@@ -1,5 +1,6 @@
 package org.quorate.simulate.whatif.reach;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -82,14 +83,18 @@ public final class ReachStage {
         plan.places().forEach((instance, placed) -> placed.runsOn().ifPresent(node -> nodes.put(instance, node)));
         placement = Optional.of(nodes);
         // A server that moves can restore the paths of its clients, so these are checked last.
-        for (boolean isClient : List.of(false, true)) {
-            plan.places().forEach((instance, placed) -> placed.runsOn().flatMap(facts.nodes()::find).filter(this::isUp)
-                    .filter(node -> usesClusterService(instance, node) == isClient).ifPresent(node -> checkPlanned(instance, placed, node)));
-            if (!known.equals(schedulerInput())) {
-                return true;
+        List<Runnable> later = new ArrayList<>();
+        plan.places().forEach((instance, placed) -> placed.runsOn().flatMap(facts.nodes()::find).filter(this::isUp).ifPresent(node -> {
+            if (usesClusterService(instance, node)) {
+                later.add(() -> checkPlanned(instance, placed, node));
+            } else if (placed.starts() || !placed.before().contains(node.name())) {
+                checkPlanned(instance, placed, node);
             }
+        }));
+        if (known.equals(schedulerInput())) {
+            later.forEach(Runnable::run);
         }
-        return false;
+        return !known.equals(schedulerInput());
     }
 
     /// The same for a plan in which everything starts.
@@ -106,8 +111,7 @@ public final class ReachStage {
     }
 
     private boolean usesClusterService(String instance, Node node) {
-        return reach.user(instance).filter(
-                user -> reach.routes(user, node, Optional.empty()).stream().anyMatch(route -> route.flow().movesWithResources())).isPresent();
+        return reach.user(instance).filter(user -> reach.dependsOnPlacement(user, node)).isPresent();
     }
 
     private void checkRunning(User user) {

@@ -33,6 +33,9 @@ final class Downtimes {
 
     /// @return by instance; an instance that was stopped before, or that migrates live, has no entry
     static Map<String, Downtime> of(Facts facts, List<RecoveryAction> actions, RecoveryOrder order, Course course) {
+        if (actions.isEmpty()) {
+            return Map.of();
+        }
         Downtimes times = new Downtimes(order, course,
                 Availability.after(facts, course.before()).stream().map(Unavailable::instance).collect(Collectors.toSet()));
         Map<String, Downtime> all = new HashMap<>();
