@@ -409,7 +409,7 @@ class CommandsTest {
                 Stopped: web  h1 + fence-all
                 """, "All 3 nodes can be fenced, 3 of them only under the conditions below.");
         JsonNode json = new ObjectMapper().readTree(runWith(SMALL, "sweep", "-", "--format", "json").out());
-        assertThat(json.get("failures").get(0).toString()).isEqualTo("{\"failed\":[\"h1\"],\"quorate\":true,\"unfenceable\":[],\"lost\":[],\"capacityLeft\":{},"
+        assertThat(json.get("failures").get(0).toString()).isEqualTo("{\"failed\":[\"h1\"],\"quorate\":true,\"unfenceable\":[],\"lost\":[],\"unavailable\":[],\"capacityLeft\":{},"
                 + "\"recovery\":{\"typical\":12.53,\"bound\":109.58}}");
         assertThat(new ObjectMapper().readTree(runWith("node 1: a\nprimitive fs Filesystem params device=/dev/sdb1 directory=/srv fstype=xfs\n",
                 "sweep", "-", "--format", "json").out()).at("/granted/storage/0").asText()).startsWith("The storage behind /dev/sdb1");

@@ -24,7 +24,7 @@ import org.quorate.simulate.quorum.QuorumOutlook;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
 import org.quorate.simulate.whatif.membership.QuorumLoss;
-import org.quorate.simulate.whatif.reach.Reach;
+import org.quorate.simulate.whatif.reach.RemotesAtRisk;
 import org.quorate.text.Names;
 
 final class Dom02SurvivorsCanFence implements Rule {
@@ -120,7 +120,7 @@ final class Dom02SurvivorsCanFence implements Rule {
     /// Saves placing all resources: nothing is blocked if each partition that may act can fence every node that it loses.
     private static boolean needsPrediction(Facts facts, Outage outage) {
         List<Node> members = facts.nodes().clusterNodes();
-        List<Node> remotes = Reach.of(facts).remotesAtRisk(outage);
+        List<Node> remotes = RemotesAtRisk.after(facts, outage);
         FenceAvailability withoutResources = facts.fenceAvailability().withPlacement(Map.of());
         return QuorumOutlook.of(facts).after(outage).partitions().stream()
                 .filter(partition -> partition.members().getFirst().quorate() || QuorumLoss.of(facts) == QuorumLoss.IGNORE)

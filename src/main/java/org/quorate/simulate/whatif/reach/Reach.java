@@ -12,19 +12,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.quorate.analysis.CachedRoute;
-import org.quorate.analysis.Endpoint;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Flow;
 import org.quorate.analysis.Flow.Purpose;
 import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
 import org.quorate.analysis.Remote;
 import org.quorate.analysis.Route;
-import org.quorate.model.Network;
 import org.quorate.model.Primitive;
-import org.quorate.model.SiteLink;
-import org.quorate.model.Switch;
 import org.quorate.simulate.schedule.Assignment;
 
 /// Keeps the routes that each resource needs on each node. They are built on first use. Safe for several threads.
@@ -120,33 +114,5 @@ public final class Reach {
         return user(primitive).stream().flatMap(user -> user.example.stream())
                 .filter(flow -> flow.purpose() == Purpose.STORAGE && flow.destinations().size() == 1)
                 .flatMap(flow -> flow.destinations().getFirst().resource().stream()).map(Primitive::name);
-    }
-
-    /// Returns the remote nodes that are down, or that some cluster node may not reach. This needs no placement.
-    public List<Node> remotesAtRisk(Outage outage) {
-        Map<List<?>, Node> holders = new LinkedHashMap<>();
-        if (affectsNetwork(outage)) {
-            facts.nodes().clusterNodes().stream().filter(outage::works).forEach(node -> holders.putIfAbsent(cabling(node), node));
-        }
-        return facts.nodes().of(Node.Kind.REMOTE)
-                .filter(remote -> !outage.works(remote) || holders.values().stream().anyMatch(holder -> isCut(holder, remote, outage)))
-                .toList();
-    }
-
-    private boolean isCut(Node holder, Node remote, Outage outage) {
-        return user(remote.name()).filter(user -> !routes(user, holder, Optional.empty()).getLast().isOpen(outage)).isPresent();
-    }
-
-    /// Nodes in one site on the same switches reach the same destinations.
-    private List<?> cabling(Node node) {
-        Endpoint endpoint = facts.endpoints().of(node);
-        return List.of(endpoint.site(), endpoint.attachments().stream().map(each -> List.of(each.network(), each.through())).toList());
-    }
-
-    /// Whether a port, switch, network or site link is down.
-    private boolean affectsNetwork( Outage outage) {
-        return outage.deadParts().stream().anyMatch(part -> part.aspect() == Part.Aspect.PORT || facts.topology().find(part.element())
-                .filter(each -> each instanceof Switch || each instanceof Network || each instanceof SiteLink)
-                .filter(each -> !outage.works(each.id())).isPresent());
     }
 }

@@ -1,0 +1,84 @@
+package org.quorate.simulate.whatif.reach;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.analysis.Endpoint;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Outage;
+import org.quorate.analysis.Remote;
+import org.quorate.analysis.Route;
+import org.quorate.model.ElementId;
+import org.quorate.model.VirtualMachine;
+
+/// Finds the remote nodes that the loss of a failure domain may disconnect, without a placement.
+///
+/// No port fails by itself there, so nodes in one site on the same switches share one route.
+public final class RemotesAtRisk {
+
+    private final Facts facts;
+    private final Collection<List<Node>> holders;
+    private final Collection<List<Remote>> remotes;
+    private final Map<List<String>, Route> routes = new ConcurrentHashMap<>();
+
+    private RemotesAtRisk(Facts facts) {
+        this.facts = facts;
+        holders = alike(facts.nodes().clusterNodes().stream(), facts.endpoints()::of);
+        remotes = alike(facts.remotes().stream().filter(remote -> remote.node().kind() == Node.Kind.REMOTE),
+                remote -> facts.endpoints().at(facts.endpoints().of(remote.node()), remote.writtenAddress().orElse(remote.node().name())));
+    }
+
+    /// Returns the remote nodes that are down, or that some cluster node cannot reach.
+    public static List<Node> after(Facts facts, Outage outage) {
+        RemotesAtRisk known = facts.keep(RemotesAtRisk.class, () -> new RemotesAtRisk(facts));
+        List<Node> found = new ArrayList<>();
+        for (List<Remote> group : known.remotes) {
+            Remote running = null;
+            for (Remote remote : group) {
+                if (outage.works(remote.node())) {
+                    running = remote;
+                } else {
+                    found.add(remote.node());
+                }
+            }
+            if (running != null && known.isCut(running, outage)) {
+                group.stream().map(Remote::node).filter(outage::works).forEach(found::add);
+            }
+        }
+        return found;
+    }
+
+    private boolean isCut(Remote remote, Outage outage) {
+        for (List<Node> group : holders) {
+            if (group.stream().filter(outage::works).findFirst().filter(holder -> !route(holder, remote).isOpen(outage)).isPresent()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private Route route(Node holder, Remote remote) {
+        return routes.computeIfAbsent(List.of(holder.name(), remote.node().name()),
+                _ -> facts.routes().of(facts.flows().remoteConnection(holder, remote)));
+    }
+
+    private <T> Collection<List<T>> alike(Stream<T> nodes, Function<T, Endpoint> endpoint) {
+        Set<ElementId> hypervisors = facts.topology().all(VirtualMachine.class).flatMap(vm -> vm.host().stream()).collect(Collectors.toSet());
+        return nodes.collect(Collectors.groupingBy(endpoint.andThen(end -> cabling(end, hypervisors)), LinkedHashMap::new, Collectors.toList()))
+                .values();
+    }
+
+    /// Traffic within a hypervisor uses no cable, so the hypervisor counts too.
+    private static List<?> cabling(Endpoint endpoint, Set<ElementId> hypervisors) {
+        return List.of(endpoint.site(), endpoint.host().filter(hypervisors::contains),
+                endpoint.attachments().stream().map(each -> List.of(each.network(), each.through())).toList());
+    }
+}
