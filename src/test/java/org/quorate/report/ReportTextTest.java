@@ -105,7 +105,8 @@ class ReportTextTest {
 
     @Test
     void aRecoveryThatTakesLongerThanAskedForIsToBeDecided() {
-        assertThat(text(report(template("stretched-two-site")))).contains("once 1 risk is decided", "Failover within 180 s is not met");
+        assertThat(text(report(template("stretched-two-site")))).contains("once 4 risks are decided", "Failover within 180 s is not met",
+                "Add a location rule that keeps ip-web1");
     }
 
     @Test

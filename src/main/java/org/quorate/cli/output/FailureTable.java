@@ -36,7 +36,8 @@ record FailureTable(Facts facts, EventWords words, Set<String> services, TextOut
                 .sorted(Comparator.comparing(Failure::quorate)
                         .thenComparingInt(failure -> -failure.down().size() - failure.unfenceable().size()))
                 .toList();
-        Collection<List<Failure>> rows = grouped(harmful, failure -> List.of(failure.quorate(), failure.unfenceable(), failure.lost(), failure.down()));
+        Collection<List<Failure>> rows =
+                grouped(harmful, failure -> List.of(failure.quorate(), failure.unfenceable(), failure.lost(), failure.down()));
         TextTable table = new TextTable("FAILURE", "QUORUM",
                 harmful.stream().allMatch(failure -> failure.unavailable().isEmpty()) ? "STOPPED RESOURCES" : "RESOURCES DOWN");
         for (List<List<Failure>> alike : grouped(rows, row -> pattern(row.getFirst()))) {

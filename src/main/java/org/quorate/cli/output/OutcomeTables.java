@@ -52,7 +52,8 @@ record OutcomeTables(WhatIf whatIf, Outcome outcome, ServiceImpact impact, TextO
                         .thenComparingLong(fate -> -outcome.downtime(fate).map(Downtime::typical).orElse(0L)))
                 .toList();
         for (Fate fate : changes) {
-            Optional<Downtime> time = outcome.downtime(fate).filter(_ -> whatIf.isTabulated(fate) && !unavailable.containsKey(fate.instance()));
+            Optional<Downtime> time =
+                    outcome.downtime(fate).filter(_ -> whatIf.isTabulated(fate) && !unavailable.containsKey(fate.instance()));
             String typical = isOutage.test(fate) ? "indefinite" : time.map(Downtime::brief).orElse("none");
             row(table, fate, whatIf.isTabulated(fate) ? typical : NONE, time.map(each -> each.worstSeconds() + " s").orElse(NONE),
                     unavailable.getOrDefault(fate.instance(), reason(fate)));

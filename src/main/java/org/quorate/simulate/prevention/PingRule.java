@@ -51,7 +51,8 @@ record PingRule(Facts facts, MissingMonitor missing) {
     private Optional<String> existingAttribute(Network network) {
         Node node = facts.nodes().all().getFirst();
         return facts.primitives(AgentTrait.PING).filter(ping -> facts.resources().cloneOf(ping.name()).isPresent())
-                .filter(ping -> facts.flows().of(ping, node).stream().map(flow -> networkOf(flow.destinations().getFirst())).distinct().toList()
+                .filter(ping -> facts.flows().of(ping, node).stream().map(flow -> networkOf(flow.destinations().getFirst())).distinct()
+                        .toList()
                         .equals(List.of(Optional.of(network.id()))))
                 .flatMap(ping -> facts.agent(ping).attributes().keySet().stream()).findFirst();
     }
@@ -74,7 +75,8 @@ record PingRule(Facts facts, MissingMonitor missing) {
 
     private Candidate withNewPing(Network network, String address) {
         String name = freeName(facts.topology(), "ping-" + network.name().replaceAll("[^\\w.-]", "-"));
-        return requiring(name, design -> design.topology().named(Primitive.class, name).isEmpty() ? withPing(design, name, address) : design)
+        return requiring(name,
+                design -> design.topology().named(Primitive.class, name).isEmpty() ? withPing(design, name, address) : design)
                 .withCaveat("The new resource %s pings %s. Set its host_list to addresses that always answer.".formatted(name, address));
     }
 
@@ -91,7 +93,8 @@ record PingRule(Facts facts, MissingMonitor missing) {
     private Candidate requiring(String attribute, UnaryOperator<Design> preparation) {
         Resource service = facts.resources().outermost(missing.resource());
         CibRule rule = new CibRule(Optional.empty(), Optional.of("-INFINITY"), Optional.empty(), Optional.of("or"), Optional.empty(),
-                List.of(new NodeExpression(Optional.empty(), attribute, "not_defined", Optional.empty(), Optional.empty(), Optional.empty()),
+                List.of(new NodeExpression(Optional.empty(), attribute, "not_defined", Optional.empty(), Optional.empty(),
+                        Optional.empty()),
                         NodeExpression.of(attribute, "lt", "1")));
         return Candidate.of(missing.fix(), Optional.of(service.id()), Candidate.Effort.CONFIGURATION, design -> {
             String name = freeName(design.topology(), ConstraintNames.location(service.name(), attribute));

@@ -42,7 +42,8 @@ public final class PredictionCaveats {
                 .flatMap(
                         resource -> resource instanceof Primitive primitive ? ofAgent(outcome, primitive, fate).stream() : Stream.empty()));
         Stream<Gap> ofClients = Stream.concat(PathCaveats.ofClients(facts, outcome.after()), outcome.fates(Turn.MOVED).flatMap(
-                fate -> fate.to().flatMap(facts.nodes()::find).stream().flatMap(node -> PathCaveats.ofAddress(facts, fate.instance(), node))));
+                fate -> fate.to().flatMap(facts.nodes()::find).stream()
+                        .flatMap(node -> PathCaveats.ofAddress(facts, fate.instance(), node))));
         Stream<Gap> ofOperators = outcome.after().former().stream().filter(each -> outcome.after().up().contains(each.node()))
                 .map(each -> new Gap(
                         "whether an administrator has recovered the former primary of %s on %s".formatted(each.resource(), each.node()),

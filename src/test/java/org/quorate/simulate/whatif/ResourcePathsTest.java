@@ -54,7 +54,8 @@ class ResourcePathsTest {
     }
 
     private static Design migratingGuest() {
-        return design("guest-net", "g1.xml}", "g1.xml, migration_network_suffix: -m}", "remote-node: g1", "allow-migrate: true, remote-node: g1",
+        return design("guest-net", "g1.xml}", "g1.xml, migration_network_suffix: -m}", "remote-node: g1",
+                "allow-migrate: true, remote-node: g1",
                 "10.0.6.1}", "n1-m}", "10.0.6.2}", "n2-m}", "10.0.6.3}", "n3-m}");
     }
 
@@ -167,7 +168,8 @@ class ResourcePathsTest {
     @Test
     void aGuestUsesThePortsAndStoragePathOfItsHost() {
         Design design = design("guest-net", "'systemd:app'", "'ocf:heartbeat:IPaddr2', parameters: {ip: 10.0.6.80}", "{name: g1, ",
-                "{name: g1, storage: [array], ", "  hosts:", "  storage: [{name: array, ports: [{network: ring1, through: sw1}]}]\n  hosts:");
+                "{name: g1, storage: [array], ", "  hosts:",
+                "  storage: [{name: array, ports: [{network: ring1, through: sw1}]}]\n  hosts:");
         assertThat(unavailable(Play.on(design).then("n1/port3"))).containsExactly("app UNREACHABLE");
         assertThat(unavailable(Play.on(design).then("n1/port2"))).containsExactly("app STORAGE", "vm-g1 STORAGE");
         assertThat(impact(design, "n2/port3").isHarmless()).isTrue();
@@ -221,14 +223,16 @@ class ResourcePathsTest {
     @Test
     void aVmRestartsWithoutAPathForItsMigration() {
         assertThat(Play.changes(Play.on(migratingGuest()).then("standby:n1"))).endsWith("MIGRATED");
-        assertThat(Play.changes(Play.on(migratingGuest()).then("standby:n1", "n1/port3"))).contains("app g1>g1 RESTARTED").endsWith("MOVED");
+        assertThat(Play.changes(Play.on(migratingGuest()).then("standby:n1", "n1/port3"))).contains("app g1>g1 RESTARTED")
+                .endsWith("MOVED");
     }
 
     @Test
     void aReplicaWithoutAPathIsTreatedAsCut() {
         Design design = design("client-switch", APP, APP + """
 
-                    - {primitive: db, agent: 'ocf:heartbeat:pgsql', parameters: {rep_mode: sync, master_ip: 192.0.2.80, node_list: n1 n2 n3}}
+                    - {primitive: db, agent: 'ocf:heartbeat:pgsql',
+                       parameters: {rep_mode: sync, master_ip: 192.0.2.80, node_list: n1 n2 n3}}
                     - {clone: db-clone, of: db, meta: {promotable: true, notify: true}, replicas: [{node: n1, primary: true}]}
                 """);
         Play play = Play.on(design);
@@ -262,15 +266,17 @@ class ResourcePathsTest {
     }
 
     private static List<Purpose> cutPurposes(Design design, String event) {
-        return Play.on(design).then(event).cutFlows(Facts.of(design.topology())).stream().map(each -> each.route().flow().purpose()).toList();
+        return Play.on(design).then(event).cutFlows(Facts.of(design.topology())).stream().map(each -> each.route().flow().purpose())
+                .toList();
     }
 
     @Test
     void theSuggestedMonitorOrPingRuleMovesTheService() {
         for (Design design : List.of(san(), design("client-switch"), design("gateway", "- {location: connected", "# "))) {
             Outcome outcome = Play.on(design).then("n1/port3");
-            Suggestion first = Prevention.of(design, Facts.of(design.topology())).against(List.of(outcome.events()), List.of(outcome), () -> false)
-                    .suggestions().getFirst();
+            Suggestion first =
+                    Prevention.of(design, Facts.of(design.topology())).against(List.of(outcome.events()), List.of(outcome), () -> false)
+                            .suggestions().getFirst();
             Design fixed = first.edit().apply(design);
             assertThat(impact(fixed, "n1/port3").isRecovered()).isTrue();
             assertThat(fixed.topology().all(Clone.class)).hasSizeLessThan(2);

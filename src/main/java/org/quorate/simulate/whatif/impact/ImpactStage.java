@@ -43,7 +43,8 @@ public final class ImpactStage {
         serving = new ActiveMembers(whatIf.running().running().problem());
         unavailable = outcome.unavailable().stream().collect(Collectors.toMap(Unavailable::instance, each -> each));
         for (Fate fate : outcome.fates()) {
-            fate.to().filter(_ -> !unavailable.containsKey(fate.instance())).ifPresent(_ -> serving.add(fate.instance(), fate.role().after()));
+            fate.to().filter(_ -> !unavailable.containsKey(fate.instance()))
+                    .ifPresent(_ -> serving.add(fate.instance(), fate.role().after()));
             fate.from().ifPresent(_ -> expected.add(fate.instance(), fate.role().before()));
             fate.to().ifPresent(_ -> active.add(fate.instance(), fate.role().after()));
         }
@@ -71,7 +72,8 @@ public final class ImpactStage {
                     fates(cutOff.getFirst()).map(Fate::instance).filter(unavailable::containsKey).findFirst().map(unavailable::get));
         }
         Optional<Downtime> downtime = unit.members().stream().filter(active::runs)
-                .flatMap(member -> Stream.concat(Stream.of(member), reach.storageServers(member))).flatMap(member -> downtime(member).stream()).reduce(Downtime::max);
+                .flatMap(member -> Stream.concat(Stream.of(member), reach.storageServers(member)))
+                .flatMap(member -> downtime(member).stream()).reduce(Downtime::max);
         return new ServiceResult(unit, downtime.isPresent() ? State.INTERRUPTED : stateWithoutDowntime(unit), List.of(), downtime);
     }
 

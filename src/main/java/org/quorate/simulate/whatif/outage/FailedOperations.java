@@ -100,7 +100,8 @@ public final class FailedOperations {
     private static Optional<Long> interval(Facts facts, PathEffects paths, String instance) {
         return facts.resources().find(Assignment.resource(instance)).filter(Primitive.class::isInstance).map(Primitive.class::cast)
                 .filter(primitive -> !primitive.isRemoteConnection())
-                .flatMap(primitive -> Optional.ofNullable(paths.failedMonitors().get(instance)).or(() -> Actions.monitors(primitive).findFirst()))
+                .flatMap(primitive -> Optional.ofNullable(paths.failedMonitors().get(instance))
+                        .or(() -> Actions.monitors(primitive).findFirst()))
                 .flatMap(monitor -> Durations.millis(monitor.interval()));
     }
 
@@ -145,8 +146,9 @@ public final class FailedOperations {
     /// @param crashed instances that have died
     public static Map<String, String> fenced(Facts facts, ClusterCondition before, List<Event> events, Collection<String> crashed) {
         Map<String, String> fenced = new LinkedHashMap<>();
-        crashed.stream().filter(before.placement()::containsKey).filter(instance -> interval(facts, before.paths(), instance).filter(interval ->
-                before.running().problem().response(instance, MONITOR, interval) == FailureResponse.FENCED).isPresent())
+        crashed.stream().filter(before.placement()::containsKey)
+                .filter(instance -> interval(facts, before.paths(), instance).filter(interval ->
+                        before.running().problem().response(instance, MONITOR, interval) == FailureResponse.FENCED).isPresent())
                 .forEach(instance -> fenced.put(before.placement().get(instance), Assignment.resource(instance)));
         for (Event event : events) {
             if (event instanceof Event.StopFails(String resource)) {

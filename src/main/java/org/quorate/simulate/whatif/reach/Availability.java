@@ -44,7 +44,8 @@ public final class Availability {
         if (found.isEmpty()) {
             return List.of();
         }
-        placement.forEach((instance, node) -> located.computeIfAbsent(List.of(Assignment.resource(instance), node), _ -> new ArrayList<>()).add(instance));
+        placement.forEach((instance, node) -> located.computeIfAbsent(List.of(Assignment.resource(instance), node), _ -> new ArrayList<>())
+                .add(instance));
         int known = 0;
         while (found.size() > known) {
             known = found.size();
@@ -61,7 +62,8 @@ public final class Availability {
         return reach.user(instance).filter(user -> user.has(Purpose.STORAGE) || user.has(Purpose.CLIENTS))
                 .filter(_ -> facts.nodes().find(node).filter(outage::works).isPresent())
                 .flatMap(user -> reach.routes(instance, node, placement).stream().filter(route -> !route.isOpen(outage)).findFirst()
-                        .map(cut -> new Unavailable(instance, node, cut.flow().purpose() == Purpose.STORAGE ? Kind.STORAGE : Kind.UNREACHABLE,
+                        .map(cut -> new Unavailable(instance, node,
+                                cut.flow().purpose() == Purpose.STORAGE ? Kind.STORAGE : Kind.UNREACHABLE,
                                 user.name(), CutText.of(facts).chain(user.primitive(), cut, outage))));
     }
 

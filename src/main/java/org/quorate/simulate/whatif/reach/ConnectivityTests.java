@@ -50,7 +50,8 @@ final class ConnectivityTests {
     /// Whether the value is so low that the agent reports its own failure.
     boolean fails(Primitive test, List<Route> routes) {
         int minimum = facts.agent(test).value(Verb.DETECTS, "minimum").flatMap(Numbers::integer).orElse(0);
-        return minimum > 0 && evaluate(test, "", routes).stream().anyMatch(result -> Numbers.integer(result.change().value()).orElse(minimum) < minimum);
+        return minimum > 0 && evaluate(test, "", routes).stream()
+                .anyMatch(result -> Numbers.integer(result.change().value()).orElse(minimum) < minimum);
     }
 
     private List<Result> evaluate(Primitive test, String node, List<Route> routes) {
@@ -94,8 +95,9 @@ final class ConnectivityTests {
     }
 
     private boolean reads(String instance, String attribute) {
-        return attribute.startsWith("#health") || facts.resources().find(Assignment.resource(instance)).stream().flatMap(each -> facts.locations().of(each).stream())
-                .flatMap(ToldAttributes::asked).anyMatch(attribute::equals);
+        return attribute.startsWith("#health")
+                || facts.resources().find(Assignment.resource(instance)).stream().flatMap(each -> facts.locations().of(each).stream())
+                        .flatMap(ToldAttributes::asked).anyMatch(attribute::equals);
     }
 
     private String text(Result result) {

@@ -47,7 +47,8 @@ public final class CutFlows {
         if (nodes.size() == 2) {
             facts.flows().liveMigration(primitive, nodes.getFirst(), nodes.getLast()).forEach(flow -> routes.add(route(flow)));
         }
-        routes.removeIf(route -> route.flow().purpose() == Purpose.REMOTE_CONNECTION && running(Stream.of(route.flow().subject())).isEmpty());
+        routes.removeIf(
+                route -> route.flow().purpose() == Purpose.REMOTE_CONNECTION && running(Stream.of(route.flow().subject())).isEmpty());
         routes.forEach(route -> add(primitive.name(), route, () -> CutText.of(facts).chain(primitive, route, outage)));
     }
 
@@ -64,7 +65,8 @@ public final class CutFlows {
         List<Node> members = facts.nodes().clusterNodes().stream().filter(outage::works).toList();
         for (int i = 0; i < members.size(); i++) {
             Node node = members.get(i);
-            members.stream().skip(i + 1L).flatMap(peer -> facts.flows().membership(node, peer).stream()).forEach(flow -> add(node.name(), flow));
+            members.stream().skip(i + 1L).flatMap(peer -> facts.flows().membership(node, peer).stream())
+                    .forEach(flow -> add(node.name(), flow));
             facts.flows().quorumDevice(node).ifPresent(flow -> add(node.name(), flow));
             facts.sbd().disks().value().orElse(List.of()).forEach(disk -> add(node.name(), facts.flows().sbd(node, disk)));
         }

@@ -33,7 +33,8 @@ public record MissingMonitor(Primitive resource, Flow flow, Optional<String> lev
 
     private static boolean hasPathElsewhere(Facts facts, Reach.User user, ClusterCondition after, Outage outage) {
         return facts.flows().places(user.primitive()).stream().filter(node -> after.running().node(node.name()).online()).anyMatch(
-                node -> Reach.of(facts).routes(user.name(), node.name(), after.placement()).stream().allMatch(route -> route.isOpen(outage)));
+                node -> Reach.of(facts).routes(user.name(), node.name(), after.placement()).stream()
+                        .allMatch(route -> route.isOpen(outage)));
     }
 
     private static MissingMonitor at(Facts facts, Primitive resource, Route cut) {

@@ -66,14 +66,16 @@ public final class PathCaveats {
         String missing = subjects.entrySet().stream().map(each -> each.getKey().text(Names.listed(List.copyOf(each.getValue()), NAMED)))
                 .collect(Collectors.joining("; "));
         return subjects.isEmpty() ? Optional.empty()
-                : Optional.of(new Gap("whether paths with missing cabling work", "yes; " + missing, "Some paths are assumed to work: " + missing));
+                : Optional.of(new Gap("whether paths with missing cabling work", "yes; " + missing,
+                        "Some paths are assumed to work: " + missing));
     }
 
     /// Without the network of the destination, a path uses no port of its node, even if the design lists some.
     private static PathAssumption subjectOf(Route route, PathAssumption assumption) {
         Flow flow = route.flow();
         return assumption.kind() != Kind.NO_PORT || route.paths().stream().anyMatch(path -> path.to().network().isPresent()) ? assumption
-                : new PathAssumption(Kind.NO_PORT, flow.purpose() == Purpose.CLIENTS ? flow.subject() : flow.destinations().getFirst().name());
+                : new PathAssumption(Kind.NO_PORT,
+                        flow.purpose() == Purpose.CLIENTS ? flow.subject() : flow.destinations().getFirst().name());
     }
 
     private static boolean isAtEnd(Route route, Part port) {
@@ -108,7 +110,7 @@ public final class PathCaveats {
         return Reach.of(facts).user(instance).stream().flatMap(PathCaveats::clientNetworks)
                 .filter(network -> !cabled.isEmpty() && !cabled.contains(network)).flatMap(id -> facts.topology().find(id).stream())
                 .map(network -> new Gap("whether %s has a port on %s".formatted(node.name(), network.name()), "yes",
-                        "%s lists no port on %s: assuming that it has one. Otherwise, floating IP addresses on that network do not work there"
+                        "%s lists no port on %s: assuming that it has one. Otherwise, its floating IP addresses fail"
                                 .formatted(node.name(), network.name())));
     }
 
@@ -143,7 +145,8 @@ public final class PathCaveats {
                 .filter(each -> (networks.contains(each.id()) || !outage.works(each.id())) && !hasClients(facts, each))
                 .map(network -> new Gap("whether clients reach the services without " + network.name(),
                         "yes; the cluster moves nothing for it unless ping or ethmonitor watches that network",
-                        "Network %s has no known floating IP address: assuming that clients do not need the network".formatted(network.name())));
+                        "Network %s has no known floating IP address: assuming that clients do not need the network"
+                                .formatted(network.name())));
     }
 
     private static boolean hasClients(Facts facts, Network network) {

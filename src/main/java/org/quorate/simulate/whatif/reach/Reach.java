@@ -106,7 +106,8 @@ public final class Reach {
 
     private List<CachedRoute> build(User user, Node node) {
         Stream<Flow> connection = user.remote.stream().map(remote -> facts.flows().remoteConnection(node, remote));
-        return Stream.concat(facts.flows().of(user.primitive, node).stream(), connection).map(flow -> new CachedRoute(facts, flow)).toList();
+        return Stream.concat(facts.flows().of(user.primitive, node).stream(), connection).map(flow -> new CachedRoute(facts, flow))
+                .toList();
     }
 
     /// Returns the resources of this cluster that alone serve a volume or share of a primitive.

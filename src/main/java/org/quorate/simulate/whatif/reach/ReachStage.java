@@ -126,7 +126,8 @@ public final class ReachStage {
             runs |= node.isPresent();
         }
         if (!runs) {
-            eligible(user).findFirst().flatMap(node -> obstacle(user, node)).filter(_ -> hasNoPath(user)).ifPresent(cut -> strand(user, cut));
+            eligible(user).findFirst().flatMap(node -> obstacle(user, node)).filter(_ -> hasNoPath(user))
+                    .ifPresent(cut -> strand(user, cut));
         }
     }
 

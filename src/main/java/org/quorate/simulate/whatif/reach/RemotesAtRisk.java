@@ -71,8 +71,10 @@ public final class RemotesAtRisk {
     }
 
     private <T> Collection<List<T>> alike(Stream<T> nodes, Function<T, Endpoint> endpoint) {
-        Set<ElementId> hypervisors = facts.topology().all(VirtualMachine.class).flatMap(vm -> vm.host().stream()).collect(Collectors.toSet());
-        return nodes.collect(Collectors.groupingBy(endpoint.andThen(end -> cabling(end, hypervisors)), LinkedHashMap::new, Collectors.toList()))
+        Set<ElementId> hypervisors =
+                facts.topology().all(VirtualMachine.class).flatMap(vm -> vm.host().stream()).collect(Collectors.toSet());
+        return nodes
+                .collect(Collectors.groupingBy(endpoint.andThen(end -> cabling(end, hypervisors)), LinkedHashMap::new, Collectors.toList()))
                 .values();
     }
 

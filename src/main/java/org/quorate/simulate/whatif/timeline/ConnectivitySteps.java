@@ -38,7 +38,8 @@ record ConnectivitySteps(Facts facts) {
         long dampen = time(test, "dampen").orElse(0L);
         When end = start.plus(monitor.interval() / 2 + attempts + dampen, monitor.interval() + monitor.timeout() + dampen);
         String value = change.attribute() + "=" + change.value();
-        String text = "%s sets %s on %s".formatted(test.name(), value, Names.listed(alike.stream().map(TestChange::node).sorted().toList(), Prose.MOST));
+        String text = "%s sets %s on %s".formatted(test.name(), value,
+                Names.listed(alike.stream().map(TestChange::node).sorted().toList(), Prose.MOST));
         String origin = "half of the %s monitor interval + attempts %s + dampen %s".formatted(Durations.seconds(monitor.interval()),
                 Durations.seconds(attempts), Durations.seconds(dampen));
         return new TimelineStep(TimelineStep.Kind.DETECTION, Lane.MEMBERSHIP, TimelineStep.Ending.DONE, start.typical(), end.typical(),
