@@ -62,7 +62,8 @@ final class SiteGraph {
     /// Whether two sites are joined only by links without a network.
     boolean divides(ElementId network) {
         return links.stream().filter(link -> !link.carries(network))
-                .flatMap(link -> between(link.from(), link.to(), List.of(network)).stream()).anyMatch(each -> each.chain(_ -> true).isEmpty());
+                .flatMap(link -> between(link.from(), link.to(), List.of(network)).stream())
+                .anyMatch(each -> each.chain(_ -> true).isEmpty());
     }
 
     private Optional<Segment> find(Key key) {

@@ -59,7 +59,8 @@ final class SwitchGraph {
         Graph<Part, Segment.Cable> drawn = graphs.computeIfAbsent(network, this::graph);
         Set<Part> carriers = new HashSet<>(drawn.vertexSet());
         switches.stream().filter(each -> !each.carries(network)).forEach(each -> carriers.remove(Part.of(each.id())));
-        long joined = new ConnectivityInspector<>(drawn).connectedSets().stream().filter(each -> !Collections.disjoint(each, carriers)).count();
+        long joined =
+                new ConnectivityInspector<>(drawn).connectedSets().stream().filter(each -> !Collections.disjoint(each, carriers)).count();
         return new ConnectivityInspector<>(new AsSubgraph<>(drawn, carriers)).connectedSets().size() > joined;
     }
 
