@@ -121,6 +121,7 @@ public final class Facts {
     }
 
     private static Facts of(Topology topology, Optional<Observed> observed, boolean wantsFixes) {
+        LongWork.checkpoint();
         List<ClusterNode> strays = CibOnlyNodes.in(topology);
         Topology effective = Distribution.withInitialDefaults(Effective.of(CibOnlyNodes.without(strays, topology)));
         return new Facts(HostsByName.in(ParameterSpelling.normalised(effective)), strays, topology, observed, wantsFixes);

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -17,9 +18,11 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.agents.CostlyPatternException;
+import org.quorate.analysis.LongWork;
 import org.quorate.blueprint.BlueprintException;
 import org.quorate.cli.output.Streams;
 import org.quorate.cli.output.Terminal;
+import org.quorate.cli.output.TerminalProgress;
 import org.quorate.cli.output.Version;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
@@ -86,7 +89,8 @@ public final class Commands {
         }
         int code;
         try {
-            code = new Commands(chosen, progress).answer(arguments);
+            Commands commands = new Commands(chosen, progress);
+            code = LongWork.monitored(new TerminalProgress(chosen, InstantSource.system()), () -> commands.answer(arguments));
         } catch (RuntimeException | Error defect) {
             streams.err().println(Defect.report(defect));
             return ExitCode.DEFECT;

@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.LongWork;
 import org.quorate.analysis.Nodes;
 import org.quorate.analysis.Part;
 import org.quorate.model.ElementId;
@@ -60,7 +61,7 @@ final class Failures {
     /// By the name of what fails alone, in the order of the design.
     Map<String, Harm> singles(Predicate<String> wanted) {
         List<String> names = parts.keySet().stream().filter(wanted).toList();
-        List<Harm> harms = names.parallelStream().map(this::single).toList();
+        List<Harm> harms = LongWork.mapInParallel("simulating failures", names, this::single);
         Map<String, Harm> ordered = new LinkedHashMap<>();
         IntStream.range(0, names.size()).forEach(i -> ordered.put(names.get(i), harms.get(i)));
         return ordered;

@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.LongWork;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
@@ -97,12 +98,13 @@ public final class Checker {
 
     /// The same with some of the rules, chosen by id.
     public CheckResult check(Design design, Facts facts, Predicate<String> only) {
-        return together(rules.checks().stream().filter(rule -> only.test(rule.id())).map(rule -> check(rule, described(design), described(design, facts))).toList());
+        return together(LongWork.map("checking", rules.checks().stream().filter(rule -> only.test(rule.id())).toList(),
+                rule -> check(rule, described(design), described(design, facts))));
     }
 
     /// The same on all processors, for somebody who waits for it.
     public CheckResult checkInParallel(Design design, Facts facts) {
-        return together(rules.checks().parallelStream().map(rule -> check(rule, described(design), described(design, facts))).toList());
+        return together(LongWork.mapInParallel("checking", rules.checks(), rule -> check(rule, described(design), described(design, facts))));
     }
 
     private CheckResult check(Rule rule, Design design, Facts facts) {

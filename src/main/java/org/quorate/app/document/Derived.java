@@ -10,12 +10,13 @@ import javafx.animation.PauseTransition;
 import javafx.beans.value.ObservableValue;
 import javafx.util.Subscription;
 import org.jspecify.annotations.Nullable;
+import org.quorate.analysis.LongWork;
 import org.quorate.model.Design;
 
 /// A value that follows from the design and is computed in the background, from an immutable snapshot.
 ///
-/// The computation starts when the design has rested for the delay. Results that were overtaken by a later change are
-/// dropped; until the new one is there the old one stays, marked as stale. What does not concern the value (an input
+/// The computation starts when the design has rested for the delay. A later change cancels it;
+/// until the new result is there the old one stays, marked as stale. What does not concern the value (an input
 /// that is the same object as before) starts nothing, and nothing is computed while nobody needs it. Belongs to the JavaFX
 /// thread, the computation apart.
 ///
@@ -36,7 +37,8 @@ public final class Derived<I, T> {
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private @Nullable T value;
     private @Nullable I wanted;
-    private @Nullable Object newest;
+    /// any other run is cancelled
+    private volatile @Nullable Object newest;
     private final boolean atOnce;
     private int running;
     private boolean due = true;
@@ -95,6 +97,7 @@ public final class Derived<I, T> {
         I next = input.apply(session.design());
         if (next != wanted) {
             wanted = next;
+            newest = null;
             due = true;
             stale = true;
             listeners.forEach(Runnable::run);
@@ -118,7 +121,7 @@ public final class Derived<I, T> {
         running++;
         background.execute(() -> {
             try {
-                T result = computation.apply(snapshot);
+                T result = LongWork.monitored(() -> run != newest, () -> computation.apply(snapshot));
                 foreground.execute(() -> arrived(run, snapshot, result, null));
             } catch (RuntimeException broken) {
                 foreground.execute(() -> arrived(run, snapshot, null, broken));

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.analysis.LongWork;
 import org.quorate.analysis.Observed;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
@@ -116,7 +117,9 @@ public final class ReportCommand {
         UnaryOperator<Optional<Observed>> start = startState();
         tasks.run("Creating the report", _ -> {
             Review review = review(reviewed, earlier.get(), start);
-            DesignFile.writeBytes(file, ReportText.bytes(review, kind));
+            byte[] report = ReportText.bytes(review, kind);
+            LongWork.checkpoint();
+            DesignFile.writeBytes(file, report);
             return Stream.of(Optional.of(file.getFileName() + " was saved."), review.uncompared(),
                     Optional.of("Save the design too: the report's signatures refer to this version.")
                             .filter(_ -> isUnsaved && review.files().isEmpty()),

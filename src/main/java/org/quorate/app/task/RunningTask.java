@@ -5,9 +5,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import javafx.beans.property.ReadOnlyDoubleProperty;
 import javafx.beans.property.ReadOnlyDoubleWrapper;
 import org.jspecify.annotations.Nullable;
+import org.quorate.analysis.LongWork;
 
 /// A piece of work under way.
-public final class RunningTask implements Progress {
+public final class RunningTask implements Progress, LongWork.Monitor {
 
     private final String title;
     private final Executor foreground;
@@ -47,5 +48,10 @@ public final class RunningTask implements Progress {
     @Override
     public boolean isCancelled() {
         return cancelled;
+    }
+
+    @Override
+    public void progress(String phase, int done, int total) {
+        at(done < total ? (double) done / total : -1);
     }
 }

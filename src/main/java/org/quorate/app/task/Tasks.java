@@ -4,6 +4,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
+import org.quorate.analysis.LongWork;
 
 /// Runs work in the background and keeps the list of what is under way. Called from the JavaFX thread; results come back
 /// to it.
@@ -42,7 +43,7 @@ public final class Tasks {
         running.add(task);
         background.execute(() -> {
             try {
-                T result = work.run(task);
+                T result = LongWork.monitored(task, () -> work.run(task));
                 finish(task, () -> onDone.accept(result));
             } catch (Exception failure) {
                 finish(task, () -> onFailed.accept(failure));

@@ -12,9 +12,9 @@ public final class Threads {
     private Threads() {
     }
 
-    /// For work that nobody waits for when the program ends.
+    /// For work that nobody waits for when the program ends. A sweep and a report leave two threads for the results of edits.
     public static ExecutorService background() {
-        return pool(2, Thread.ofPlatform().daemon().name("quorate-", 1).factory());
+        return pool(4, Thread.ofPlatform().daemon().name("quorate-", 1).factory());
     }
 
     /// Runs one job after the other, and keeps the program from ending meanwhile.

@@ -1,5 +1,7 @@
 package org.quorate.simulate.schedule;
 
+import org.quorate.analysis.LongWork;
+
 /// Decides where everything runs.
 ///
 /// Source: lib/pacemaker/pcmk_sched_allocate.c (`pcmk__schedule_actions`)
@@ -18,6 +20,7 @@ public final class Scheduler {
     }
 
     static Assignment run(Work work) {
+        LongWork.checkpoint();
         new Preparation(work).prepare();
         new Assigner(work).assignAll();
         return new Feasibility(work).judge();

@@ -6,10 +6,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import javafx.beans.property.SimpleBooleanProperty;
 import org.junit.jupiter.api.Test;
+import org.quorate.analysis.LongWork;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Site;
@@ -45,5 +48,22 @@ class DerivedTest {
         assertThat(derived.isStale()).isFalse();
         session.commit(Edit.put("Add", new Site(ElementId.of("c"), "c")));
         assertThat(background).hasSize(1);
+    }
+
+    @Test
+    void anEditCancelsTheStaleComputation() {
+        background.clear();
+        List<Integer> steps = new ArrayList<>();
+        Derived<Design, List<Boolean>> slow = new Derived<>(session, design -> design, _ -> LongWork.map("", List.of(1, 2, 3), step -> {
+            if (steps.isEmpty()) {
+                session.commit(Edit.put("Add", new Site(ElementId.of("a"), "a")));
+            }
+            return steps.add(step);
+        }), background::add, Runnable::run, Duration.ZERO, new SimpleBooleanProperty(true));
+        background.remove().run();
+        assertThat(steps).containsExactly(1);
+        assertThat(slow.failure()).isEmpty();
+        background.remove().run();
+        assertThat(slow.value().orElseThrow()).hasSize(3);
     }
 }

@@ -30,6 +30,7 @@ public final class SweepTask {
     private final Dialogs dialogs;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private @Nullable RunningTask running;
+    private @Nullable Object sweeping;
     private @Nullable DesignEngine swept;
     private List<WeakPointGroup> groups = List.of();
     private String words = "";
@@ -41,6 +42,11 @@ public final class SweepTask {
         this.playthrough = playthrough;
         this.dialogs = dialogs;
         tasks.running().addListener((ListChangeListener<RunningTask>) _ -> ended());
+        session.listen((_, _) -> {
+            if (running != null && session.meaning() != sweeping) {
+                running.cancel();
+            }
+        });
     }
 
     private record Swept(SweepResult result, List<WeakPointGroup> groups) {
@@ -98,6 +104,7 @@ public final class SweepTask {
         Facts facts = session.facts();
         DesignEngine engine = playthrough.engine();
         order = size;
+        sweeping = session.meaning();
         running = tasks.run(task(size), progress -> {
             SweepResult result = Sweep.of(facts, engine.get(), all).run(size, (done, total) -> progress.at((double) done / total), progress::isCancelled);
             return new Swept(result, WeakPointGroup.of(result, part -> culprit(part, facts, engine.words())));
