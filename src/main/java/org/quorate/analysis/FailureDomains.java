@@ -3,6 +3,7 @@ package org.quorate.analysis;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -39,9 +41,13 @@ public final class FailureDomains {
     static FailureDomains of(Topology topology, FaultTree tree) {
         FailureDomains all = new FailureDomains(tree);
         List<ElementId> machines = topology.all(Machine.class).map(Machine::id).toList();
+        Map<Integer, Integer> positions = new HashMap<>();
+        IntStream.range(0, machines.size())
+                .forEach(position -> tree.number(Part.of(machines.get(position))).ifPresent(number -> positions.put(number, position)));
         Stream.of(FailureDomain.Kind.values()).forEach(kind -> elements(topology, kind).forEach(element -> {
             Outage outage = tree.outage(Part.of(element.id()));
-            Set<ElementId> lost = machines.stream().filter(machine -> !outage.works(machine)).collect(Collectors.toCollection(LinkedHashSet::new));
+            Set<ElementId> lost = outage.numbers().stream().filter(positions::containsKey).map(positions::get).sorted()
+                    .mapToObj(machines::get).collect(Collectors.toCollection(LinkedHashSet::new));
             all.outages.put(element.id(), outage);
             all.domains.put(element.id(), new FailureDomain(element.id(), element.name(), kind, Collections.unmodifiableSet(lost)));
         }));

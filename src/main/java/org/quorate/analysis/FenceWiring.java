@@ -1,5 +1,6 @@
 package org.quorate.analysis;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -28,6 +29,8 @@ public final class FenceWiring {
     private final Topology topology;
     private final Power power;
     private final Lazy<Map<Optional<String>, List<Host>>> hostsByBmc;
+    private final Map<String, Pdu> pdusByAddress = new HashMap<>();
+    private final Lazy<Map<ElementId, List<Host>>> hostsBySource = new Lazy<>(this::indexHosts);
     private final FenceRoutes routes;
     private final SharedFencePath shared;
     /// For each address of a fence device, the BMCs and the network ports that devices select there.
@@ -41,10 +44,18 @@ public final class FenceWiring {
         power = new Power(topology);
         hostsByBmc = new Lazy<>(() -> topology.all(Host.class)
                 .collect(Collectors.groupingBy(host -> host.controller().flatMap(ManagementController::address))));
+        topology.all(Pdu.class).forEach(pdu -> pdu.address().ifPresent(address -> pdusByAddress.putIfAbsent(address, pdu)));
         topology.fenceDevices().forEach(device -> FenceDevice.addressOf(device).ifPresent(address -> {
             bmcsByAddress.computeIfAbsent(address, _ -> new HashSet<>()).add(FenceEndpoint.bmcSelector(device));
             portsByAddress.computeIfAbsent(address, _ -> new HashSet<>()).add(FenceEndpoint.port(device));
         }));
+    }
+
+    private Map<ElementId, List<Host>> indexHosts() {
+        Map<ElementId, List<Host>> hosts = new HashMap<>();
+        topology.all(Host.class).forEach(host -> host.supplies().stream().flatMap(supply -> supply.source().stream()).distinct()
+                .forEach(source -> hosts.computeIfAbsent(source, _ -> new ArrayList<>()).add(host)));
+        return hosts;
     }
 
     /// The address of a device, unless several BMCs or PDUs share it.
@@ -65,8 +76,7 @@ public final class FenceWiring {
     /// The PDU that a device switches: the one it is wired to, or else the one with its address.
     public Optional<Pdu> pdu(FenceDevice device) {
         return topology.find(device.primitive().wiring().flatMap(Primitive.Wiring::unit), Pdu.class)
-                .or(() -> identifyingAddress(device)
-                        .flatMap(address -> topology.all(Pdu.class).filter(pdu -> pdu.address().equals(Optional.of(address))).findFirst()));
+                .or(() -> identifyingAddress(device).map(pdusByAddress::get));
     }
 
     /// The power supplies of a node's host that a device cuts: those on its PDU, and on the mapped outlets where both are known.
@@ -76,8 +86,10 @@ public final class FenceWiring {
 
     /// @param name what the device is asked for
     private List<PowerSupply> cut(FenceDevice device, String name, Host host) {
-        Optional<ElementId> pdu = pdu(device).map(Pdu::id);
-        List<String> ports = device.ports(name);
+        return cut(pdu(device).map(Pdu::id), device.ports(name), host);
+    }
+
+    private static List<PowerSupply> cut(Optional<ElementId> pdu, List<String> ports, Host host) {
         return host.supplies().stream().filter(supply -> pdu.isPresent() && supply.source().equals(pdu))
                 .filter(supply -> ports.isEmpty() || supply.outlet().isEmpty() || ports.contains(supply.outlet().get())).toList();
     }
@@ -86,11 +98,13 @@ public final class FenceWiring {
     /// device's address, or whose power supplies are on the mapped outlets. Empty: not known.
     public Optional<Host> behind(FenceDevice device, String name) {
         Optional<String> address = identifyingAddress(device);
+        Optional<ElementId> pdu = pdu(device).map(Pdu::id);
+        List<String> ports = device.ports(name);
         Stream<Host> candidates = device.agent() == FenceAgent.CONTROLLER ? hostsByBmc.get().getOrDefault(address, List.of()).stream()
-                : topology.all(Host.class);
+                : pdu.map(id -> hostsBySource.get().get(id)).orElse(List.of()).stream();
         List<Host> hosts = candidates.filter(host -> switch (device.agent()) {
             case CONTROLLER -> address.isPresent();
-            case OUTLET -> !device.ports(name).isEmpty() && cut(device, name, host).stream().anyMatch(supply -> supply.outlet().isPresent());
+            case OUTLET -> !ports.isEmpty() && cut(pdu, ports, host).stream().anyMatch(supply -> supply.outlet().isPresent());
             case CHASSIS, HYPERVISOR, FABRIC, SBD, WATCHDOG, KDUMP, SOFTWARE, PRETENCE, OTHER -> false;
         }).toList();
         return hosts.size() == 1 ? Optional.of(hosts.getFirst()) : Optional.empty();

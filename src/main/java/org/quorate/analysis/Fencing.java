@@ -1,5 +1,7 @@
 package org.quorate.analysis;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentDescriptions;
 import org.quorate.model.CibBoolean;
+import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Group;
 import org.quorate.model.NamePattern;
@@ -40,6 +43,7 @@ public final class Fencing {
     private final List<FenceDevice> devices;
     private final Map<String, FenceDevice> byName = new HashMap<>();
     private final DevicesByTarget byTarget;
+    private final Lazy<Map<ElementId, List<Node>>> reachedByDevice = new Lazy<>(this::indexReached);
     private final Lazy<Optional<FenceDevice>> watchdogWithList;
     /// By the lower-case name of their node. Levels by pattern or attribute have the empty name.
     private final Lazy<Map<String, List<FencingLevel>>> levelsByTarget;
@@ -63,15 +67,17 @@ public final class Fencing {
     }
 
     static Fencing of(Topology topology, ClusterSoftware software, AgentDescriptions agents, Nodes nodes, SbdFacts sbd, Origins origins) {
-        return new Fencing(topology, software, nodes, sbd,
-                topology.fenceDevices().map(device -> FenceDevice.of(device, role(device, topology), agents.describe(device.agent()))).toList(),
-                origins.hasDevices(topology.cluster()));
+        Map<String, String> groupRoles = new HashMap<>();
+        topology.all(Group.class).forEach(group -> NvSet.text(group.metaAttributes(), TARGET_ROLE)
+                .ifPresent(role -> group.members().forEach(member -> groupRoles.putIfAbsent(member, role))));
+        List<FenceDevice> devices = topology.fenceDevices()
+                .map(device -> FenceDevice.of(device, role(device, groupRoles, topology), agents.describe(device.agent()))).toList();
+        return new Fencing(topology, software, nodes, sbd, devices, origins.hasDevices(topology.cluster()));
     }
 
     /// the `target-role` that counts: its own, that of what it is in, the default for all resources
-    private static Optional<String> role(Primitive device, Topology topology) {
-        List<Group> groups = topology.all(Group.class).filter(group -> group.members().contains(device.name())).toList();
-        return device.meta(TARGET_ROLE).or(() -> groups.stream().flatMap(group -> NvSet.text(group.metaAttributes(), TARGET_ROLE).stream()).findFirst())
+    private static Optional<String> role(Primitive device, Map<String, String> groupRoles, Topology topology) {
+        return device.meta(TARGET_ROLE).or(() -> Optional.ofNullable(groupRoles.get(device.name())))
                 .or(() -> NvSet.text(topology.cluster().resourceDefaults(), TARGET_ROLE));
     }
 
@@ -193,6 +199,20 @@ public final class Fencing {
     /// The enabled devices that say, or may say, that they can fence a node.
     public Stream<FenceDevice> covering(String node) {
         return byTarget.reaching(node).filter(FenceDevice::enabled);
+    }
+
+    /// The nodes that a device can or may fence once it is enabled, in the order of [Nodes#all()].
+    public List<Node> reachedBy(FenceDevice device) {
+        return Collections.unmodifiableList(reachedByDevice.get().getOrDefault(device.primitive().id(), List.of()));
+    }
+
+    private Map<ElementId, List<Node>> indexReached() {
+        Map<ElementId, List<Node>> reached = new HashMap<>();
+        for (Node node : nodes.all()) {
+            byTarget.reaching(node.name())
+                    .forEach(device -> reached.computeIfAbsent(device.primitive().id(), _ -> new ArrayList<>()).add(node));
+        }
+        return reached;
     }
 
     /// The address of the management controller that a device asks for this node alone. All that a CIB tells of a controller.

@@ -92,8 +92,8 @@ record HostFencing(List<Way> by, String user, String secret, String community) {
     List<String> unmet(Topology topology) {
         List<Fenced> hosts = hosts(topology);
         List<String> unmet = new ArrayList<>();
-        List<String> free = topology.all(Host.class).filter(host -> hosts.stream().noneMatch(each -> each.host().equals(host)))
-                .map(Host::name).toList();
+        Set<ElementId> used = hosts.stream().map(each -> each.host().id()).collect(Collectors.toSet());
+        List<String> free = topology.all(Host.class).filter(host -> !used.contains(host.id())).map(Host::name).toList();
         topology.all(ClusterNode.class).filter(node -> node.machine().isEmpty()).map(ClusterNode::name)
                 .filter(name -> topology.all(Host.class).noneMatch(host -> host.name().equals(name)))
                 .forEach(name -> unmet.add(("Host %s does not exist, so that node gets no fence device or address. Add it to `hosts`, "
@@ -119,14 +119,19 @@ record HostFencing(List<Way> by, String user, String secret, String community) {
         Map<String, Primitive> devices = new LinkedHashMap<>();
         Map<Fenced, List<List<String>>> levels = new LinkedHashMap<>();
         Map<Pdu, Primitive> ofPdu = new HashMap<>();
+        Map<ElementId, List<Fenced>> bySource = new HashMap<>();
+        hosts.forEach(each -> each.host().supplies().stream().flatMap(supply -> supply.source().stream()).distinct()
+                .forEach(source -> bySource.computeIfAbsent(source, _ -> new ArrayList<>()).add(each)));
+        Primitive watchdog = watchdog(hosts);
         for (Way way : by) {
             for (Fenced each : hosts) {
                 List<Primitive> own =
                         switch (way) {
                             case CONTROLLER -> controller(each, isPair && each == hosts.getFirst());
                             case PDUS -> Outlets.pdusOf(each.host(), topology).stream()
-                                    .map(pdu -> ofPdu.computeIfAbsent(pdu, _ -> pdu(pdu, hosts))).toList();
-                            case WATCHDOG -> each.host().watchdog().isEmpty() ? List.of() : List.of(watchdog(hosts));
+                                    .map(pdu -> ofPdu.computeIfAbsent(pdu, _ -> pdu(pdu, bySource.getOrDefault(pdu.id(), List.of()))))
+                                    .toList();
+                            case WATCHDOG -> each.host().watchdog().isEmpty() ? List.of() : List.of(watchdog);
                         };
                 own.forEach(device -> devices.putIfAbsent(device.name(), device));
                 if (!own.isEmpty()) {

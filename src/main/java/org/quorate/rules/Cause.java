@@ -5,10 +5,13 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
 import org.quorate.model.Design;
@@ -32,10 +35,15 @@ public record Cause(Finding finding, List<Finding> consequences) {
     public static List<Cause> of(Checker checker, Design design, CheckResult result) {
         List<Finding> findings = result.findings();
         Set<String> rules = findings.stream().map(Finding::rule).collect(Collectors.toSet());
+        Map<Edit, List<Finding>> remaining = new IdentityHashMap<>();
+        Function<Edit, List<Finding>> checkAfter = edit -> {
+            Design changed = edit.apply(design);
+            return checker.findings(changed, Facts.withoutFixes(changed.topology(), Optional.empty()), rules);
+        };
         List<Cause> trials = findings.stream().filter(finding -> correction(finding).isPresent())
                 .sorted(Comparator.comparing(Cause::isChoice))
                 .limit(EFFORT / Math.max(1, design.topology().elements().size()))
-                .map(finding -> tried(finding, checker, design, findings, rules))
+                .map(finding -> tried(finding, findings, remaining.computeIfAbsent(correction(finding).orElseThrow(), checkAfter)))
                 .sorted(Comparator.comparingInt((Cause cause) -> cause.consequences().size()).reversed()).toList();
         Set<Finding> placed = Collections.newSetFromMap(new IdentityHashMap<>());
         List<Cause> causes = new ArrayList<>();
@@ -65,8 +73,7 @@ public record Cause(Finding finding, List<Finding> consequences) {
                 .map(Fix::edit).findFirst());
     }
 
-    private static Cause tried(Finding finding, Checker checker, Design design, List<Finding> findings, Set<String> rules) {
-        List<Finding> left = checker.findings(correction(finding).orElseThrow().apply(design), rules);
+    private static Cause tried(Finding finding, List<Finding> findings, List<Finding> left) {
         if (left.stream().map(Finding::id).anyMatch(finding.id()::equals)) {
             return new Cause(finding, List.of());
         }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
@@ -81,7 +82,8 @@ final class Dom02SurvivorsCanFence implements Rule {
             facts.failureDomains().withSiteLinks().forEach(domain -> stuck.put(domain, stuck(facts, domain)));
         }
         // one remedy for all: a cluster has watchdogs or has none
-        List<Node> all = facts.nodes().all().stream().filter(node -> stuck.values().stream().anyMatch(nodes -> nodes.contains(node))).toList();
+        Set<Node> anywhere = stuck.values().stream().flatMap(List::stream).collect(Collectors.toSet());
+        List<Node> all = facts.nodes().all().stream().filter(anywhere::contains).toList();
         return DomainProblem.merged(stuck.entrySet().stream().filter(entry -> !entry.getValue().isEmpty())
                 .map(entry -> new DomainProblem(entry.getKey(), problem(facts, entry.getKey(), entry.getValue(), all))));
     }
@@ -113,7 +115,7 @@ final class Dom02SurvivorsCanFence implements Rule {
 
     /// NET-22 reports a cluster node that is cut off without any failure.
     private static boolean isAlwaysApart(Facts facts, Node node) {
-        return facts.links().partitions(facts.faultTree().outage(List.of()), facts.votes()).stream().skip(1)
+        return node.isClusterNode() && facts.links().partitions(facts.faultTree().outage(List.of()), facts.votes()).stream().skip(1)
                 .anyMatch(partition -> partition.contains(node));
     }
 

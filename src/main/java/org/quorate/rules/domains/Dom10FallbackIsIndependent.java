@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
+import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Node;
 import org.quorate.finding.Trait;
 import org.quorate.model.FencingLevel;
@@ -27,8 +28,9 @@ final class Dom10FallbackIsIndependent implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
+        Lazy<List<FailureDomain>> shared = new Lazy<>(() -> infrastructure(facts));
         List<Dependency> all = facts.nodes().all().stream().filter(node -> facts.fencing().isEnabled() && node.kind() != Node.Kind.GUEST && facts.fencing().levels(node.name()).size() > 1)
-                .flatMap(node -> dependency(facts, node).stream()).toList();
+                .flatMap(node -> dependency(facts, node, shared.get()).stream()).toList();
         return Problem.byCause(all, Dependency::domain, same -> problem(facts, same.stream().map(Dependency::node).toList(),
                 same.getFirst().domain()));
     }
@@ -44,11 +46,15 @@ final class Dom10FallbackIsIndependent implements Rule {
                 .because("If %s fails, every level fails and fencing is impossible.".formatted(domain));
     }
 
-    private static Optional<Dependency> dependency(Facts facts, Node node) {
+    private static List<FailureDomain> infrastructure(Facts facts) {
         return facts.failureDomains().withSiteLinks().reversed().stream().filter(domain -> switch (domain.kind()) {
             case NETWORK, SWITCH, FEED, PDU, SITE_LINK -> true;
             case SITE, RACK, STORAGE, HOST -> false;
-        }).filter(domain -> facts.fenceAvailability().losesFencing(node, facts.failureDomains().outage(domain)))
+        }).toList();
+    }
+
+    private static Optional<Dependency> dependency(Facts facts, Node node, List<FailureDomain> domains) {
+        return domains.stream().filter(domain -> facts.fenceAvailability().losesFencing(node, facts.failureDomains().outage(domain)))
                 .findFirst().map(domain -> new Dependency(node, domain));
     }
 }

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.model.Design;
@@ -35,10 +36,26 @@ public final class Precautions {
         if (!facts.wantsFixes()) {
             return List.of();
         }
-        List<Hurt> hurts = unfenced.stream().map(node -> new Hurt(0, Harm.Kind.UNFENCED, node.name())).toList();
-        List<Edit> plain = tried(trouble(facts, outage, hurts), helps, new FenceByWatchdog(), new PowerController());
+        Watchdogs watchdogs = facts.keep(Watchdogs.class, unfenced, () -> Watchdogs.of(facts, unfenced));
+        Trouble trouble = trouble(facts, outage, unfenced(unfenced));
+        List<Edit> plain = tried(trouble, helps, Stream.of(watchdogs.alone(), new PowerController().against(trouble)));
         return !plain.isEmpty() || facts.topology().quorumDevice().isPresent() ? plain
-                : tried(trouble(facts, outage, hurts), helps, Stream.of(withArbiter(facts, outage, hurts)));
+                : tried(trouble, helps, Stream.of(watchdogs.withQuorumDevice().get()));
+    }
+
+    /// The candidates that enable watchdog fencing. They are the same for every outage, so each is applied only once.
+    private record Watchdogs(List<Candidate> alone, Lazy<List<Candidate>> withQuorumDevice) {
+
+        static Watchdogs of(Facts facts, List<Node> nodes) {
+            Outage none = facts.faultTree().outage(Set.of());
+            List<Hurt> hurts = unfenced(nodes);
+            return new Watchdogs(new FenceByWatchdog().against(trouble(facts, none, hurts)),
+                    new Lazy<>(() -> withArbiter(facts, none, hurts)));
+        }
+    }
+
+    private static List<Hurt> unfenced(List<Node> nodes) {
+        return nodes.stream().map(node -> new Hurt(0, Harm.Kind.UNFENCED, node.name())).toList();
     }
 
     /// Adds a quorum device, removes the quorum options that exclude one, and lets watchdogs wait for it.
@@ -48,10 +65,8 @@ public final class Precautions {
 
     /// Fences all hosts of the cluster by their watchdogs as well; empty where that is not safe.
     public static Optional<Edit> watchdogs(Facts facts) {
-        List<Hurt> hurts = facts.nodes().all().stream().filter(node -> node.kind() != Node.Kind.GUEST)
-                .map(node -> new Hurt(0, Harm.Kind.UNFENCED, node.name())).toList();
-        return new FenceByWatchdog().against(trouble(facts, facts.faultTree().outage(Set.of()), hurts)).stream().map(Candidate::edit)
-                .findFirst();
+        List<Node> nodes = facts.nodes().all().stream().filter(node -> node.kind() != Node.Kind.GUEST).toList();
+        return Watchdogs.of(facts, nodes).alone().stream().map(Candidate::edit).findFirst();
     }
 
     private static List<Candidate> withArbiter(Facts facts, Outage outage, List<Hurt> hurts) {
@@ -71,13 +86,17 @@ public final class Precautions {
     private static List<Edit> tried(Trouble trouble, Predicate<Facts> helps, Stream<List<Candidate>> kinds) {
         return kinds.flatMap(candidates -> candidates.stream().filter(candidate -> {
             Facts changed = after(trouble, candidate);
-            return helps.test(changed) && Legality.holds(trouble.facts(), changed);
+            return helps.test(changed)
+                    && trouble.facts().keep(Boolean.class, List.of(Legality.class, changed),
+                            () -> Legality.holds(trouble.facts(), changed));
         }).limit(1)).map(Candidate::edit).toList();
     }
 
-    /// Rules try the same change for each rack, so equal results share their facts.
+    /// Rules try the same change for each rack, so equal candidates and equal results share their facts.
     private static Facts after(Trouble trouble, Candidate candidate) {
-        Topology changed = candidate.edit().apply(trouble.design()).topology();
-        return trouble.facts().keep(Facts.class, changed, () -> Facts.of(changed));
+        return trouble.facts().keep(Facts.class, candidate, () -> {
+            Topology changed = candidate.edit().apply(trouble.design()).topology();
+            return trouble.facts().keep(Facts.class, changed, () -> Facts.of(changed));
+        });
     }
 }

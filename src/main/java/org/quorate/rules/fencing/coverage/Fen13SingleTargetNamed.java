@@ -31,7 +31,8 @@ final class Fen13SingleTargetNamed implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         return facts.fencing().devices().stream()
-                .filter(device -> facts.nodes().all().stream().anyMatch(node -> device.reach(node.name()) == FenceDevice.Reach.TAKEN_FOR))
+                .filter(device -> facts.fencing().reachedBy(device).stream()
+                        .anyMatch(node -> device.reach(node.name()) == FenceDevice.Reach.TAKEN_FOR))
                 .map(device -> device.listed() ? overruled(device) : problem(facts, device));
     }
 

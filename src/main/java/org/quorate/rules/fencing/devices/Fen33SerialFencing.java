@@ -1,6 +1,8 @@
 package org.quorate.rules.fencing.devices;
 
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
@@ -21,16 +23,17 @@ final class Fen33SerialFencing implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
+        Map<String, Long> targets = targets(facts);
         return facts.fencing().devices().stream()
                 .filter(device -> device.agent() == FenceAgent.HYPERVISOR || device.agent() == FenceAgent.OUTLET)
                 .filter(device -> device.primitive().parameter("pcmk_action_limit").filter(limit -> !limit.strip().equals("1")).isEmpty())
-                .flatMap(device -> problem(device, targets(facts, device)).stream());
+                .flatMap(device -> problem(device, targets.getOrDefault(device.name(), 0L)).stream());
     }
 
-    /// the nodes that it is the first to be tried for
-    private static long targets(Facts facts, FenceDevice device) {
-        return facts.fencingMatrix().byDevice()
-                .filter(row -> row.possible().stream().limit(1).anyMatch(way -> way.uses(device.name()))).count();
+    /// Counts the nodes for which each device is tried first.
+    private static Map<String, Long> targets(Facts facts) {
+        return facts.fencingMatrix().byDevice().flatMap(row -> row.possible().stream().limit(1))
+                .flatMap(way -> way.devices().stream().distinct()).collect(Collectors.groupingBy(name -> name, Collectors.counting()));
     }
 
     private static Optional<Problem> problem(FenceDevice device, long targets) {

@@ -41,7 +41,7 @@ final class Fen50ReachesItsTarget implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.fencing().devices().stream().flatMap(device -> facts.nodes().all().stream()
+        return facts.fencing().devices().stream().flatMap(device -> facts.fencing().reachedBy(device).stream()
                 .filter(node -> node.kind() != Node.Kind.GUEST && device.reach(node.name()) == FenceDevice.Reach.YES)
                 .flatMap(node -> facts.fencePaths().target(device, node).reasons().stream()
                         .filter(reason -> reason.cause() == Cause.OTHER_MACHINE || reason.cause() == Cause.WRONG_OUTLET)

@@ -1,6 +1,7 @@
 package org.quorate.rules.fencing.devices;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -60,11 +61,18 @@ final class Fen63NotByAFloatingAddress implements Rule {
                 .filter(pair -> !pair.name().startsWith("pcmk_")).flatMap(pair -> pair.text().stream())
                 .map(text -> text.replaceFirst("^\\w+://(?:\\[([^]]*)]|([^:/]*)).*", "$1$2")).map(Addresses::plain)
                 .collect(Collectors.toSet());
-        return facts.keep(Owners.class, "", () -> new Owners(facts.primitives(AgentTrait.ADDRESS).toList())).all().stream()
-                .filter(each -> facts.agent(each).owned(Asset.ADDRESS).map(Addresses::plain).anyMatch(named::contains));
+        return facts.keep(Owners.class, () -> owners(facts)).all().stream()
+                .filter(each -> named.contains(each.getKey())).map(Map.Entry::getValue).distinct();
     }
 
-    private record Owners(List<Primitive> all) {
+    private static Owners owners(Facts facts) {
+        return new Owners(facts.primitives(AgentTrait.ADDRESS)
+                .flatMap(each -> facts.agent(each).owned(Asset.ADDRESS).map(address -> Map.entry(Addresses.plain(address), each)))
+                .toList());
+    }
+
+    /// Each floating IP address with its resource, in document order.
+    private record Owners(List<Map.Entry<String, Primitive>> all) {
     }
 
     private static Optional<Problem> problem(Facts facts, FenceDevice device, Primitive address) {

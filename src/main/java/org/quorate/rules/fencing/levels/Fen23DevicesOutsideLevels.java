@@ -55,8 +55,8 @@ final class Fen23DevicesOutsideLevels implements Rule {
 
     private static Stream<Problem> named(Facts facts) {
         return facts.fencingMatrix().byDevice().filter(row -> row.ways().stream().anyMatch(way -> way.level().isPresent()))
-                .flatMap(row -> facts.fencing().devices().stream()
-                        .filter(device -> device.enabled() && device.reach(row.node().name()) == FenceDevice.Reach.YES)
+                .flatMap(row -> facts.fencing().covering(row.node().name())
+                        .filter(device -> device.reach(row.node().name()) == FenceDevice.Reach.YES)
                         .filter(device -> row.ways().stream().noneMatch(way -> way.uses(device.name())))
                         .map(device -> problem(facts, row, device)));
     }

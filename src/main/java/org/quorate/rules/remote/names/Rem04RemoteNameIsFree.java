@@ -1,5 +1,8 @@
 package org.quorate.rules.remote.names;
 
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
@@ -19,18 +22,15 @@ final class Rem04RemoteNameIsFree implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
+        Map<String, List<Resource>> others = facts.topology().all(Resource.class)
+                .filter(resource -> !(resource instanceof Primitive primitive && primitive.isRemoteConnection()))
+                .collect(Collectors.groupingBy(Resource::name));
         return facts.nodes().of(Node.Kind.REMOTE)
                 .filter(remote -> facts.nodes().clusterNodes().stream().anyMatch(node -> node.name().equalsIgnoreCase(remote.name()))
-                        || others(facts, remote).findAny().isPresent())
+                        || others.getOrDefault(remote.name(), List.of()).stream().anyMatch(other -> !other.id().equals(remote.element())))
                 .map(remote -> Problem.of("Remote node " + remote.name() + " has the same name as a cluster node or another resource.",
                         remote.element())
                 .because("The connection to the remote node cannot start.")
                         .fix(Edit.rename(remote.element(), FreeName.of(facts, remote.name() + "-remote"))));
-    }
-
-    private static Stream<Resource> others(Facts facts, Node remote) {
-        return facts.topology().all(Resource.class)
-                .filter(resource -> !resource.id().equals(remote.element()) && resource.name().equals(remote.name())
-                && !(resource instanceof Primitive primitive && primitive.isRemoteConnection()));
     }
 }

@@ -1,6 +1,7 @@
 package org.quorate.simulate.whatif.reach;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.quorate.analysis.Endpoint;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
+import org.quorate.analysis.Part;
 import org.quorate.analysis.Remote;
 import org.quorate.analysis.Route;
 import org.quorate.model.ElementId;
@@ -24,23 +26,49 @@ import org.quorate.model.VirtualMachine;
 /// No port fails by itself there, so nodes in one site on the same switches share one route.
 public final class RemotesAtRisk {
 
+    /// Remote nodes with the same cabling.
+    ///
+    /// @param parts the numbers of the nodes and of the parts that connect them while nothing has failed
+    /// @param isConnected whether all are up and reachable while nothing has failed
+    private record CablingGroup(List<Remote> members, BitSet parts, boolean isConnected) {
+
+        boolean isSafeIn(Outage outage) {
+            return isConnected && !parts.intersects(outage.numbers()) && outage.unreachable().isEmpty();
+        }
+    }
+
     private final Facts facts;
     private final Collection<List<Node>> holders;
-    private final Collection<List<Remote>> remotes;
+    private final List<CablingGroup> remotes;
     private final Map<List<String>, Route> routes = new ConcurrentHashMap<>();
 
     private RemotesAtRisk(Facts facts) {
         this.facts = facts;
         holders = alike(facts.nodes().clusterNodes().stream(), facts.endpoints()::of);
         remotes = alike(facts.remotes().stream().filter(remote -> remote.node().kind() == Node.Kind.REMOTE),
-                remote -> facts.endpoints().at(facts.endpoints().of(remote.node()), remote.writtenAddress().orElse(remote.node().name())));
+                remote -> facts.endpoints().at(facts.endpoints().of(remote.node()), remote.writtenAddress().orElse(remote.node().name())))
+                .stream().map(this::group).toList();
+    }
+
+    private CablingGroup group(List<Remote> members) {
+        Outage healthy = facts.faultTree().outage(List.of());
+        BitSet parts = new BitSet();
+        holders.forEach(same -> route(same.getFirst(), members.getLast()).used().forEach(parts::set));
+        Stream.concat(members.stream().map(Remote::node), holders.stream().map(List::getFirst))
+                .flatMap(node -> Stream.concat(Stream.of(node.element()), node.machine().stream()))
+                .forEach(id -> facts.faultTree().number(Part.of(id)).ifPresent(parts::set));
+        return new CablingGroup(members, parts, !parts.intersects(healthy.numbers()) && !isCut(members.getLast(), healthy));
     }
 
     /// Returns the remote nodes that are down, or that some cluster node cannot reach.
     public static List<Node> after(Facts facts, Outage outage) {
         RemotesAtRisk known = facts.keep(RemotesAtRisk.class, () -> new RemotesAtRisk(facts));
         List<Node> found = new ArrayList<>();
-        for (List<Remote> group : known.remotes) {
+        for (CablingGroup cabled : known.remotes) {
+            if (cabled.isSafeIn(outage)) {
+                continue;
+            }
+            List<Remote> group = cabled.members();
             Remote running = null;
             for (Remote remote : group) {
                 if (outage.works(remote.node())) {
