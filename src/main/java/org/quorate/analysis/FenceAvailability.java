@@ -118,7 +118,34 @@ public final class FenceAvailability {
 
     /// Whether the largest partition after an outage can fence a node, by its [#outlook].
     public boolean canFence(Node node, Outage outage) {
-        return outlook(node, survivors(outage), outage).possible();
+        return canFence(node, survivors(outage), outage);
+    }
+
+    /// Whether the [#outlook] is possible. This is faster, because it does not explain the attempts that fail.
+    public boolean canFence(Node node, Collection<Node> executors, Outage outage) {
+        if (!fencing.isEnabled() || !fencing.isKnown()) {
+            return fencing.isEnabled();
+        }
+        for (Try step : tries(node)) {
+            if (succeeds(step, node, executors, outage)) {
+                return !watchdog.mayTimeOut(step.step().devices()) || outlook(node, executors, outage).possible();
+            }
+        }
+        return false;
+    }
+
+    private boolean succeeds(Try step, Node target, Collection<Node> executors, Outage outage) {
+        for (Use use : step.uses()) {
+            for (Need need : use.needs()) {
+                if (!need.holds().test(outage)) {
+                    return false;
+                }
+            }
+            if (!use.executors().isEmpty() && executor(use, target, executors, outage, false, Map.of()).isEmpty()) {
+                return false;
+            }
+        }
+        return step.never().isEmpty();
     }
 
     /// Whether a node can be fenced while nothing else has failed.

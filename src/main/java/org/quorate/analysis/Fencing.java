@@ -48,6 +48,7 @@ public final class Fencing {
     /// By the lower-case name of their node. Levels by pattern or attribute have the empty name.
     private final Lazy<Map<String, List<FencingLevel>>> levelsByTarget;
     private final boolean known;
+    private final boolean enabled;
     /// by node, as far as somebody has asked
     private final Map<String, List<FencingLevel>> levelsByNode = new ConcurrentHashMap<>();
 
@@ -64,6 +65,7 @@ public final class Fencing {
         this.levelsByTarget = new Lazy<>(() -> topology.all(FencingLevel.class).collect(Collectors.groupingBy(
                 level -> level.target() instanceof FencingLevel.NodeTarget(String name) ? name.toLowerCase(Locale.ROOT) : "")));
         this.known = known;
+        enabled = topology.cluster().property("stonith-enabled").map(value -> !CibBoolean.isFalse(value)).orElse(true);
     }
 
     static Fencing of(Topology topology, ClusterSoftware software, AgentDescriptions agents, Nodes nodes, SbdFacts sbd, Origins origins) {
@@ -97,7 +99,7 @@ public final class Fencing {
 
     /// `stonith-enabled` (since 3.0.2 also `fencing-enabled`), true by default.
     public boolean isEnabled() {
-        return topology.cluster().property("stonith-enabled").map(value -> !CibBoolean.isFalse(value)).orElse(true);
+        return enabled;
     }
 
     /// Why the fencer refuses to register a device: there is one watchdog device, with a fixed name and agent, and a time.

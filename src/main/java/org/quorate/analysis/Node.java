@@ -45,4 +45,9 @@ public record Node(String name, Kind kind, ElementId element, Optional<ElementId
     public String kindAttribute() {
         return kind.attribute();
     }
+
+    @Override
+    public int hashCode() {
+        return element.hashCode();
+    }
 }

@@ -1,7 +1,9 @@
 package org.quorate.analysis;
 
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,7 +24,9 @@ public record Verdict(List<Reason> reasons) {
 
     /// For things that must all succeed.
     static Verdict all(Stream<Verdict> verdicts) {
-        return new Verdict(verdicts.flatMap(verdict -> verdict.reasons().stream()).distinct().toList());
+        Set<Reason> all = new LinkedHashSet<>();
+        verdicts.forEach(verdict -> all.addAll(verdict.reasons()));
+        return all.isEmpty() ? WORKS : new Verdict(List.copyOf(all));
     }
 
     /// For things of which one must succeed: the best of them, the first among equals.
@@ -34,11 +38,17 @@ public record Verdict(List<Reason> reasons) {
 
     /// That of the worst reason.
     public Kind kind() {
-        return reasons.stream().map(reason -> reason.cause().kind()).max(Comparator.naturalOrder()).orElse(Kind.WORKS);
+        Kind worst = Kind.WORKS;
+        for (Reason reason : reasons) {
+            if (reason.cause().kind().compareTo(worst) > 0) {
+                worst = reason.cause().kind();
+            }
+        }
+        return worst;
     }
 
     public boolean has(Cause cause) {
-        return reasons.stream().anyMatch(reason -> reason.cause() == cause);
+        return !reasons.isEmpty() && reasons.stream().anyMatch(reason -> reason.cause() == cause);
     }
 
     Verdict without(Cause cause) {

@@ -99,13 +99,18 @@ public final class WatchdogWait {
 
     /// Corrects the outlook for a node that is not a member of the partition that fences it.
     Outlook applyTo(Outlook outlook) {
-        if (!isAffected() || outlook.level().isEmpty() || !isWatchdog(outlook.devices())) {
+        if (outlook.level().isEmpty() || !mayTimeOut(outlook.devices())) {
             return outlook;
         }
         return failureAfter(outlook.failed()).map(failure -> new Attempt(outlook.level(), outlook.devices(), failure))
                 .map(last -> new Outlook(false, Optional.empty(), List.of(), Optional.empty(),
                         Stream.concat(outlook.failed().stream(), Stream.of(last)).toList()))
                 .orElse(outlook);
+    }
+
+    /// Whether the result of a level can depend on the attempts before it.
+    boolean mayTimeOut(List<String> devices) {
+        return isWatchdog(devices) && isAffected();
     }
 
     /// Names the assumption if the outcomes depend on a version that the design does not specify.

@@ -42,7 +42,7 @@ public record Cause(Finding finding, List<Finding> consequences) {
         };
         List<Cause> trials = findings.stream().filter(finding -> correction(finding).isPresent())
                 .sorted(Comparator.comparing(Cause::isChoice))
-                .limit(EFFORT / Math.max(1, design.topology().elements().size()))
+                .limit(affordableTrials(design))
                 .map(finding -> tried(finding, findings, remaining.computeIfAbsent(correction(finding).orElseThrow(), checkAfter)))
                 .sorted(Comparator.comparingInt((Cause cause) -> cause.consequences().size()).reversed()).toList();
         Set<Finding> placed = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -56,6 +56,12 @@ public record Cause(Finding finding, List<Finding> consequences) {
         findings.forEach(finding -> places.put(finding, places.size()));
         return causes.stream().sorted(Comparator.comparingInt(cause -> cause.findings().mapToInt(places::get).min().orElseThrow()))
                 .toList();
+    }
+
+    /// A single trial of a very large design costs almost as much as its check, and groups little.
+    private static int affordableTrials(Design design) {
+        int trials = EFFORT / Math.max(1, design.topology().elements().size());
+        return trials > 1 ? trials : 0;
     }
 
     /// The finding, then its consequences.

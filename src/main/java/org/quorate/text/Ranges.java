@@ -33,6 +33,11 @@ public final class Ranges {
         return Names.listed(parts, MOST);
     }
 
+    /// Lists a few names in full, and more as ranges.
+    public static String ifMany(List<String> names) {
+        return names.size() <= 2 * MOST ? Names.listed(names) : of(names);
+    }
+
     /// Returns `web01…64` if the names, in any order, are numbered without a gap; otherwise `web01 and 5 more`.
     ///
     /// @param names at least two

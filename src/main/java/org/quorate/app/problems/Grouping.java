@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.quorate.finding.Finding;
+import org.quorate.finding.SimilarFindings;
+import org.quorate.model.Elements;
 import org.quorate.rules.Cause;
 import org.quorate.rules.RulePage;
 import org.quorate.text.Count;
@@ -17,7 +19,8 @@ enum Grouping {
     CAUSE("By cause", false) {
         @Override
         List<Part> parts(Judged judged) {
-            return judged.causes().stream().map(cause -> new Part(story(cause), cause.findings().toList())).toList();
+            Elements elements = judged.design().topology().elements();
+            return SimilarFindings.group(judged.causes(), Cause::finding, elements).stream().map(same -> part(same, elements)).toList();
         }
     },
     OBJECT("By object", true) {
@@ -45,7 +48,8 @@ enum Grouping {
     }
 
     /// @param title of the group
-    record Part(String title, List<Finding> findings) {
+    /// @param hasOneFix whether the fix of the first finding resolves all of them
+    record Part(String title, List<Finding> findings, boolean hasOneFix) {
     }
 
     abstract List<Part> parts(Judged judged);
@@ -63,8 +67,17 @@ enum Grouping {
         Map<String, List<Finding>> groups = judged.result().findings().stream()
                 .collect(Collectors.groupingBy(title, LinkedHashMap::new, Collectors.toList()));
         List<Part> parts = new ArrayList<>();
-        groups.forEach((name, findings) -> parts.add(new Part(name, findings)));
+        groups.forEach((name, findings) -> parts.add(new Part(name, findings, false)));
         return parts;
+    }
+
+    private static Part part(List<Cause> similar, Elements elements) {
+        List<Finding> findings = similar.stream().flatMap(Cause::findings).toList();
+        if (similar.size() == 1) {
+            return new Part(story(similar.getFirst()), findings, true);
+        }
+        String others = SimilarFindings.of(findings, elements).getFirst().others(elements).orElseThrow();
+        return new Part(Judged.sentence(findings.getFirst()) + ". " + others, findings, false);
     }
 
     /// `fence-shop4 names shop04, which is no node. The fix also resolves 2 other findings`. Those stand below it: a message may be

@@ -66,11 +66,11 @@ final class ProblemList {
             }
             String key = grouping + " " + (cause ? part.findings().getFirst().id() : part.title());
             boolean open = grouping.isOpen() != turned.contains(key);
-            rows.add(new Row.Group(key, part.title(), findings, open, cause));
+            rows.add(new Row.Group(key, part.title(), findings, open, part.hasOneFix()));
             if (open) {
                 Finding first = part.findings().getFirst();
                 findings.forEach(finding -> rows.add(new Row.Problem(finding,
-                        !cause ? Row.Place.INSIDE : finding == first ? Row.Place.CAUSE : Row.Place.FOLLOWS)));
+                        !part.hasOneFix() ? Row.Place.INSIDE : finding == first ? Row.Place.CAUSE : Row.Place.FOLLOWS)));
             }
         });
         judged.result().muted().stream().filter(muted -> passes(muted.finding(), names)).forEach(muted -> rows.add(new Row.Accepted(muted)));

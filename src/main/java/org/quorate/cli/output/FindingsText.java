@@ -1,10 +1,15 @@
 package org.quorate.cli.output;
 
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
 import org.quorate.finding.Severity;
+import org.quorate.finding.SimilarFindings;
 import org.quorate.model.Settings;
 import org.quorate.rules.Cause;
 import org.quorate.rules.CheckResult;
@@ -27,31 +32,52 @@ final class FindingsText {
     }
 
     void print() {
-        design.causes().forEach(this::print);
+        fold(design.causes(), Cause::finding).forEach(this::printCauses);
         for (ToolVerdict verdict : design.verdicts()) {
             out.paragraph();
             heading(design.name(), verdict.severity(), verdict.tool(), verdict.message());
         }
         out.paragraph();
-        design.result().muted().forEach(this::print);
+        design.result().muted().stream().collect(Collectors.groupingBy(FindingsText::acceptance, LinkedHashMap::new, Collectors.toList()))
+                .values().forEach(same -> fold(same, CheckResult.Muted::finding).forEach(this::printAccepted));
     }
 
-    private void print(Cause cause) {
+    private <T> List<List<T>> fold(List<T> items, Function<T, Finding> finding) {
+        return out.isVerbose() ? items.stream().map(List::of).toList()
+                : SimilarFindings.group(items, finding, design.design().topology().elements());
+    }
+
+    /// Prints the first of some similar causes in full.
+    private void printCauses(List<Cause> causes) {
+        Cause cause = causes.getFirst();
         // a typing error is the mistake, however mild its own finding is
         Finding worst = cause.finding().meant().isPresent() ? cause.finding()
                 : cause.findings().min(Comparator.comparing(Finding::severity)).orElseThrow();
+        List<List<Finding>> related = new ArrayList<>(fold(causes.stream().flatMap(Cause::findings).toList(), Function.identity()));
+        List<Finding> corrected = related.removeFirst();
         out.paragraph();
-        print(worst, true);
         if (!worst.equals(cause.finding())) {
+            List<Finding> effects = related.stream().filter(similar -> similar.contains(worst)).findFirst().orElseThrow();
+            related.remove(effects);
+            print(worst, true);
+            printOthers(effects);
             out.field(INDENT, "Caused by:");
-            print(cause.finding(), true);
         }
+        print(cause.finding(), true);
         printFix(cause.finding());
-        List<Finding> related = cause.consequences().stream().filter(finding -> !finding.equals(worst)).toList();
+        printOthers(corrected);
         if (!related.isEmpty()) {
             out.field(INDENT, "Related:");
-            related.forEach(finding -> print(finding, out.isVerbose()));
         }
+        for (List<Finding> similar : related) {
+            print(similar.getFirst(), out.isVerbose());
+            printOthers(similar);
+        }
+    }
+
+    private void printOthers(List<Finding> similar) {
+        new SimilarFindings(similar).others(design.design().topology().elements())
+                .ifPresent(others -> out.field(INDENT, others + ". Use --verbose to list them."));
     }
 
     private void print(Finding finding, boolean withReasons) {
@@ -82,10 +108,14 @@ final class FindingsText {
         }
     }
 
-    private void print(CheckResult.Muted accepted) {
-        out.field("Accepted " + accepted.finding().rule() + ": ",
-                "%s (%s%s)".formatted(accepted.finding().message(), accepted.reason(),
-                        accepted.waiver().map(FindingsText::terms).orElse("")));
+    private void printAccepted(List<CheckResult.Muted> similar) {
+        CheckResult.Muted first = similar.getFirst();
+        out.field("Accepted " + first.finding().rule() + ": ", "%s (%s)".formatted(first.finding().message(), acceptance(first)));
+        printOthers(similar.stream().map(CheckResult.Muted::finding).toList());
+    }
+
+    private static String acceptance(CheckResult.Muted accepted) {
+        return accepted.reason() + accepted.waiver().map(FindingsText::terms).orElse("");
     }
 
     private static String terms(Settings.Waiver waiver) {

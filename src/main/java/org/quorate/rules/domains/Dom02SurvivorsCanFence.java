@@ -26,7 +26,7 @@ import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
 import org.quorate.simulate.whatif.membership.QuorumLoss;
 import org.quorate.simulate.whatif.reach.RemotesAtRisk;
-import org.quorate.text.Names;
+import org.quorate.text.Ranges;
 
 final class Dom02SurvivorsCanFence implements Rule {
 
@@ -91,7 +91,7 @@ final class Dom02SurvivorsCanFence implements Rule {
     private static Problem problem(Facts facts, FailureDomain domain, List<Node> stuck, List<Node> all) {
         Outage outage = facts.failureDomains().outage(domain);
         Problem problem = Problem.of("If %s fails, %s cannot be fenced."
-                        .formatted(domain, Names.listed(stuck.stream().map(Node::name).toList())),
+                        .formatted(domain, Ranges.ifMany(stuck.stream().map(Node::name).toList())),
                 Stream.concat(Stream.of(domain.element()), stuck.stream().map(Node::element)).toList())
                 .because("Every fencing method fails too, so the cluster does not recover the resources that ran there.");
         for (Edit edit : Precautions.forFencing(facts, outage, all, changed -> stuck(changed, domain).isEmpty())) {
@@ -128,6 +128,6 @@ final class Dom02SurvivorsCanFence implements Rule {
                 .filter(partition -> partition.members().getFirst().quorate() || QuorumLoss.of(facts) == QuorumLoss.IGNORE)
                 .map(partition -> members.stream().filter(node -> partition.nodes().contains(node.name())).toList())
                 .anyMatch(left -> Stream.concat(members.stream(), remotes.stream())
-                        .anyMatch(node -> !left.contains(node) && !withoutResources.outlook(node, left, outage).possible()));
+                        .anyMatch(node -> !left.contains(node) && !withoutResources.canFence(node, left, outage)));
     }
 }

@@ -13,7 +13,7 @@ import org.quorate.rules.Rule;
 import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.quorum.QuorumOutlook;
 import org.quorate.simulate.quorum.VoteState;
-import org.quorate.text.Names;
+import org.quorate.text.Ranges;
 
 final class Dom08VotersOnOneHypervisor implements Rule {
 
@@ -48,7 +48,7 @@ final class Dom08VotersOnOneHypervisor implements Rule {
         int left = after.partitions().stream().mapToInt(PartitionVotes::votes).max().orElse(0);
         return after.isQuorate() ? Stream.empty()
                 : Stream.of(Problem.of("Cluster nodes %s run on the same hypervisor, %s."
-                        .formatted(Names.listed(lost.stream().map(Node::name).toList()), host.name()),
+                        .formatted(Ranges.ifMany(lost.stream().map(Node::name).toList()), host.name()),
                         Stream.concat(Stream.of(host.element()), lost.stream().map(Node::element)).toList())
                         .because("If that hypervisor fails, the cluster loses quorum with %d of %d votes (%d required)."
                                 .formatted(left, facts.votes().expected(), facts.votes().quorum())));

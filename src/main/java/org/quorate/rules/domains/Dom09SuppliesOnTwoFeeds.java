@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
+import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Outage;
 import org.quorate.finding.Severity;
 import org.quorate.model.Element;
@@ -52,9 +53,10 @@ final class Dom09SuppliesOnTwoFeeds implements Rule {
     }
 
     private static Stream<Problem> onOneFeed(Facts facts) {
+        Lazy<List<FailureDomain>> sources = new Lazy<>(
+                () -> Stream.of(FailureDomain.Kind.FEED, FailureDomain.Kind.PDU).flatMap(facts.failureDomains()::of).toList());
         return facts.topology().all(Host.class).filter(host -> host.supplies().size() > 1)
-                .flatMap(host -> facts.failureDomains().around(host.id()).stream()
-                .filter(domain -> domain.kind() == FailureDomain.Kind.FEED || domain.kind() == FailureDomain.Kind.PDU).limit(1)
+                .flatMap(host -> sources.get().stream().filter(domain -> domain.machines().contains(host.id())).limit(1)
                 .map(domain -> moved(facts, host, domain, Problem.of("All %d power supplies of %s depend on %s."
                         .formatted(host.supplies().size(), host.name(), domain),
                         host.id(), domain.element()).withCase("one-feed")

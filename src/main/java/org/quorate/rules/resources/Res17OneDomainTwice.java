@@ -9,7 +9,7 @@ import org.quorate.model.Primitive;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
-import org.quorate.text.Names;
+import org.quorate.text.Ranges;
 
 final class Res17OneDomainTwice implements Rule {
 
@@ -27,7 +27,7 @@ final class Res17OneDomainTwice implements Rule {
     public Stream<Problem> check(Facts facts) {
         return Ownership.of(facts, Asset.MACHINE::equals).filter(owned -> owned.rivals(facts).findAny().isPresent())
                 .map(owned -> Problem.of("%s manage the same virtual machine (%s).".formatted(
-                        Names.listed(owned.owners().stream().map(Primitive::name).toList()), owned.name()),
+                        Ranges.ifMany(owned.owners().stream().map(Primitive::name).toList()), owned.name()),
                         owned.owners().stream().map(Primitive::id).toList())
                         .because("The virtual machine can start twice, which damages its disks.").at("config"));
     }

@@ -31,6 +31,7 @@ import org.quorate.simulate.explain.RootCauses;
 import org.quorate.simulate.schedule.Reason;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
+import org.quorate.text.Ranges;
 
 /// Says what the scheduler leaves stopped although the whole cluster is up.
 final class Res22RunsNowhere implements Rule {
@@ -98,7 +99,7 @@ final class Res22RunsNowhere implements Rule {
                 Stream.concat(root.subjects().stream(), dependents.stream().map(Resource::id)).distinct().toList(),
                 root.because(), root.fixes(), Optional.of(isError ? Severity.ERROR : Severity.WARNING), root.meant(), Optional.empty(),
                 root.caseId(), root.target(), Optional.empty());
-        return names.size() <= NAMED + 1 ? problem : problem.because("The stopped dependents are %s.".formatted(Names.listed(names)));
+        return names.size() <= NAMED + 1 ? problem : problem.because("The stopped dependents are %s.".formatted(Ranges.ifMany(names)));
     }
 
     /// the rules on fencing speak of these: a device that does not run can fence

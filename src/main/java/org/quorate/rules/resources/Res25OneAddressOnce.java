@@ -18,7 +18,7 @@ import org.quorate.model.Primitive;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
-import org.quorate.text.Names;
+import org.quorate.text.Ranges;
 
 final class Res25OneAddressOnce implements Rule {
 
@@ -48,7 +48,7 @@ final class Res25OneAddressOnce implements Rule {
                 .removeIf(same -> same.stream().skip(1).allMatch(each -> facts.colocations().areTied(same.getFirst().name(), each.name())));
         return Stream.concat(users.entrySet().stream(), routes.entrySet().stream()).filter(entry -> entry.getValue().size() > 1)
                 .map(entry -> Problem.of("%s have the same IP address (%s)."
-                        .formatted(Names.listed(entry.getValue().stream().map(User::name).toList()), entry.getKey()),
+                        .formatted(Ranges.ifMany(entry.getValue().stream().map(User::name).toList()), entry.getKey()),
                         entry.getValue().stream().map(User::element).toList())
                         .because("Two hosts can answer on the address, so connections fail at random.")
                         .atValue(entry.getKey()));

@@ -2,6 +2,7 @@ package org.quorate.rules.fencing.levels;
 
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
@@ -42,12 +43,13 @@ final class Fen23DevicesOutsideLevels implements Rule {
     /// A device that finds its targets itself names nobody, and is of no use all the same where every node has levels.
     private static Stream<Problem> neverTried(Facts facts) {
         List<Node> nodes = facts.fencingMatrix().byDevice().map(FencingMatrix.ByDevice::node).toList();
+        Set<String> inLevels =
+                facts.topology().all(FencingLevel.class).flatMap(level -> level.devices().stream()).collect(Collectors.toSet());
         return nodes.stream().anyMatch(node -> facts.fencing().levels(node.name()).isEmpty()) ? Stream.empty()
                 : facts.fencing().devices().stream().filter(device -> device.enabled() && device.agent() != FenceAgent.WATCHDOG)
+                        .filter(device -> !inLevels.contains(device.name()))
                         .filter(device -> nodes.stream().noneMatch(node -> device.reach(node.name()) == FenceDevice.Reach.YES)
                                 && nodes.stream().anyMatch(node -> device.reach(node.name()) == FenceDevice.Reach.UNKNOWN))
-                        .filter(device -> facts.topology().all(FencingLevel.class)
-                                .noneMatch(level -> level.devices().contains(device.name())))
                         .map(device -> Problem.of(device.name() + " is in no fencing level, but every node has fencing levels.",
                                 device.primitive().id())
                                 .because("Pacemaker uses only the devices in the levels, so it never uses this device."));

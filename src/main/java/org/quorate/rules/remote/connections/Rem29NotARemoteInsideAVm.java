@@ -1,8 +1,12 @@
 package org.quorate.rules.remote.connections;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
@@ -18,9 +22,10 @@ final class Rem29NotARemoteInsideAVm implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
+        Map<Optional<ElementId>, List<Primitive>> byMachine = facts.topology().all(Primitive.class)
+                .filter(vm -> !vm.isRemoteConnection()).collect(Collectors.groupingBy(Primitive::machine));
         return facts.topology().all(Primitive.class).filter(primitive -> primitive.isRemoteConnection() && primitive.machine().isPresent())
-                .flatMap(connection -> facts.topology().all(Primitive.class)
-                        .filter(vm -> !vm.isRemoteConnection() && vm.machine().equals(connection.machine()))
+                .flatMap(connection -> byMachine.getOrDefault(connection.machine(), List.of()).stream()
                         .map(vm -> problem(connection, vm)));
     }
 
