@@ -386,4 +386,9 @@ public final class FenceAvailability {
         return SharedVolume.in(topology).stream().filter(volume -> volume.holds(disk)).map(volume -> volume.copies().getFirst())
                 .findFirst();
     }
+
+    /// See [FencingMatrix.ByDevice#unordered()].
+    public List<String> unordered(Node node) {
+        return paths.row(node).unordered();
+    }
 }

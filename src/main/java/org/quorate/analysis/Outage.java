@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Port;
@@ -23,10 +26,17 @@ public final class Outage {
     private final List<Part> order;
     private final Set<Unreachable> unreachable;
     private final Map<Part, Route> cutOff;
+    private final @Nullable IntConsumer recorder;
 
     /// @param order what failed by itself, one after the other
     /// @param cutOff the parts that are down because a route is cut
     Outage(FaultTree tree, BitSet failed, BitSet dead, List<Part> order, Set<Unreachable> unreachable, Map<Part, Route> cutOff) {
+        this(tree, failed, dead, order, unreachable, cutOff, null);
+    }
+
+    private Outage(FaultTree tree, BitSet failed, BitSet dead, List<Part> order, Set<Unreachable> unreachable, Map<Part, Route> cutOff,
+            @Nullable IntConsumer recorder) {
+        this.recorder = recorder;
         this.unreachable = unreachable;
         this.cutOff = cutOff;
         this.tree = tree;
@@ -37,11 +47,11 @@ public final class Outage {
 
     /// Whether an element still works; one that the design does not have does.
     public boolean works(ElementId id) {
-        return !tree.includes(dead, id);
+        return recorder == null ? !tree.includes(dead, id) : works(Part.of(id));
     }
 
     public boolean works(Part part) {
-        OptionalInt number = tree.number(part);
+        OptionalInt number = read(part);
         return number.isEmpty() || !dead.get(number.getAsInt());
     }
 
@@ -62,11 +72,13 @@ public final class Outage {
     }
 
     private List<Part> parts(BitSet numbers) {
+        readAll();
         return numbers.stream().mapToObj(tree.parts()::get).filter(Part::canFail).toList();
     }
 
     /// What does not work, as numbers of the tree's parts.
     public BitSet numbers() {
+        readAll();
         return dead;
     }
 
@@ -77,6 +89,7 @@ public final class Outage {
 
     /// What took a part along; empty when it failed by itself or works.
     public Optional<Part> cause(Part part) {
+        readAll();
         if (cutOff.containsKey(part)) {
             return cutOff.get(part).state(this).cutBy().stream().filter(each -> !works(each) && !cutOff.containsKey(each)).findFirst();
         }
@@ -107,8 +120,35 @@ public final class Outage {
 
     /// Whether a part of a path passes traffic. A port or link counts only with its own failure, because the path lists its switch.
     boolean forwards(Part part) {
-        OptionalInt number = tree.number(part);
+        OptionalInt number = read(part);
         boolean isPort = part.aspect() == Part.Aspect.PORT || part.aspect() == Part.Aspect.LINK;
         return number.isEmpty() || !(isPort ? failed : dead).get(number.getAsInt());
+    }
+
+    /// Whether any of some parts is down.
+    boolean includesAny(BitSet numbers) {
+        if (recorder != null) {
+            numbers.stream().forEach(recorder);
+        }
+        return numbers.intersects(dead);
+    }
+
+    /// Returns a copy that reports the number of each part on which an answer depends.
+    Outage recording(IntConsumer newRecorder) {
+        return new Outage(tree, failed, dead, order, unreachable, cutOff, newRecorder);
+    }
+
+    private OptionalInt read(Part part) {
+        OptionalInt number = tree.number(part);
+        if (recorder != null) {
+            number.ifPresent(recorder);
+        }
+        return number;
+    }
+
+    private void readAll() {
+        if (recorder != null) {
+            IntStream.range(0, tree.parts().size()).forEach(recorder);
+        }
     }
 }

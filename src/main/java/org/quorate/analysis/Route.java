@@ -60,7 +60,7 @@ public final class Route {
 
     /// Whether an outage may cut any of its paths.
     public boolean isAffectedBy(Outage outage) {
-        return used.intersects(outage.numbers()) || !outage.unreachable().isEmpty();
+        return outage.includesAny(used) || !outage.unreachable().isEmpty();
     }
 
     public State state(Outage outage) {

@@ -84,7 +84,7 @@ final class SweepCommand implements Callable<Integer> {
         WhatIf whatIf = WhatIf.of(facts, Engine.BUILT_IN);
         SweepResult result;
         try (ProgressLine progress = new ProgressLine(streams, "simulating failures")) {
-            result = Sweep.of(facts, whatIf, all).run(order, progress::show, () -> Thread.currentThread().isInterrupted());
+            result = Sweep.timed(facts, whatIf, all).run(order, progress::show, () -> Thread.currentThread().isInterrupted());
         }
         SweepReport report = new SweepReport(facts, whatIf, Caveats.of(start, doubts, whatIf, List.of()),
                 returns && whatIf.refusal().isEmpty() ? NodeReturn.ofAll(facts, whatIf) : List.of(),

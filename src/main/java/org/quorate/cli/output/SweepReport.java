@@ -11,10 +11,9 @@ import org.quorate.analysis.Part;
 import org.quorate.simulate.headroom.Headroom;
 import org.quorate.simulate.sweep.NodeReturn;
 import org.quorate.simulate.sweep.Pinged;
-import org.quorate.simulate.sweep.SingleFailure;
+import org.quorate.simulate.sweep.RecoveryTimes;
 import org.quorate.simulate.sweep.SweepAssumptions;
 import org.quorate.simulate.sweep.SweepResult;
-import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.EventWords;
 
@@ -128,10 +127,10 @@ public final class SweepReport {
             json.writeNullField("recovery");
             return;
         }
-        Outcome outcome = SingleFailure.of(whatIf, failure.failed().getFirst()).outcome();
+        RecoveryTimes times = failure.times().orElseThrow();
         json.writeObjectFieldStart("recovery");
-        json.writeNumberField("typical", outcome.settled() / 1000.0);
-        json.writeNumberField("bound", outcome.settledAtLatest() / 1000.0);
+        json.writeNumberField("typical", times.settled() / 1000.0);
+        json.writeNumberField("bound", times.settledAtLatest() / 1000.0);
         json.writeEndObject();
     }
 

@@ -1,6 +1,7 @@
 package org.quorate.cli.output;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +10,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.simulate.sweep.NodeReturn;
 import org.quorate.simulate.sweep.Pinged;
-import org.quorate.simulate.sweep.SingleFailure;
+import org.quorate.simulate.sweep.RecoveryTimes;
 import org.quorate.simulate.sweep.SweepAssumptions;
 import org.quorate.simulate.sweep.SweepResult;
 import org.quorate.simulate.sweep.SweepResult.Failure;
@@ -48,8 +49,7 @@ final class SweepText {
         FencingReport fencing = new FencingReport(facts.fencingMatrix());
         QuorumReport quorum = new QuorumReport(facts);
         List<NodeReturn> interrupting = returns.stream().filter(each -> !each.interrupted().isEmpty()).toList();
-        List<SingleFailure> failovers = singles.stream().map(failure -> SingleFailure.of(whatIf, failure.failed().getFirst()))
-                .filter(each -> each.downtime().isPresent()).toList();
+        List<Failure> failovers = singles.stream().filter(each -> each.times().flatMap(RecoveryTimes::downtime).isPresent()).toList();
         List<String> warnings = warnings(fencing, failovers);
         List<String> assumptions = assumptions();
         boolean isCertain = warnings.isEmpty() && assumptions.isEmpty() && caveats.isEmpty();
@@ -57,9 +57,7 @@ final class SweepText {
         if (result.tried() > singles.size()) {
             out.line(Style.BOLD, cuts.verdict());
         }
-        SingleFailure.slowest(failovers).ifPresent(slowest -> out.line("%s services during failover, for up to %s."
-                .formatted(Count.of(failovers.size(), "single failure interrupts", "single failures interrupt"), downtime(slowest))));
-        SingleFailure.possiblySlower(failovers).ifPresent(other -> out.line("Possibly slower: %s.".formatted(downtime(other))));
+        printSlowest(failovers);
         if (!returns.isEmpty()) {
             out.line(Style.BOLD, "%d of %s resources.".formatted(interrupting.size(),
                     Count.of(returns.size(), "node return") + Count.form(interrupting.size(), " interrupts", " interrupt")));
@@ -123,16 +121,31 @@ final class SweepText {
         return count == 0 ? "" : " %s %s.".formatted(Count.of(count, singular, plural), object);
     }
 
-    private String downtime(SingleFailure failure) {
-        Downtime time = failure.downtime().orElseThrow();
-        return "about %d s (%s)%s".formatted(time.seconds(), whatIf.words().of(failure.part()), time.addition());
+    /// A failure whose downtime is partly unknown may be slower than the slowest.
+    private void printSlowest(List<Failure> failovers) {
+        Comparator<Failure> order = Comparator.comparing(each -> each.times().orElseThrow(), RecoveryTimes.BY_DOWNTIME);
+        failovers.stream().max(order).ifPresent(slowest -> {
+            out.line("%s services during failover, for up to %s."
+                    .formatted(Count.of(failovers.size(), "single failure interrupts", "single failures interrupt"), duration(slowest)));
+            failovers.stream().filter(each -> downtime(each).isPartial()).max(order).filter(other -> !other.equals(slowest))
+                    .ifPresent(other -> out.line("Possibly slower: %s.".formatted(duration(other))));
+        });
+    }
+
+    private static Downtime downtime(Failure failover) {
+        return failover.times().flatMap(RecoveryTimes::downtime).orElseThrow();
+    }
+
+    private String duration(Failure failover) {
+        Downtime time = downtime(failover);
+        return "about %d s (%s)%s".formatted(time.seconds(), name(failover), time.addition());
     }
 
     private boolean stopsServices(Failure failure) {
         return failure.down().stream().anyMatch(Services.of(facts).names()::contains);
     }
 
-    private List<String> warnings(FencingReport fencing, List<SingleFailure> failovers) {
+    private List<String> warnings(FencingReport fencing, List<Failure> failovers) {
         List<String> warnings = new ArrayList<>();
         if (facts.fencing().isEnabled()) {
             fencing.unfenceable().ifPresent(warnings::add);
@@ -141,8 +154,7 @@ final class SweepText {
                     + "These results do not count that risk.");
         }
         facts.topology().intentions().failOver().ifPresent(goal -> {
-            List<String> slow = failovers.stream().filter(each -> each.downtime().orElseThrow().seconds() > goal)
-                    .map(each -> whatIf.words().of(each.part())).toList();
+            List<String> slow = failovers.stream().filter(each -> downtime(each).seconds() > goal).map(this::name).toList();
             if (!slow.isEmpty()) {
                 warnings.add("Failover misses the goal of %d s after the failure of: %s.".formatted(goal, some(slow)));
             }

@@ -380,4 +380,9 @@ public final class SchedulingProblem {
         return plan.places().entrySet().stream().anyMatch(each -> each.getValue().starts() && isPromotable(each.getKey()))
                 || isToldOtherwise(before, plan) || misjudgesGuests(plan);
     }
+
+    /// Whether a running instance stays on its node when another node with the same score has fewer resources.
+    public boolean isSticky(String instance) {
+        return item(instance).filter(item -> item.stickiness > 0 || item.container != null).isPresent();
+    }
 }

@@ -18,6 +18,7 @@ final class CutSets {
 
     private final Effects effects;
     private final List<Part> candidates;
+    private final int[] numbers;
     private final BitSet[] implied;
     private final List<int[]> quorum = new ArrayList<>();
     private final Map<Integer, List<int[]>> fencing = new HashMap<>();
@@ -26,16 +27,12 @@ final class CutSets {
     /// @param numbers of the candidates in the fault tree
     CutSets(FaultTree tree, Effects effects, List<Part> candidates, int[] numbers) {
         this.effects = effects;
+        this.numbers = numbers;
         this.candidates = candidates;
         implied = Arrays.stream(numbers).mapToObj(number -> {
             BitSet failed = new BitSet();
             failed.set(number);
-            BitSet dead = tree.dead(failed);
-            BitSet among = new BitSet();
-            for (int i = 0; i < numbers.length; i++) {
-                among.set(i, numbers[i] != number && dead.get(numbers[i]));
-            }
-            return among;
+            return tree.dead(failed);
         }).toArray(BitSet[]::new);
     }
 
@@ -52,11 +49,11 @@ final class CutSets {
 
     /// {rack A, host in rack A} is {rack A}
     private boolean isRedundant(int[] set) {
-        return Arrays.stream(set).anyMatch(member -> Arrays.stream(set).anyMatch(other -> other != member && implied[other].get(member)));
+        return Arrays.stream(set).anyMatch(member -> Arrays.stream(set).anyMatch(other -> other != member && implied[other].get(numbers[member])));
     }
 
     private static void addTo(List<int[]> minimal, int[] set) {
-        if (minimal.stream().noneMatch(smaller -> smaller.length < set.length && isWithin(smaller, set))) {
+        if (minimal.stream().takeWhile(smaller -> smaller.length < set.length).noneMatch(smaller -> isWithin(smaller, set))) {
             minimal.add(set);
         }
     }

@@ -3,6 +3,7 @@ package org.quorate.simulate.sweep;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.quorate.model.Ordered;
 
 /// What a set of failures comes to.
@@ -13,8 +14,9 @@ import org.quorate.model.Ordered;
 /// @param lost        services that no longer run, by number
 /// @param unavailable services that run but cannot serve, each with the reason
 /// @param spare       what is left of capacity, by its name; empty: not known, or nobody goes on
+/// @param times       empty if they were not requested
 public record Effect(boolean quorate, BitSet unfenceable, List<String> stuck, BitSet lost, Map<String, String> unavailable,
-        Map<String, Integer> spare) {
+        Map<String, Integer> spare, Optional<RecoveryTimes> times) {
 
     public Effect {
         stuck = List.copyOf(stuck);

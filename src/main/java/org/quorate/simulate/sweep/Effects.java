@@ -1,9 +1,11 @@
 package org.quorate.simulate.sweep;
 
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,16 +14,15 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FaultTree;
+import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
-import org.quorate.analysis.Votes;
 import org.quorate.model.Constraint;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.Rack;
 import org.quorate.model.Site;
-import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.Role;
 import org.quorate.simulate.whatif.Outcome;
@@ -29,10 +30,9 @@ import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
 import org.quorate.simulate.whatif.impact.ActiveMembers;
-import org.quorate.simulate.whatif.impact.ImpactStage;
+import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.impact.ServiceResult;
 import org.quorate.simulate.whatif.impact.Services;
-import org.quorate.simulate.whatif.reach.PathWatch;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.simulate.whatif.state.Situation;
 import org.quorate.simulate.whatif.state.Warning;
@@ -43,9 +43,25 @@ import org.quorate.simulate.whatif.state.Warning;
 /// Guest VMs and supporting resources are listed together with the services.
 final class Effects {
 
+    /// What an effect includes. Each level adds to the one before.
+    enum Detail {
+        SERVICES,
+        /// the nodes that could not be fenced next, and the free capacity
+        RESERVES,
+        /// the recovery times of single failures
+        TIMES
+    }
+
+    /// The services that stop in a simulated situation, by number.
+    private record Loss(Footprint footprint, BitSet services) {
+    }
+
+    private record Prediction(Loss loss, Map<String, String> unavailable, RecoveryTimes times) {
+    }
+
     private final Facts facts;
     private final WhatIf whatIf;
-    private final boolean findsUnfenceable;
+    private final Detail detail;
     private final ClusterCondition start;
     /// parts that decide something themselves, and not only through others
     private final BitSet deciding = new BitSet();
@@ -54,18 +70,18 @@ final class Effects {
     private final List<Services.Unit> units;
     private final ActiveMembers expected;
     private final boolean needsOutcome;
-    private final boolean isLoose;
+    private final Map<String, Integer> serviceNumbers = new HashMap<>();
     private final SpareCapacity capacity;
     /// fence devices of which no constraint speaks together with something else: whether they run changes nothing for services
     private final Set<String> devices;
     private final Map<BitSet, Effect> known = new ConcurrentHashMap<>();
-    private final Map<Situation, BitSet> placed = new ConcurrentHashMap<>();
-    private final LoneNodes lone;
-    private final PathWatch paths;
+    private final Map<Object, Lazy<Loss>> placed = new ConcurrentHashMap<>();
+    private final Map<Object, Lazy<Prediction>> predicted = new ConcurrentHashMap<>();
+    private final EquivalentFailures equivalents;
+    private final UnfenceableNodes unfenceable;
 
-    /// @param findsUnfenceable whether an effect says which nodes could not be fenced next, and what capacity is left
-    Effects(Facts facts, WhatIf whatIf, boolean findsUnfenceable) {
-        this.findsUnfenceable = findsUnfenceable;
+    Effects(Facts facts, WhatIf whatIf, Detail detail) {
+        this.detail = detail;
         this.facts = facts;
         this.whatIf = whatIf;
         start = whatIf.running();
@@ -75,15 +91,16 @@ final class Effects {
         for (int i = 0; i < tree.parts().size(); i++) {
             deciding.set(i, decides(tree.parts().get(i)));
         }
-        devices = facts.topology().fenceDevices().map(Primitive::name).filter(device -> facts.topology().all(Constraint.class)
-                .noneMatch(constraint -> !(constraint instanceof LocationConstraint) && constraint.resources().contains(device))).collect(Collectors.toSet());
+        Set<String> constrained = facts.topology().all(Constraint.class).filter(each -> !(each instanceof LocationConstraint))
+                .flatMap(each -> each.resources().stream()).collect(Collectors.toSet());
+        devices = facts.topology().fenceDevices().map(Primitive::name).filter(each -> !constrained.contains(each)).collect(Collectors.toSet());
         targets = facts.nodes().all().stream().filter(node -> node.kind() != Node.Kind.GUEST).toList();
         units = Services.of(facts).units().stream().filter(unit -> unit.members().stream().anyMatch(expected::runs)).toList();
         services = units.stream().map(Services.Unit::name).toList();
         capacity = new SpareCapacity(facts, units.stream().map(Services.Unit::resource).toList());
-        paths = new PathWatch(facts);
-        isLoose = LoneNodes.isLoose(facts);
-        lone = new LoneNodes(facts, services, this::planned);
+        IntStream.range(0, services.size()).forEach(i -> serviceNumbers.putIfAbsent(services.get(i), i));
+        equivalents = EquivalentFailures.of(whatIf);
+        unfenceable = new UnfenceableNodes(facts, start, targets);
     }
 
     private boolean decides(Part part) {
@@ -119,58 +136,58 @@ final class Effects {
     }
 
     private Effect compute(BitSet failed) {
-        FencingPlan plan = whatIf.plan(start, facts.faultTree().outage(failed));
-        BitSet unfenceable = new BitSet();
-        if (findsUnfenceable && plan.isQuorate()) {
-            List<Node> executors = whatIf.fencingStage().nodes(plan.membership().partitions().get(plan.winner().getAsInt()));
-            PartitionVotes votes = plan.membership().votes().get(plan.winner().getAsInt());
-            for (int i = 0; i < targets.size(); i++) {
-                Node target = targets.get(i);
-                unfenceable.set(i, isQuorateWithout(target, votes)
-                        && !facts.fenceAvailability().outlook(target, executors, plan.failures().outage()).possible());
-            }
+        Outage outage = facts.faultTree().outage(failed);
+        FencingPlan plan = whatIf.plan(outage);
+        Lazy<Outcome> outcome = new Lazy<>(() -> whatIf.next(start, outage.failed().stream().<Event>map(Event.Fail::new).toList()));
+        Lazy<Prediction> prediction = new Lazy<>(() -> predict(plan, outcome));
+        boolean mayHang = plan.warnings().stream().anyMatch(each -> each instanceof Warning.StorageWaits || each instanceof Warning.LocksAwaitFencing);
+        boolean usesOutcome = needsOutcome || mayHang || equivalents.mayCutPaths(plan);
+        BitSet lost = usesOutcome ? transfer(prediction.get().loss(), plan.situation()) : lost(plan.situation());
+        BitSet endangered = new BitSet();
+        Map<String, Integer> spare = Map.of();
+        if (detail != Detail.SERVICES && plan.isQuorate()) {
+            int winner = plan.winner().getAsInt();
+            List<Node> nodes = whatIf.fencingStage().nodes(plan.membership().partitions().get(winner));
+            endangered = unfenceable.after(outage, nodes, plan.membership().votes().get(winner));
+            spare = capacity.of(nodes, lost, () -> usesOutcome ? outcome.get().decision().assignment() : whatIf.place(start, plan.situation()));
         }
         List<String> stuck = plan.duties().stream().filter(duty -> !duty.isPossible()).map(duty -> duty.target().name()).toList();
-        boolean mayHang = plan.warnings().stream().anyMatch(each -> each instanceof Warning.StorageWaits || each instanceof Warning.LocksAwaitFencing);
-        Outage outage = plan.failures().outage();
-        Optional<Outcome> outcome = needsOutcome || mayHang || paths.mayCut(outage, plan.failures().condition().paths())
-                ? Optional.of(whatIf.next(start, outage.failed().stream().<Event>map(Event.Fail::new).toList())) : Optional.empty();
-        List<ServiceResult> results = outcome.map(known -> ImpactStage.after(whatIf, known)).orElse(List.of());
-        BitSet lost = outcome.isPresent() ? lost(results) : lost(plan.situation());
-        Map<String, String> unavailable = new LinkedHashMap<>();
-        results.forEach(result -> result.cause().ifPresent(cause -> unavailable.put(result.name(), cause.reason())));
-        List<Node> nodes = plan.winner().stream().mapToObj(winner -> whatIf.fencingStage().nodes(plan.membership().partitions().get(winner))).flatMap(List::stream).toList();
-        return new Effect(plan.isQuorate(), unfenceable, stuck, lost, unavailable,
-                nodes.isEmpty() || !findsUnfenceable ? Map.of() : capacity.of(nodes, lost,
-                        () -> outcome.map(known -> known.decision().assignment()).orElseGet(() -> whatIf.place(start, plan.situation()))));
+        boolean isTimed = detail == Detail.TIMES && failed.cardinality() == 1;
+        return new Effect(plan.isQuorate(), endangered, stuck, lost, usesOutcome ? prediction.get().unavailable() : Map.of(), spare,
+                isTimed ? Optional.of(prediction.get().times()) : Optional.empty());
     }
 
-    /// Who takes the quorum along cannot be fenced either, but that is another question.
-    private boolean isQuorateWithout(Node target, PartitionVotes votes) {
-        if (!votes.nodes().contains(target.name()) || !votes.quorate()) {
-            return true;
-        }
-        Votes rules = facts.votes();
-        List<String> rest = votes.nodes().stream().filter(node -> !node.equals(target.name())).toList();
-        int own = rest.stream().mapToInt(node -> rules.nodes().getOrDefault(node, 0)).sum();
-        int device = votes.votes() - own - rules.nodes().getOrDefault(target.name(), 0);
-        boolean tieWon = rules.tieBreaker() && own * 2 == rules.expected() && rules.tieNode().filter(rest::contains).isPresent();
-        return own + device >= votes.quorum() || rules.twoNode() && !rest.isEmpty() || tieWon;
+    /// The reason why a service is unavailable contains names, so such a prediction is not shared.
+    private Prediction predict(FencingPlan plan, Lazy<Outcome> outcome) {
+        Lazy<Prediction> own = new Lazy<>(() -> summary(plan, outcome.get()));
+        return equivalents.outcomeKey(plan).map(key -> predicted.computeIfAbsent(key, _ -> own).get())
+                .filter(shared -> shared.unavailable().isEmpty()).orElseGet(own);
+    }
+
+    private Prediction summary(FencingPlan plan, Outcome outcome) {
+        ServiceImpact impact = ServiceImpact.of(whatIf, outcome);
+        Map<String, String> unavailable = new LinkedHashMap<>();
+        impact.results().forEach(result -> result.cause().ifPresent(cause -> unavailable.put(result.name(), cause.reason())));
+        return new Prediction(new Loss(equivalents.footprint(plan.situation()), lost(impact.results())), unavailable,
+                RecoveryTimes.of(outcome, impact));
     }
 
     private BitSet lost(Situation situation) {
         // a stopped device changes the balance of the nodes, which matters where a move can block or displace a service
-        Situation asked = isLoose && (situation.stuck().isEmpty() || !situation.quorum()) ? situation.without(devices) : situation;
-        return lone.lost(asked).orElseGet(() -> planned(asked));
+        Situation asked = equivalents.isLoose() && (situation.stuck().isEmpty() || !situation.quorum()) ? situation.without(devices) : situation;
+        Lazy<Loss> own = new Lazy<>(() -> new Loss(equivalents.footprint(asked), lost(whatIf.place(start, asked), asked.silent())));
+        return transfer(placed.computeIfAbsent(equivalents.placementKey(asked), _ -> own).get(), asked);
     }
 
-    BitSet planned(Situation asked) {
-        BitSet found = placed.get(asked);
-        if (found == null) {
-            found = lost(whatIf.place(start, asked), asked.silent());
-            placed.put(asked, found);
-        }
-        return found;
+    /// Returns the corresponding services of an equivalent situation.
+    private BitSet transfer(Loss simulated, Situation situation) {
+        Footprint footprint = equivalents.footprint(situation);
+        return simulated.services().stream().map(service -> number(simulated.footprint().counterpart(services.get(service), footprint)))
+                .collect(BitSet::new, BitSet::set, BitSet::or);
+    }
+
+    private int number(String service) {
+        return Objects.requireNonNull(serviceNumbers.get(service), service);
     }
 
     private BitSet lost(Assignment assignment, Set<String> silent) {
@@ -184,8 +201,8 @@ final class Effects {
     }
 
     private BitSet lost(List<ServiceResult> results) {
-        return numbers(results.stream().filter(each -> each.isDown() && each.cause().isEmpty())
-                .map(ServiceResult::unit).collect(Collectors.toSet())::contains);
+        Set<String> names = results.stream().filter(each -> each.isDown() && each.cause().isEmpty()).map(ServiceResult::name).collect(Collectors.toSet());
+        return numbers(unit -> names.contains(unit.name()));
     }
 
     /// Returns the services that are stopped or unavailable, by number.
@@ -203,6 +220,6 @@ final class Effects {
 
     SweepResult.Failure described(List<Part> failed, Effect effect) {
         return new SweepResult.Failure(failed, effect.quorate(), effect.stuck(), effect.lost().stream().mapToObj(services::get).toList(),
-                effect.unavailable(), effect.spare());
+                effect.unavailable(), effect.spare(), effect.times().filter(_ -> failed.size() == 1));
     }
 }

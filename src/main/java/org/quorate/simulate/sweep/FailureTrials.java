@@ -15,7 +15,7 @@ public final class FailureTrials {
 
     public FailureTrials(Facts facts, WhatIf whatIf) {
         this.facts = facts;
-        effects = new Effects(facts, whatIf, false);
+        effects = new Effects(facts, whatIf, Effects.Detail.SERVICES);
     }
 
     /// The parts that a sweep would fail.

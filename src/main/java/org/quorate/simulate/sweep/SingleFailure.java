@@ -17,8 +17,7 @@ public record SingleFailure(Part part, Outcome outcome, ServiceImpact impact) {
 
     /// Orders failures by their longest downtime, then by the time until the cluster is stable.
     public static final Comparator<SingleFailure> BY_DOWNTIME =
-            Comparator.comparingLong((SingleFailure each) -> each.downtime().map(Downtime::typical).orElse(-1L))
-                    .thenComparing(each -> !each.outcome().fenced().isEmpty()).thenComparingLong(each -> each.outcome().settled());
+            Comparator.comparing(each -> RecoveryTimes.of(each.outcome(), each.impact()), RecoveryTimes.BY_DOWNTIME);
 
     /// Returns the failure with the longest downtime, whether or not it also stops other services.
     public static Optional<SingleFailure> slowest(List<SingleFailure> failures) {

@@ -22,17 +22,22 @@ public final class Sweep {
     private final int[] numbers;
     private final Effects effects;
 
-    private Sweep(Facts facts, WhatIf whatIf, boolean all) {
+    private Sweep(Facts facts, WhatIf whatIf, boolean all, Effects.Detail detail) {
         this.facts = facts;
         candidates = Candidates.of(facts, all);
         FaultTree tree = facts.faultTree();
         numbers = candidates.stream().mapToInt(part -> tree.number(part).orElseThrow()).toArray();
-        effects = new Effects(facts, whatIf, true);
+        effects = new Effects(facts, whatIf, detail);
     }
 
     /// @param all whether power supplies, networks and links fail as well
     public static Sweep of(Facts facts, WhatIf whatIf, boolean all) {
-        return new Sweep(facts, whatIf, all);
+        return new Sweep(facts, whatIf, all, Effects.Detail.RESERVES);
+    }
+
+    /// The same with the recovery times of single failures, if the cluster starts.
+    public static Sweep timed(Facts facts, WhatIf whatIf, boolean all) {
+        return new Sweep(facts, whatIf, all, whatIf.refusal().isEmpty() ? Effects.Detail.TIMES : Effects.Detail.RESERVES);
     }
 
     /// Is told how far the work is, from any thread.

@@ -2,6 +2,7 @@ package org.quorate.simulate.sweep;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Part;
 import org.quorate.model.Ordered;
@@ -31,8 +32,14 @@ public record SweepResult(List<Failure> failures, int tried, int distinct, List<
     /// @param unavailable services that run but cannot serve, each with the reason
     /// @param spare       what the nodes that go on offer beyond what the virtual machines that run ask of them, by its name, memory in MiB; less than nothing: they are given
     ///                    more than they have; empty: not known, or nobody goes on
+    /// @param times       only for the single failures of a [timed sweep][Sweep#timed]
     public record Failure(List<Part> failed, boolean quorate, List<String> unfenceable, List<String> lost, Map<String, String> unavailable,
-            Map<String, Integer> spare) {
+            Map<String, Integer> spare, Optional<RecoveryTimes> times) {
+
+        public Failure(List<Part> failed, boolean quorate, List<String> unfenceable, List<String> lost, Map<String, String> unavailable,
+                Map<String, Integer> spare) {
+            this(failed, quorate, unfenceable, lost, unavailable, spare, Optional.empty());
+        }
 
         public Failure {
             failed = List.copyOf(failed);

@@ -55,6 +55,7 @@ import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.reach.Availability;
 import org.quorate.simulate.whatif.reach.PathCaveats;
 import org.quorate.simulate.whatif.reach.ReachStage;
+import org.quorate.simulate.whatif.reach.RunningPaths;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.simulate.whatif.state.PathEffects;
 import org.quorate.simulate.whatif.state.Replication;
@@ -79,6 +80,7 @@ public final class WhatIf {
     private final FencingStage fencingStage;
     private final PlacementStage placementStage;
     private final ClusterCondition running;
+    private final RunningPaths runningPaths;
 
     private WhatIf(Facts facts, SchedulingProblem problem, Engine engine, Function<WhatIf, ClusterCondition> start) {
         this.facts = facts;
@@ -93,6 +95,7 @@ public final class WhatIf {
         fencingStage = new FencingStage(facts, members, upkeep, order, problem);
         placementStage = new PlacementStage(facts, problem, engine);
         running = start.apply(this);
+        runningPaths = new RunningPaths(facts, running);
     }
 
     public static WhatIf of(Facts facts) {
@@ -214,6 +217,13 @@ public final class WhatIf {
     /// Predicts membership and fencing after exactly this outage. Nothing is placed.
     public FencingPlan plan(ClusterCondition before, Outage outage) {
         return plan(before, Failures.of(before.withPaths(PathEffects.NONE), outage));
+    }
+
+    /// The same for the running cluster. This is faster for many outages, because it checks only the paths that each one touches.
+    public FencingPlan plan(Outage outage) {
+        Failures failures = Failures.of(running.withPaths(PathEffects.NONE), outage);
+        Membership membership = membershipStage.after(failures);
+        return fencingStage.after(failures.withPaths(runningPaths.after(failures, membership)), membership);
     }
 
     private FencingPlan plan(ClusterCondition before, Failures failures) {

@@ -5,7 +5,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FailureIndex;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
@@ -19,16 +21,21 @@ public final class Upkeep {
     private final Facts facts;
     private final List<Primitive> machines;
     private final Unwatched unwatched;
+    private final FailureIndex<Primitive> downMachines;
+    private final FailureIndex<Node> downRemotes;
 
     public Upkeep(Facts facts) {
         this.facts = facts;
         machines = facts.topology().all(Primitive.class).filter(primitive -> primitive.machine().isPresent()).toList();
         unwatched = new Unwatched(facts);
+        downMachines = new FailureIndex<>(facts.faultTree(), machines, (each, outage) -> !outage.works(each.machine().orElseThrow()));
+        downRemotes = new FailureIndex<>(facts.faultTree(), facts.nodes().of(Node.Kind.REMOTE).toList(), (node, outage) -> !outage.works(node));
     }
 
     /// The remote nodes that were connected and no longer answer.
     public List<Node> lostRemotes(ClusterCondition before, Outage outage) {
-        return facts.nodes().of(Node.Kind.REMOTE).filter(node -> before.placement().containsKey(node.name()) || before.stuck().contains(node.name()))
+        Stream<Node> suspects = before.paths().lostRemotes().isEmpty() ? downRemotes.matching(outage).stream() : facts.nodes().of(Node.Kind.REMOTE);
+        return suspects.filter(node -> before.placement().containsKey(node.name()) || before.stuck().contains(node.name()))
                 .filter(node -> !answers(before, node, outage)).toList();
     }
 
@@ -50,7 +57,7 @@ public final class Upkeep {
     /// The resources that can run nowhere, because they have failed for good or what they need is dead.
     public Set<String> banned(ClusterCondition before, Outage outage) {
         Set<String> banned = new HashSet<>();
-        machines.stream().filter(each -> !outage.works(each.machine().orElseThrow())).forEach(each -> banned.add(each.name()));
+        downMachines.matching(outage).forEach(each -> banned.add(each.name()));
         before.paths().stranded().forEach(primitive -> banned.addAll(before.running().problem().instances(primitive)));
         for (Part part : outage.failed()) {
             if (part.aspect() == Part.Aspect.WHOLE) {

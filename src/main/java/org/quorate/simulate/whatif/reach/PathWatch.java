@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Endpoint;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FailureIndex;
 import org.quorate.analysis.Flow;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
@@ -23,7 +24,7 @@ public final class PathWatch {
     /// @param nodes the node of the resource, and its host if it is a guest node
     private record Watched(List<Node> nodes, Route route) {}
 
-    private record Alike(List<String> users, List<Watched> routes) {}
+    private record Alike(List<String> users, FailureIndex<Watched> cut) {}
 
     private final Facts facts;
     private final List<Alike> groups = new ArrayList<>();
@@ -34,7 +35,8 @@ public final class PathWatch {
         Reach reach = Reach.of(facts);
         Map<List<?>, List<Reach.User>> byDestinations = reach.users().stream().filter(user -> !user.example().isEmpty())
                 .collect(Collectors.groupingBy(user -> user.example().stream().map(PathWatch::farEnds).toList()));
-        byDestinations.values().forEach(users -> groups.add(new Alike(users.stream().map(Reach.User::name).toList(), routes(users))));
+        byDestinations.values().forEach(users -> groups.add(new Alike(users.stream().map(Reach.User::name).toList(),
+                new FailureIndex<>(facts.faultTree(), routes(users), PathWatch::isCut))));
         Stream<Endpoint> servers = reach.users().stream().flatMap(user -> user.example().stream()).flatMap(flow -> farEnds(flow).stream());
         needsPlacement = Stream.concat(servers, facts.nodes().of(Node.Kind.REMOTE).map(facts.endpoints()::of))
                 .anyMatch(end -> end.resource().isPresent());
@@ -60,15 +62,11 @@ public final class PathWatch {
     /// @param effects those that hold for any placement
     public boolean mayCut(Outage outage, PathEffects effects) {
         return needsPlacement || !effects.failedMonitors().isEmpty()
-                || groups.stream().anyMatch(group -> !effects.stranded().containsAll(group.users()) && isCut(group, outage));
+                || groups.stream()
+                        .anyMatch(group -> !effects.stranded().containsAll(group.users()) && !group.cut().positions(outage).isEmpty());
     }
 
-    private static boolean isCut(Alike group, Outage outage) {
-        for (Watched each : group.routes()) {
-            if (outage.works(each.nodes().getFirst()) && outage.works(each.nodes().getLast()) && !each.route().isOpen(outage)) {
-                return true;
-            }
-        }
-        return false;
+    private static boolean isCut(Watched watched, Outage outage) {
+        return outage.works(watched.nodes().getFirst()) && outage.works(watched.nodes().getLast()) && !watched.route().isOpen(outage);
     }
 }

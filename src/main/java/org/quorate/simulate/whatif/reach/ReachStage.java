@@ -1,6 +1,7 @@
 package org.quorate.simulate.whatif.reach;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -51,6 +52,11 @@ public final class ReachStage {
 
     /// @param earlier the effects after the previous step
     public ReachStage(Facts facts, PathEffects earlier, Failures failures, Membership membership) {
+        this(facts, earlier, failures, membership, Reach.of(facts).users());
+    }
+
+    /// @param users the resources that may have lost a path or their node
+    ReachStage(Facts facts, PathEffects earlier, Failures failures, Membership membership, Collection<User> users) {
         this.facts = facts;
         reach = Reach.of(facts);
         before = failures.condition();
@@ -58,7 +64,7 @@ public final class ReachStage {
         survivors = survivors(membership);
         survivors.addAll(failures.left());
         tests = new ConnectivityTests(facts, outage, earlier.limits());
-        reach.users().forEach(this::checkRunning);
+        users.forEach(this::checkRunning);
         cutLinks = new ReplicationLinks(facts, outage, before.placement()).cut(before.replication(), this::isUp, earlier.cutLinks());
     }
 

@@ -49,7 +49,7 @@ public record ClusterCondition(Set<Part> failed, Set<String> down, Set<String> s
         former = ordered(former);
         unreachable = ordered(unreachable);
         owed = Map.copyOf(owed);
-        placement = Collections.unmodifiableMap(new java.util.LinkedHashMap<>(placement));
+        placement = FixedPlacement.copyOf(placement);
     }
 
     /// The cluster nodes that count as members: they take part, or are lost and have not been fenced. One that is up after it was fenced and has not

@@ -11,7 +11,6 @@ import org.quorate.analysis.FenceAvailability.Attempt;
 import org.quorate.analysis.FenceAvailability.Outlook;
 import org.quorate.analysis.FenceDelays;
 import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.FencingTimes;
 import org.quorate.analysis.Node;
 import org.quorate.model.ElementId;
@@ -142,7 +141,7 @@ public final class FencingSteps {
     }
 
     private String openOrder(String node) {
-        return facts.fencingMatrix().byDevice().filter(row -> row.node().name().equals(node)).findFirst().map(FencingMatrix.ByDevice::unordered)
+        return facts.nodes().find(node).filter(found -> found.kind() != Node.Kind.GUEST).map(facts.fenceAvailability()::unordered)
                 .filter(devices -> !devices.isEmpty())
                 .map(devices -> "; without fencing levels, Pacemaker may use any of %s first".formatted(Names.listed(devices, Prose.MOST))).orElse("");
     }

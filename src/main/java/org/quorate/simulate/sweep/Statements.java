@@ -1,0 +1,144 @@
+package org.quorate.simulate.sweep;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.quorate.address.IpAddress;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Prerequisite;
+import org.quorate.cib.XmlElement;
+import org.quorate.model.LocationConstraint;
+import org.quorate.model.NvSet;
+import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
+import org.quorate.simulate.schedule.Assignment;
+import org.quorate.simulate.schedule.ClusterState;
+import org.quorate.simulate.whatif.state.ClusterCondition;
+
+/// Lists what placement and recovery times depend on: the scheduler's CIB, the running state and the agents' behaviour.
+///
+/// Addresses, file paths and the parameters of fence devices are omitted. They affect paths and fencing, which a sweep evaluates for
+/// every failure.
+final class Statements {
+
+    private static final Set<String> LISTS = Set.of("nodes", "resources", "constraints", "tags");
+    private static final Set<String> IRRELEVANT = Set.of("fencing-topology", "acls", "alerts");
+    private static final Set<String> IDENTIFIED =
+            Set.of("primitive", "group", "clone", "master", "bundle", "template", "tag", "resource_ref", "obj_ref");
+    private static final Set<String> REFERENCES = Set.of("id", "uname", "node", "rsc", "with-rsc", "first", "then", "value");
+    private static final Set<String> HOST_OPTIONS = Set.of("server", "remote-addr");
+    private static final Pattern WORD = Pattern.compile("[^\\s,;:=]+");
+
+    private final Facts facts;
+    private final Map<String, String> nodesByLowerCase = new HashMap<>();
+    private final Set<String> referencedIds = new HashSet<>();
+    private final List<Statement> all = new ArrayList<>();
+    private boolean readsSpelling;
+
+    Statements(Facts facts, ClusterCondition start) {
+        this.facts = facts;
+        facts.nodes().all().forEach(node -> nodesByLowerCase.put(node.name().toLowerCase(Locale.ROOT), node.name()));
+        List<XmlElement> sections = start.running().problem().cib().children().stream().filter(each -> each.name().equals("configuration"))
+                .flatMap(each -> each.children().stream()).filter(each -> !IRRELEVANT.contains(each.name())).toList();
+        sections.forEach(this::scan);
+        sections.stream().flatMap(each -> LISTS.contains(each.name()) ? each.children().stream() : Stream.of(each)).forEach(this::addXml);
+        facts.resources().all().forEach(this::addResource);
+        Prerequisite.all(facts).forEach(each -> add("needs", each.user().name(), each.bringer().name()));
+        facts.nodes().all().forEach(node -> add(start.running().node(node.name()).toString(), node.name()));
+        start.placement().entrySet().stream().sorted(Map.Entry.comparingByValue())
+                .forEach(each -> addInstance(start.running(), each.getKey(), each.getValue()));
+    }
+
+    /// Returns none if a rule depends on the spelling of names, because no two names are then interchangeable.
+    List<Statement> all() {
+        return readsSpelling ? List.of() : all;
+    }
+
+    private void scan(XmlElement element) {
+        Map<String, String> attributes = element.attributes();
+        Optional.ofNullable(attributes.get("id-ref")).ifPresent(referencedIds::add);
+        String attribute = attributes.getOrDefault("attribute", attributes.getOrDefault("score-attribute", ""));
+        boolean readsName = attribute.equals("#uname") || attribute.equals("#id");
+        readsSpelling |= attribute.contains("%") || !attributes.getOrDefault("value-source", "literal").equals("literal")
+                || (readsName && !List.of("eq", "ne").contains(attributes.getOrDefault("operation", "")));
+        element.children().forEach(this::scan);
+    }
+
+    private void add(String form, String... names) {
+        all.add(new Statement(form, List.of(names)));
+    }
+
+    private void addInstance(ClusterState state, String instance, String node) {
+        boolean isPromoted = state.problem().isPromotable(instance) && state.isPromoted(instance, node);
+        add(isPromoted ? "promoted" : "runs", Assignment.resource(instance), node);
+    }
+
+    private void addResource(Resource resource) {
+        facts.locations().of(resource).stream().filter(each -> each.subject() instanceof LocationConstraint.Pattern)
+                .forEach(each -> add("matches " + each.name(), resource.name()));
+        if (resource instanceof Primitive primitive) {
+            add(primitive.times() + " " + primitive.machine().isPresent(), resource.name());
+        }
+    }
+
+    private void addXml(XmlElement element) {
+        StringBuilder form = new StringBuilder();
+        List<String> names = new ArrayList<>();
+        write(element, false, form, names);
+        all.add(new Statement(form.toString(), names));
+    }
+
+    private void write(XmlElement element, boolean isInPrimitive, StringBuilder form, List<String> names) {
+        form.append('<').append(element.name());
+        element.attributes().forEach((key, value) -> {
+            if (isRelevant(element, key, value, isInPrimitive)) {
+                form.append(' ').append(key).append('=').append(REFERENCES.contains(key) ? withoutNames(value, names) : value);
+            }
+        });
+        boolean isPrimitive = element.name().equals("primitive");
+        boolean omitsParameters = isPrimitive && onlyFences(element.attributes().getOrDefault("id", ""));
+        for (XmlElement child : element.children()) {
+            if (!omitsParameters || !child.name().equals("instance_attributes")) {
+                write(child, isInPrimitive || isPrimitive, form, names);
+            }
+        }
+        form.append('>');
+    }
+
+    /// Resources wait for a device that also unfences, so its targets count.
+    private boolean onlyFences(String resource) {
+        return facts.fencing().device(resource).filter(device -> !NvSet.names(device.primitive().metaAttributes(), "provides")).isPresent();
+    }
+
+    private boolean isRelevant(XmlElement element, String key, String value, boolean isInPrimitive) {
+        return switch (key) {
+            case "id" -> IDENTIFIED.contains(element.name()) || referencedIds.contains(value);
+            case "value" -> !isInPrimitive || !element.name().equals("nvpair") || !isAddressOrPath(element, value);
+            default -> !key.equals("description");
+        };
+    }
+
+    private static boolean isAddressOrPath(XmlElement pair, String value) {
+        return HOST_OPTIONS.contains(pair.attributes().getOrDefault("name", "")) || value.startsWith("/")
+                || IpAddress.parse(value).isPresent();
+    }
+
+    private String withoutNames(String value, List<String> names) {
+        return WORD.matcher(value).replaceAll(match -> {
+            String word = match.group();
+            String name = facts.resources().find(word).isPresent() ? word : nodesByLowerCase.get(word.toLowerCase(Locale.ROOT));
+            if (name == null) {
+                return "$0";
+            }
+            names.add(name);
+            return name.equals(word) ? "<>" : "<$0>";
+        });
+    }
+}

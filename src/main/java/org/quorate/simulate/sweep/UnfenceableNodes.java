@@ -1,0 +1,55 @@
+package org.quorate.simulate.sweep;
+
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.FailureIndex;
+import org.quorate.analysis.Lazy;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Outage;
+import org.quorate.analysis.Votes;
+import org.quorate.simulate.quorum.PartitionVotes;
+import org.quorate.simulate.whatif.state.ClusterCondition;
+
+/// Finds the nodes that could not be fenced if they were lost after a failure. Safe for several threads.
+final class UnfenceableNodes {
+
+    private final Facts facts;
+    private final List<Node> targets;
+    private final List<Node> members;
+    private final Lazy<FailureIndex<Node>> withAllMembers;
+
+    UnfenceableNodes(Facts facts, ClusterCondition start, List<Node> targets) {
+        this.facts = facts;
+        this.targets = targets;
+        members = facts.nodes().clusterNodes().stream().filter(node -> start.up().contains(node.name())).toList();
+        withAllMembers = new Lazy<>(() -> new FailureIndex<>(facts.faultTree(), targets, (node, outage) -> fails(node, members, outage)));
+    }
+
+    /// Returns positions among the targets.
+    ///
+    /// @param executors the nodes of the partition that continues
+    BitSet after(Outage outage, List<Node> executors, PartitionVotes votes) {
+        IntStream failing = executors.size() == members.size() ? withAllMembers.get().positions(outage).stream()
+                : IntStream.range(0, targets.size()).filter(i -> fails(targets.get(i), executors, outage));
+        return failing.filter(i -> isQuorateWithout(targets.get(i), votes)).collect(BitSet::new, BitSet::set, BitSet::or);
+    }
+
+    private boolean fails(Node target, List<Node> executors, Outage outage) {
+        return !facts.fenceAvailability().outlook(target, executors, outage).possible();
+    }
+
+    /// A node whose loss also causes loss of quorum is reported under quorum.
+    private boolean isQuorateWithout(Node target, PartitionVotes votes) {
+        if (!votes.nodes().contains(target.name()) || !votes.quorate()) {
+            return true;
+        }
+        Votes rules = facts.votes();
+        List<String> rest = votes.nodes().stream().filter(node -> !node.equals(target.name())).toList();
+        int own = rest.stream().mapToInt(node -> rules.nodes().getOrDefault(node, 0)).sum();
+        int device = votes.votes() - own - rules.nodes().getOrDefault(target.name(), 0);
+        boolean tieWon = rules.tieBreaker() && own * 2 == rules.expected() && rules.tieNode().filter(rest::contains).isPresent();
+        return own + device >= votes.quorum() || rules.twoNode() && !rest.isEmpty() || tieWon;
+    }
+}
