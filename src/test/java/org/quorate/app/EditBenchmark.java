@@ -1,6 +1,8 @@
 package org.quorate.app;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -13,6 +15,8 @@ import javafx.application.Platform;
 import javafx.stage.Stage;
 import javafx.util.Duration;
 import org.quorate.app.shell.Painted;
+import org.quorate.designfile.DesignText;
+import org.quorate.finding.UnusableFileException;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.Value;
@@ -20,9 +24,9 @@ import org.quorate.model.edit.Edit;
 import org.quorate.template.Templates;
 
 /// Measures in the real window how long an edit of the reference deployment takes until it is on the screen, checked and placed.
-/// Not a test: times depend on the machine. `docs/proofs.md` has the command.
+/// Not a test: times depend on the machine. `docs/proofs.md` has the command. An argument names another design file.
 ///
-/// Each edit stops another guest or lets it run again, so that places and findings change.
+/// Each edit stops another guest or remote node or lets it run again, so that places and findings change.
 public final class EditBenchmark extends WindowBenchmark {
 
     private static final int EDITS = 40;
@@ -46,9 +50,11 @@ public final class EditBenchmark extends WindowBenchmark {
     }
 
     @Override
-    public void start(Stage shown) throws IOException {
+    public void start(Stage shown) throws IOException, UnusableFileException {
         stage = shown;
-        window = open(stage, Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of()));
+        List<String> files = getParameters().getRaw();
+        window = open(stage, files.isEmpty() ? Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of())
+                : DesignText.parse(files.getFirst(), Files.readString(Path.of(files.getFirst()))).design());
         window.work().check().listen(() -> {
             if (began != 0 && !window.work().check().isStale()) {
                 Painted.then(stage.getScene(), this::seen);
@@ -64,7 +70,8 @@ public final class EditBenchmark extends WindowBenchmark {
     }
 
     private void edit() {
-        Primitive guest = window.work().session().design().topology().all(Primitive.class).filter(each -> each.guestNode().isPresent())
+        Primitive guest = window.work().session().design().topology().all(Primitive.class)
+                .filter(each -> each.guestNode().isPresent() || each.isRemoteConnection())
                 .skip(times.size() / 2).findFirst().orElseThrow();
         Optional<Value> role = times.size() % 2 == 0 ? Optional.of(Value.of("Stopped")) : Optional.empty();
         began = System.nanoTime();

@@ -1,6 +1,8 @@
 package org.quorate.rules.domains;
 
+import java.util.BitSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,6 +23,7 @@ import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.quorum.QuorumOutlook;
 import org.quorate.simulate.quorum.VoteState;
 import org.quorate.text.Count;
+import org.quorate.text.Ranges;
 
 final class Dom01QuorumSurvivesDomain implements Rule {
 
@@ -85,11 +88,21 @@ final class Dom01QuorumSurvivesDomain implements Rule {
                 .formatted(domain, Count.of(left, "vote"), votes.quorum()), domain.element())
                 .because("Quorum requires %d of %d expected votes. Without it, the surviving nodes cannot recover resources."
                         .formatted(votes.quorum(), votes.expected()));
+        for (String reason : cutOffQuorumDevice(facts, outage)) {
+            problem = problem.because(reason);
+        }
         for (Edit edit : Precautions.forQuorum(facts, outage, changed -> survives(facts, changed, domain))) {
             problem = problem.choice(edit);
         }
         boolean isBetweenSites = domain.kind() == FailureDomain.Kind.SITE || domain.kind() == FailureDomain.Kind.SITE_LINK;
         return Stream.of(isBetweenSites ? problem.as(Severity.WARNING) : problem);
+    }
+
+    private static List<String> cutOffQuorumDevice(Facts facts, Outage outage) {
+        BitSet cutOff = facts.members().alive(outage.numbers());
+        cutOff.andNot(facts.members().toQnetd(cutOff, outage));
+        return facts.topology().quorumDevice().filter(_ -> !cutOff.isEmpty()).stream()
+                .map(device -> "%s cannot reach quorum device %s then.".formatted(Ranges.of(facts.members().names(cutOff)), device.name())).toList();
     }
 
     /// A host that moves must not take the trouble along, nor add to that of another place.

@@ -65,8 +65,8 @@ public record SweepAssumptions(List<String> quorum, List<String> fencing, List<S
     }
 
     private static Optional<String> ofStorage(Facts facts) {
-        List<String> devices = facts.primitives(AgentTrait.MOUNT)
-                .flatMap(service -> service.parameter("device").stream()).filter(device -> !device.startsWith("/dev/drbd")).distinct()
+        List<String> devices = StorageUse.of(facts).unlinked().stream().filter(each -> facts.agent(each).is(AgentTrait.MOUNT))
+                .flatMap(service -> service.parameter("device").stream()).distinct()
                 .toList();
         if (facts.topology().all(SharedStorage.class).findAny().isPresent()) {
             List<String> unlinked = StorageUse.of(facts).unlinked().stream().map(Primitive::name).toList();

@@ -1,11 +1,13 @@
 package org.quorate.rules.domains;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.rules.ExpectedFix.adding;
 import static org.quorate.rules.ExpectedFix.changing;
 import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.analysis.CabledDesigns;
 import org.quorate.finding.Severity;
 import org.quorate.model.Network;
 import org.quorate.rules.MissingData;
@@ -62,5 +64,10 @@ class Dom01QuorumSurvivesDomainTest {
     void twoRacksNeedAThirdPlace() {
         Designs designs = Designs.cluster().rack("A").rack("B").hosts(3).place("host1", "A").place("host2", "A").place("host3", "B");
         RuleVerdict.of(rule, designs).offers(adding("lms").asChoice(), changing("host1").asChoice()).everyFixRemoves();
+    }
+
+    @Test
+    void aQuorumDeviceBehindTheFailedRoomIsNamed() {
+        assertThat(RuleVerdict.of("DOM-01", CabledDesigns.design("qnetd-behind-room")).first().because()).anyMatch(each -> each.contains("qnetd"));
     }
 }
