@@ -37,7 +37,12 @@ final class Bridges {
         }
     }
 
-    record Packet(Bridge source, Bridge destination) {}
+    record Packet(Bridge source, Bridge destination) {
+
+        Packet reversed() {
+            return new Packet(/* source= */ destination, /* destination= */ source);
+        }
+    }
 
     private record Cable(Plug one, Plug other, Set<Part> needs) {
 

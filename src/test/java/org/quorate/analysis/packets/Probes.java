@@ -67,8 +67,7 @@ final class Probes {
         add(flow("mount", Purpose.STORAGE, node), toVolume("array1", node));
         add(flow("nfs", Purpose.STORAGE, node), to(parameter("nfs", "device").replace(":/export", ""), node));
         add(flow("ping", Purpose.CONNECTIVITY_TEST, node), toOutside(parameter("ping", "host_list"), node));
-        add(flow("vip", Purpose.CLIENTS, node),
-                toOutside(parameter("vip", "ip"), node).stream().map(out -> new Packet(out.destination(), out.source())).toList());
+        add(flow("vip", Purpose.CLIENTS, node), toOutside(parameter("vip", "ip"), node).stream().map(Packet::reversed).toList());
     }
 
     private Function<Flows, Flow> flow(String resource, Purpose purpose, Node node) {
