@@ -50,7 +50,7 @@ record ConnectivitySteps(Facts facts) {
     private long duration(TestChange change, Monitor monitor) {
         Primitive test = change.test();
         int attempts = Math.max(1, facts.agent(test).value(Verb.DETECTS, "attempts").flatMap(Numbers::integer).orElse(1));
-        long share = (long) (monitor.timeout() * TIMEOUT_SHARE / change.targets() / attempts / Timeline.SECOND) * Timeline.SECOND;
+        long share = ((long) (monitor.timeout() * TIMEOUT_SHARE / change.targets() / attempts / Timeline.SECOND)) * Timeline.SECOND;
         return change.silent() * ((attempts - 1) * time(test, "pause").orElse(0L) + time(test, "timeout").orElse(share));
     }
 
