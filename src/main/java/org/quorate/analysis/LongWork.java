@@ -2,8 +2,10 @@ package org.quorate.analysis;
 
 import java.util.List;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Lets a front end follow and cancel the work on a thread. The monitor is bound to the thread, because it cannot pass through the
@@ -46,6 +48,12 @@ public final class LongWork {
         if (MONITOR.get().isCancelled()) {
             throw new CancellationException();
         }
+    }
+
+    /// Starts a job on another thread. It is cancelled with this thread's work, and reports no progress.
+    public static <T> ForkJoinTask<T> fork(Supplier<T> job) {
+        Monitor monitor = MONITOR.get();
+        return ForkJoinTask.adapt(() -> monitored(monitor::isCancelled, job::get)).fork();
     }
 
     /// Applies a step to each item, and reports the progress. Phases within a step report none.

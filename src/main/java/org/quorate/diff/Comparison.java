@@ -151,6 +151,11 @@ public final class Comparison {
         return judged.map(Judged::consequences).orElse(List.of());
     }
 
+    /// Groups the consequences that differ only in their objects, in the order of the first of each group.
+    public List<SimilarConsequences> grouped(List<Consequence> consequences) {
+        return judged.map(both -> SimilarConsequences.of(consequences, both.old(), both.now())).orElse(List.of());
+    }
+
     /// Whether a consequence names what a node that cannot be fenced blocks, going by a fresh start of the earlier design.
     public boolean guessesWhatIsBlocked() {
         return consequences().stream().anyMatch(Consequence::wasUnfenced)

@@ -15,9 +15,10 @@ import org.quorate.model.ElementId;
 /// @param now      the same of the later design
 /// @param subjects the elements that it speaks of
 /// @param wasUnfenced whether it tells of a failure after which a node of the earlier design cannot be fenced
+/// @param pattern  equal for consequences of failures or fencing that differ only in names
 /// @param earlierFinding the finding of the earlier design that it concerns
 public record Consequence(String key, String topic, Optional<Severity> severity, String before, String now, List<ElementId> subjects,
-        boolean wasUnfenced, Optional<FindingId> earlierFinding) {
+        boolean wasUnfenced, Optional<FindingId> earlierFinding, String pattern) {
 
     /// how the keys of those begin that tell of two failures at once
     static final String OF_PAIRS = "pairs ";
@@ -29,7 +30,7 @@ public record Consequence(String key, String topic, Optional<Severity> severity,
     }
 
     Consequence(String key, String topic, Optional<Severity> severity, String before, String now, List<ElementId> subjects) {
-        this(key, topic, severity, before, now, subjects, false, Optional.empty());
+        this(key, topic, severity, before, now, subjects, false, Optional.empty(), key);
     }
 
     /// Whether the later design is better in it.

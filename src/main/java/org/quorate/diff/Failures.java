@@ -1,5 +1,6 @@
 package org.quorate.diff;
 
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -19,6 +20,8 @@ import org.quorate.analysis.LongWork;
 import org.quorate.analysis.Nodes;
 import org.quorate.analysis.Part;
 import org.quorate.model.ElementId;
+import org.quorate.model.Term;
+import org.quorate.model.Topology;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.sweep.FailureTrials;
 import org.quorate.simulate.whatif.WhatIf;
@@ -35,6 +38,7 @@ final class Failures {
     private final Map<String, Part> parts = new LinkedHashMap<>();
     private final Map<String, Harm> singles = new ConcurrentHashMap<>();
     private final Set<String> services;
+    private final Topology topology;
     private final Nodes nodes;
     /// by service, the nodes on which it runs while all is well
     private final Map<String, Set<String>> places = new HashMap<>();
@@ -45,6 +49,7 @@ final class Failures {
 
     private Failures(Facts facts) {
         WhatIf whatIf = WhatIf.of(facts, Engine.BUILT_IN);
+        topology = facts.topology();
         nodes = facts.nodes();
         whatIf.running().placement().forEach((instance, node) -> facts.resources().find(Assignment.resource(instance))
                 .ifPresent(each -> places.computeIfAbsent(facts.resources().outermost(each).name(), _ -> new HashSet<>()).add(node)));
@@ -103,6 +108,10 @@ final class Failures {
         return part(name).element();
     }
 
+    String kind(String name) {
+        return topology.find(element(name)).map(Term::of) + " " + part(name).aspect();
+    }
+
     private Part part(String name) {
         return Objects.requireNonNull(parts.get(name), name);
     }
@@ -120,9 +129,11 @@ final class Failures {
     List<Pair> pairs(Failures after, Set<ElementId> changed) {
         List<String> names = parts.keySet().stream().filter(after.parts::containsKey).toList();
         boolean all = names.size() * (names.size() - 1) / 2 <= MOST;
-        return IntStream.range(0, names.size()).boxed()
-                .flatMap(i -> names.subList(i + 1, names.size()).stream().map(other -> new Pair(names.get(i), other)))
-                .filter(pair -> all || changed.contains(element(pair.one())) || changed.contains(element(pair.other()))).limit(MOST)
-                .toList();
+        BitSet wanted = new BitSet();
+        IntStream.range(0, names.size()).filter(i -> all || changed.contains(element(names.get(i)))).forEach(wanted::set);
+        return IntStream.range(0, names.size()).boxed().flatMap(first -> {
+            IntStream partners = wanted.get(first) ? IntStream.range(first + 1, names.size()) : wanted.stream().filter(i -> i > first);
+            return partners.mapToObj(second -> new Pair(names.get(first), names.get(second)));
+        }).limit(MOST).toList();
     }
 }

@@ -53,6 +53,11 @@ record Harm(boolean quorumLost, Set<String> unfenced, Set<String> lost, Set<Stri
         return rest;
     }
 
+    /// The same for harms that differ only in names.
+    List<?> pattern() {
+        return List.of(quorumLost, unfenced.size(), lost.size(), running.size());
+    }
+
     /// The more, the worse.
     int weight() {
         return (quorumLost ? 1000 : 0) + 10 * unfenced.size() + lost.size();

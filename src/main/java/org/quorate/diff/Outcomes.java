@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.analysis.LongWork;
 import org.quorate.diff.Failures.Pair;
 import org.quorate.finding.Severity;
 import org.quorate.model.ElementId;
@@ -38,9 +39,9 @@ record Outcomes(Failures before, Failures after, Set<String> services, Map<Strin
     /// @param own of a pair: what it does in one of the designs, and neither of its parts does alone
     private record Outcome(Harm old, Harm now, Harm own, boolean isWorse) {
 
-        Consequence consequence(String key, String topic, List<ElementId> subjects) {
+        Consequence consequence(String key, String topic, String kind, List<ElementId> subjects) {
             return new Consequence(key, topic, isWorse ? Optional.of(Severity.WARNING) : Optional.empty(), text(old), text(now), subjects,
-                    !old.unfenced().isEmpty(), Optional.empty());
+                    !old.unfenced().isEmpty(), Optional.empty(), kind + old.pattern() + now.pattern());
         }
 
         /// It is no gain that a new service is lost in the place of an old one.
@@ -70,7 +71,7 @@ record Outcomes(Failures before, Failures after, Set<String> services, Map<Strin
             if (!old.equals(now) && outcome.counts()) {
                 found.add(outcome.consequence(Consequence.OF_SINGLE + name,
                         "If %s%s fails".formatted(name, earlier.isEmpty() ? " (new)" : ""),
-                        List.of(after.element(name))));
+                        after.kind(name), List.of(after.element(name))));
             }
         });
         return found;
@@ -84,7 +85,8 @@ record Outcomes(Failures before, Failures after, Set<String> services, Map<Strin
 
     /// The pairs that do something together in one of the designs which they do not do in the other.
     List<Pair> telling(Set<ElementId> changed) {
-        return before.pairs(after, changed).parallelStream().filter(pair -> outcome(pair).isPresent()).toList();
+        return LongWork.mapInParallel("simulating double failures", before.pairs(after, changed), pair -> outcome(pair).map(_ -> pair))
+                .stream().flatMap(Optional::stream).toList();
     }
 
     private Optional<Outcome> outcome(Pair pair) {
@@ -125,7 +127,7 @@ record Outcomes(Failures before, Failures after, Set<String> services, Map<Strin
             List<Pair> pairs = entry.getValue();
             return Objects.requireNonNull(outcomes.get(entry.getKey())).consequence(entry.getKey(),
                     "If " + Names.first(pairs.stream().map(pair -> pair.one() + " + " + pair.other()).toList(), NAMED) + " fail"
-                            + (mixed.contains(entry.getKey()) ? " (results for the first pair)" : ""),
+                            + (mixed.contains(entry.getKey()) ? " (results for the first pair)" : ""), Consequence.OF_PAIRS,
                     pairs.stream().flatMap(pair -> Stream.of(pair.one(), pair.other())).map(after::element).distinct().toList());
         }).toList();
     }

@@ -2,6 +2,7 @@ package org.quorate.diff;
 
 import java.util.List;
 import java.util.Optional;
+import org.quorate.text.Folds;
 
 /// What Pacemaker does to a resource that is affected by a change.
 ///
@@ -30,10 +31,20 @@ public record ResourceMove(String resource, Kind kind, List<String> from, List<S
         return kind != Kind.START && kind != Kind.PROMOTE;
     }
 
-    /// `node1 -> node2`
+    /// `node1 -> node2`; many nodes as ranges
     public String places() {
-        String there = String.join(" ", to);
-        return kind == Kind.MOVE ? String.join(" ", from) + " -> " + there
-                : kind == Kind.STOP || kind == Kind.DEMOTE ? String.join(" ", from) : there;
+        return places(Folds.names(from, " "), Folds.names(to, " "));
+    }
+
+    private String places(String source, String target) {
+        return switch (kind) {
+            case MOVE -> source + " -> " + target;
+            case STOP, DEMOTE -> source;
+            case START, RESTART, PROMOTE -> target;
+        };
+    }
+
+    public String allPlaces() {
+        return places(String.join(" ", from), String.join(" ", to));
     }
 }

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -71,7 +72,8 @@ final class SecondPaths {
         Set<Purpose> purposes = EnumSet.noneOf(Purpose.class);
         Set<Part> exposed = new LinkedHashSet<>();
         for (Need need : chains.keySet()) {
-            List<Part> parts = other.chains.containsKey(need) ? exposed(need, other) : List.of();
+            boolean differs = other.chains.containsKey(need) && !Objects.equals(chains.get(need), other.chains.get(need));
+            List<Part> parts = differs ? exposed(need, other) : List.of();
             if (!parts.isEmpty()) {
                 purposes.add(need.purpose());
                 exposed.addAll(parts);

@@ -97,6 +97,10 @@ final class Verdicts {
         return facts.keep(Failures.class, () -> Failures.of(facts));
     }
 
+    Optional<Finding> finding(Consequence consequence) {
+        return Optional.ofNullable(findings.get(consequence.key()));
+    }
+
     /// The errors, a sentence each.
     List<String> errors() {
         return errors;
@@ -189,7 +193,7 @@ final class Verdicts {
         boolean worse = change > 0 || change == 0 && now != null && old != null && now.severity().compareTo(old.severity()) < 0;
         return Optional.of(new Consequence(key, said.topic(), worse ? Optional.of(said.severity()) : Optional.empty(),
                 text(old, otherwise) + (now == null ? after.remainder(said) : ""), text(now, otherwise), said.subjects(), false,
-                Optional.ofNullable(before.findings.get(key)).map(Finding::id)));
+                Optional.ofNullable(before.findings.get(key)).map(Finding::id), node == null ? key : "fencing"));
     }
 
     /// Of a finding that is gone, the objects of which its rule still speaks.

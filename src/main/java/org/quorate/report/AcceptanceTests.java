@@ -38,6 +38,7 @@ import org.quorate.simulate.whatif.timeline.TimelineStep;
 import org.quorate.simulate.whatif.timeline.TimelineStep.Ending;
 import org.quorate.simulate.whatif.timeline.TimelineStep.Kind;
 import org.quorate.text.Count;
+import org.quorate.text.Folds;
 import org.quorate.text.Ranges;
 
 /// The design's scenarios and one failure of each kind as tests, harmless ones first; what must happen are the sentences of the
@@ -91,9 +92,12 @@ public final class AcceptanceTests {
     /// Each node once: a wrong address or password shows here, and not when it matters.
     private Optional<AcceptanceTest> fencedByHand() {
         Map<Times, List<String>> alike = new LinkedHashMap<>();
-        review.facts().fencingMatrix().byDevice().filter(row -> row.verdict().isPossible() && !row.isByWatchdogOnly())
-                .map(FencingMatrix.ByDevice::node)
-                .forEach(node -> time(node).ifPresent(times -> alike.computeIfAbsent(times, _ -> new ArrayList<>()).add(node.name())));
+        List<Node> nodes = review.facts().fencingMatrix().byDevice().filter(row -> row.verdict().isPossible() && !row.isByWatchdogOnly())
+                .map(FencingMatrix.ByDevice::node).toList();
+        Map<Part, Optional<Times>> byNode =
+                ExampleFailures.map(review.whatIf(), nodes.stream().map(node -> Part.of(node.element())).toList(), this::time);
+        nodes.forEach(node -> byNode.getOrDefault(Part.of(node.element()), Optional.empty())
+                .ifPresent(times -> alike.computeIfAbsent(times, _ -> new ArrayList<>()).add(node.name())));
         List<Line> lines = alike.entrySet().stream().flatMap(entry -> (entry.getValue().size() > MOST_LINES
                 ? Stream.of(Ranges.of(entry.getValue()) + ", one at a time: each node is fenced, and the command succeeds.")
                 : entry.getValue().stream().map(node -> node + " is fenced, and the command succeeds."))
@@ -111,9 +115,8 @@ public final class AcceptanceTests {
     }
 
     /// from the decision to fence it until it is done
-    private Optional<Times> time(Node node) {
-        List<TimelineStep> steps =
-                review.whatIf().next(review.whatIf().running(), List.of(new Event.Fail(Part.of(node.element())))).timeline();
+    private Optional<Times> time(Part node) {
+        List<TimelineStep> steps = review.whatIf().next(review.whatIf().running(), List.of(new Event.Fail(node))).timeline();
         Optional<TimelineStep> plan = steps.stream().filter(step -> step.kind() == Kind.PLAN).findFirst();
         return steps.stream()
                 .filter(step -> step.kind() == Kind.FENCING && step.ending() == Ending.DONE && step.elements().contains(node.element()))
@@ -343,6 +346,10 @@ public final class AcceptanceTests {
     /// Many steps of one kind as one line, which is done when the last of them is.
     private Line together(List<TimelineStep> steps) {
         TimelineStep first = steps.getFirst();
+        if (steps.size() > Folds.MOST_LISTED && first.ending() == Ending.OPEN && first.kind() == Kind.FENCING) {
+            return new Line("%s %d more nodes are not fenced either.".formatted(first.text(), steps.size() - 1),
+                    last(steps, TimelineStep::typical), last(steps, TimelineStep::bound));
+        }
         if (steps.size() == 1 || first.ending() == Ending.OPEN && first.kind() == Kind.FENCING) {
             return new Line(steps.stream().map(TimelineStep::text).collect(Collectors.joining(" ")), last(steps, TimelineStep::typical),
                     last(steps, TimelineStep::bound));

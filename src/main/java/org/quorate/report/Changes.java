@@ -9,10 +9,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.diff.ChangePattern;
 import org.quorate.diff.Comparison;
 import org.quorate.diff.Consequence;
 import org.quorate.diff.Hazard;
 import org.quorate.diff.Reasons;
+import org.quorate.diff.SimilarConsequences;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.ValueChange;
 import org.quorate.finding.Finding;
@@ -23,6 +25,7 @@ import org.quorate.rules.Rules;
 import org.quorate.simulate.Idle;
 import org.quorate.simulate.Placement;
 import org.quorate.text.Count;
+import org.quorate.text.Folds;
 import org.quorate.text.Names;
 import org.quorate.text.Ranges;
 
@@ -92,16 +95,20 @@ record Changes(Comparison comparison, Reasons reasons, AsFound found, Optional<S
             section.addAll(pairs());
             return section;
         }
+        List<SimilarConsequences> groups = comparison.grouped(all);
         // no error of a cluster goes into the small print
         int most = !isOfCluster() ? MOST
-                : Math.max(MOST, 1 + all.stream().map(each -> error(each).isPresent()).toList().lastIndexOf(true));
+                : Math.max(MOST, 1 + groups.stream().map(each -> error(each.first()).isPresent()).toList().lastIndexOf(true));
         idle().ifPresent(text -> section.add(Html.of("p", text)));
         Table table = new Table().column("Subject", 22).column(then(), 46).column(now(), 32);
-        all.stream().limit(most).forEach(consequence -> table.row(
-                List.of(sign(consequence).html(), Html.of("span", topic(consequence, rules))),
-                List.of(said(consequence.before()),
-                        error(consequence).map(each -> Html.of("small", Wording.harm(each, rules))).stream().toList()),
-                List.of(consequence.isGain() && consequence.now().isEmpty() ? "resolved" : said(consequence.now()), because(consequence))));
+        for (SimilarConsequences similar : groups.subList(0, Math.min(most, groups.size()))) {
+            Consequence consequence = similar.first();
+            table.row(List.of(sign(consequence).html(), Html.of("span", topic(consequence, rules)), Wording.others(similar.others())),
+                    List.of(said(consequence.before()),
+                            error(consequence).map(each -> Html.of("small", Wording.harm(each, rules))).stream().toList()),
+                    List.of(consequence.isGain() && consequence.now().isEmpty() ? "resolved" : said(consequence.now()),
+                            because(consequence)));
+        }
         section.add(table.html("changes"));
         if (isOfCluster() && comparison.guessesWhatIsBlocked()) {
             section.add(Html
@@ -109,12 +116,8 @@ record Changes(Comparison comparison, Reasons reasons, AsFound found, Optional<S
                     .styled("small"));
         }
         for (boolean isGain : List.of(false, true)) {
-            List<String> rest =
-                    all.stream().skip(most).filter(each -> each.isGain() == isGain)
-                            .map(each -> each.before().isEmpty() || each.now().isEmpty()
-                                    ? rules.page(each.topic()).map(page -> page.id() + ": ").orElse("") + each.before() + each.now()
-                                    : topic(each, rules) + ": " + each.now() + ".")
-                            .distinct().toList();
+            List<String> rest = groups.stream().skip(most).filter(each -> each.first().isGain() == isGain)
+                    .map(each -> sentence(each.first(), rules) + each.others().map(" Also %s."::formatted).orElse("")).distinct().toList();
             if (!rest.isEmpty()) {
                 section.add(Html.of("p", "Also %s: %s".formatted(isGain ? "resolved or improved" : "worse", String.join(" ", rest)))
                         .styled("small"));
@@ -122,6 +125,12 @@ record Changes(Comparison comparison, Reasons reasons, AsFound found, Optional<S
         }
         section.addAll(pairs());
         return section;
+    }
+
+    private String sentence(Consequence consequence, Rules rules) {
+        return consequence.before().isEmpty() || consequence.now().isEmpty()
+                ? rules.page(consequence.topic()).map(page -> page.id() + ": ").orElse("") + consequence.before() + consequence.now()
+                : topic(consequence, rules) + ": " + consequence.now() + ".";
     }
 
     /// The error of a cluster that a consequence tells of.
@@ -184,12 +193,13 @@ record Changes(Comparison comparison, Reasons reasons, AsFound found, Optional<S
     List<Html> values() {
         Table table = new Table().column("Object", 32).column("Setting", 28).column(then(), 20).column(now(), 20);
         List<List<String>> rows = new ArrayList<>();
-        for (ObjectChange change : differences()) {
+        for (List<ObjectChange> similar : Folds.of(differences(), ChangePattern::of)) {
+            ObjectChange change = similar.getFirst();
             Optional<Consequence> without = Optional.ofNullable(reasons.kept().get(change)).filter(each -> !each.now().isEmpty());
             for (List<String> row : rows(change)) {
                 if (rows.size() < MOST_VALUES) {
                     table.row(
-                            List.of(change.title(),
+                            List.of(change.title(), Wording.others(Folds.others(similar, "change", ObjectChange::title)),
                                     without.map(each -> Html.of("small", "Without this change: " + each.now())).stream().toList()),
                             row.get(0), row.get(1), row.get(2));
                 }

@@ -15,7 +15,9 @@ import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Verdict;
 import org.quorate.finding.Finding;
+import org.quorate.finding.SimilarFindings;
 import org.quorate.finding.Trait;
+import org.quorate.model.Elements;
 import org.quorate.model.Host;
 import org.quorate.model.Primitive;
 import org.quorate.model.Settings;
@@ -27,6 +29,7 @@ import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.text.Count;
+import org.quorate.text.Folds;
 import org.quorate.text.Names;
 import org.quorate.text.Ranges;
 
@@ -136,8 +139,10 @@ final class EvidenceSections {
         for (int i = 0; i < ways; i++) {
             table.column(heads.get(i), WIDTHS.get(ways - 1).get(i));
         }
-        List<List<FencingMatrix.ByDevice>> folded = List.copyOf(rows.stream().collect(Collectors.groupingBy(
+        List<List<FencingMatrix.ByDevice>> byDevices = List.copyOf(rows.stream().collect(Collectors.groupingBy(
                 row -> rows.size() > FEW_NODES ? answers(row) : List.of(row.node()), LinkedHashMap::new, Collectors.toList())).values());
+        List<List<FencingMatrix.ByDevice>> folded = Folds.of(byDevices, alike -> methods(alike.getFirst())).stream()
+                .map(similar -> similar.stream().flatMap(List::stream).toList()).toList();
         folded.stream().limit(MOST_ROWS).forEach(alike -> table.row(cells(alike, ways)));
         List<FencingMatrix.ByDevice> more = folded.stream().skip(MOST_ROWS).flatMap(List::stream).toList();
         Map<String, List<FencingMatrix.WithHost>> guests = review.facts().fencingMatrix().withHost()
@@ -194,6 +199,12 @@ final class EvidenceSections {
     private static List<?> answers(FencingMatrix.ByDevice row) {
         return List.of(row.node().kind(), row.verdict().text(), row.ways().stream().map(way -> List.of(way.verdict().text(),
                 way.cells().stream().map(cell -> cell.device().replace(row.node().name(), " ")).toList())).toList());
+    }
+
+    /// The same for nodes that use different devices of the same kinds, such as the PDUs of their racks.
+    private List<?> methods(FencingMatrix.ByDevice row) {
+        return List.of(row.node().kind(), row.verdict().text(), row.ways().stream().map(way -> List.of(way.verdict().text(),
+                way.cells().stream().map(cell -> review.facts().fencing().device(cell.device()).map(each -> each.agent())).toList())).toList());
     }
 
     private static String devices(List<FencingMatrix.ByDevice> alike, int way) {
@@ -254,17 +265,28 @@ final class EvidenceSections {
             return List.of();
         }
         Table table = new Table().column("Finding", 42).column("Reason", 30).column("Accepted by", 16).column("Expires", 12);
-        accepted.forEach(muted -> {
+        Elements elements = review.design().topology().elements();
+        similar(accepted, elements).forEach(similar -> {
+            CheckResult.Muted muted = similar.getFirst();
             Optional<Settings.Waiver> waiver = muted.waiver();
             table.row(
                     List.of(Sign.of(muted.finding().severity()).map(Sign::html).stream().toList(),
                             Html.of("span", muted.finding().message()),
+                            Wording.others(new SimilarFindings(similar.stream().map(CheckResult.Muted::finding).toList()).others(elements)),
                             Html.of("small", told(muted.finding().because()), Html.of("span", muted.finding().rule()).styled("rule"))),
                     muted.reason(),
                     waiver.map(Settings.Waiver::by).orElse(""),
                     waiver.flatMap(Settings.Waiver::until).map(Object::toString).orElse("–"));
         });
         return List.of(Html.of("h2", "Accepted findings"), table.html("accepted"));
+    }
+
+    /// Findings share a row only if they were accepted on the same terms.
+    private static Stream<List<CheckResult.Muted>> similar(List<CheckResult.Muted> accepted, Elements elements) {
+        Map<Object, List<CheckResult.Muted>> byTerms = accepted.stream().collect(Collectors.groupingBy(
+                muted -> List.of(muted.reason(), muted.waiver().map(Settings.Waiver::by), muted.waiver().flatMap(Settings.Waiver::until)),
+                LinkedHashMap::new, Collectors.toList()));
+        return byTerms.values().stream().flatMap(same -> SimilarFindings.group(same, CheckResult.Muted::finding, elements).stream());
     }
 
     /// What is no mistake, and what whoever signs has to know all the same: a line for each rule.

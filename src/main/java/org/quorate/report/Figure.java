@@ -70,7 +70,7 @@ final class Figure {
     /// From afar, the instances of a clone look alike.
     private static List<Html> promoted(Review review) {
         List<String> places =
-                review.whatIf().next(review.whatIf().running(), List.of()).fates().stream().filter(fate -> fate.role().after())
+                review.stable().fates().stream().filter(fate -> fate.role().after())
                         .flatMap(fate -> fate.to().map(node -> fate.resource() + " on " + node).stream()).toList();
         return places.isEmpty() ? List.of() : List.of(Html.of("p", "Promoted: %s.".formatted(Names.listed(places, NAMED))).styled("small"));
     }

@@ -1,7 +1,6 @@
 package org.quorate.report;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -59,8 +58,6 @@ final class FlowsSection {
     }
 
     private static String names(Stream<String> names) {
-        Comparator<String> byStem = Comparator.comparing(name -> name.replaceAll("\\d+", ""));
-        return Ranges
-                .of(names.distinct().sorted(byStem.thenComparingInt(String::length).thenComparing(Comparator.naturalOrder())).toList());
+        return Ranges.sorted(names.toList());
     }
 }

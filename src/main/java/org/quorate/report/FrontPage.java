@@ -12,7 +12,9 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Verdict;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
+import org.quorate.finding.SimilarFindings;
 import org.quorate.model.Cluster;
+import org.quorate.model.Elements;
 import org.quorate.model.Note;
 import org.quorate.model.VirtualMachine;
 import org.quorate.report.Recoveries.Recovery;
@@ -106,7 +108,8 @@ final class FrontPage {
         String found = Stream.of(review.changes().flatMap(Changes::asFound), review.uncompared()).flatMap(Optional::stream)
                 .collect(Collectors.joining(" "));
         if (review.isRefused()) {
-            return verdict(Sign.ERROR, "Not ready: %s required".formatted(Count.of(corrections.size(), "fix", "fixes")), found, wrong());
+            return verdict(Sign.ERROR, "Not ready: %s required".formatted(Count.of(similar(corrections).size(), "fix", "fixes")),
+                    found, wrong());
         }
         List<String> open = Stream.of(review.isAheadOfCluster() ? "the changes are applied" : "",
                 review.changes().filter(changes -> !changes.found().refuted().isEmpty()).isEmpty() ? "" : "the hosts are reconfigured",
@@ -135,7 +138,8 @@ final class FrontPage {
 
     private String wrong() {
         long findings = corrections.stream().flatMap(Cause::findings).count();
-        long own = corrections.stream().map(Cause::finding)
+        List<List<Cause>> fixes = similar(corrections);
+        long own = fixes.stream().map(List::getFirst).map(Cause::finding)
                 .filter(finding -> finding.fixes().stream().findFirst().filter(fix -> !fix.choice()).isPresent()).count();
         String worst = corrections.stream().findFirst().map(Cause::finding).map(finding -> Stream.concat(
                 page(finding).flatMap(RulePage::harm).map(harm -> danger(harm) + ":").stream(),
@@ -143,10 +147,10 @@ final class FrontPage {
                 .orElse("");
         return "%s %s. Quorate can apply %s automatically.".formatted(
                 worst,
-                corrections.size() == findings
+                fixes.size() == findings
                         ? Count.of(findings, "finding needs", "findings need") + " a fix"
-                        : "%s %s all %d findings".formatted(Count.of(corrections.size(), "fix", "fixes"),
-                                Count.form(corrections.size(), "resolves", "resolve"), findings),
+                        : "%s %s all %d findings".formatted(Count.of(fixes.size(), "fix", "fixes"),
+                                Count.form(fixes.size(), "resolves", "resolve"), findings),
                 own == 0 ? "no fix" : Count.of(own, "fix", "fixes"));
     }
 
@@ -214,8 +218,9 @@ final class FrontPage {
             if (!group.getValue().isEmpty()) {
                 table.group(group.getKey());
             }
-            for (Cause cause : group.getValue()) {
-                table.row(Table.number(Integer.toString(number++)), wrong(cause), Wording.remedy(cause.finding(), review.rules()),
+            for (List<Cause> similar : similar(group.getValue())) {
+                Cause cause = similar.getFirst();
+                table.row(Table.number(Integer.toString(number++)), wrong(similar), Wording.remedy(cause.finding(), review.rules()),
                         Table.blank(),
                         Html.of("td", Table.box()).styled("tick"));
             }
@@ -238,12 +243,23 @@ final class FrontPage {
         };
     }
 
-    private List<Html> wrong(Cause cause) {
-        Finding finding = cause.finding();
+    private List<List<Cause>> similar(List<Cause> causes) {
+        return SimilarFindings.group(causes, Cause::finding, review.design().topology().elements());
+    }
+
+    private List<Html> wrong(List<Cause> similar) {
+        Elements elements = review.design().topology().elements();
+        Finding finding = similar.getFirst().finding();
+        List<Finding> findings = similar.stream().flatMap(Cause::findings).toList();
         List<Object> small = new ArrayList<>();
         small.add(Wording.harm(finding, review.rules()) + " ");
-        cause.consequences().forEach(other -> small.addAll(List.of(Html.of("br"), "Related: " + other.message() + " ")));
-        small.add(Html.of("span", String.join(", ", cause.findings().map(Finding::rule).distinct().toList())).styled("rule"));
+        for (SimilarFindings group : SimilarFindings.of(findings, elements)) {
+            if (!group.first().equals(finding)) {
+                small.addAll(List.of(Html.of("br"), "Related: " + group.first().message() + " "));
+            }
+            group.others(elements).ifPresent(others -> small.add("Also " + others + ". "));
+        }
+        small.add(Html.of("span", String.join(", ", findings.stream().map(Finding::rule).distinct().toList())).styled("rule"));
         return List.of(Sign.of(finding.severity()).orElse(Sign.WARNING).html(), Html.of("b", finding.message()),
                 Html.of("small", small));
     }

@@ -2,6 +2,8 @@ package org.quorate.report;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +24,9 @@ import org.quorate.model.Network;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Term;
 import org.quorate.simulate.sweep.SingleFailure;
-import org.quorate.simulate.sweep.Sweep;
 import org.quorate.simulate.sweep.SweepResult.Failure;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
@@ -44,24 +47,40 @@ final class Recoveries {
     private final boolean survivesLinks;
     private final Map<Part, SingleFailure> failures = new LinkedHashMap<>();
     private final List<SingleFailure> tolerated = new ArrayList<>();
+    /// The parts that share the outcome of an earlier, equivalent part. Its times and counts apply to them, but its names do not.
+    private final Set<Part> represented = new HashSet<>();
+    /// The nodes that cannot be fenced while a part is down.
+    private final Map<Part, List<String>> unfenceable = new HashMap<>();
     private final List<Recovery> rows;
 
     Recoveries(Review review) {
         this.review = review;
         words = new FailureWords(review);
         links = links(review);
-        for (Failure failure : review.isRefused() ? List.<Failure>of() : review.failures().failures()) {
-            SingleFailure single = SingleFailure.of(review.whatIf(), FailureWords.part(failure));
-            failures.put(single.part(), single);
+        List<Failure> swept = review.isRefused() ? List.of() : review.failures().failures();
+        Map<Part, SingleFailure> simulated = swept.isEmpty() ? Map.of() : simulate(swept.stream().map(FailureWords::part).toList());
+        for (Failure failure : swept) {
+            Part part = FailureWords.part(failure);
+            SingleFailure example = Objects.requireNonNull(simulated.get(part));
+            SingleFailure single = new SingleFailure(part, example.outcome(), example.impact());
+            failures.put(part, single);
+            if (!example.part().equals(part)) {
+                represented.add(part);
+            }
             if (failure.isHarmless()) {
                 tolerated.add(single);
             }
         }
-        Set<Part> linkParts = links.stream().map(SingleFailure::part).collect(Collectors.toSet());
-        survivesLinks = links.isEmpty() || Sweep.of(review.facts(), review.whatIf(), true).run(1, (_, _) -> {}, () -> false).failures()
-                .stream().filter(failure -> linkParts.contains(FailureWords.part(failure))).allMatch(Failure::isHarmless)
+        review.failures().fencing().forEach((node, sets) -> sets.stream().filter(set -> set.size() == 1)
+                .forEach(set -> unfenceable.computeIfAbsent(set.getFirst(), _ -> new ArrayList<>()).add(node)));
+        survivesLinks = links.stream().allMatch(link -> link.impact().isRecovered())
+                && links.stream().flatMap(link -> link.outcome().fenced().stream()).allMatch(FencingOutcome::possible)
                 && links.stream().flatMap(link -> link.outcome().warnings().stream()).noneMatch(Warning.FencingRace.class::isInstance);
         rows = rows();
+    }
+
+    private Map<Part, SingleFailure> simulate(List<Part> parts) {
+        return ExampleFailures.map(review.whatIf(), parts, part -> SingleFailure.of(review.whatIf(), part));
     }
 
     /// A group of similar failures from which the cluster recovers automatically.
@@ -70,13 +89,13 @@ final class Recoveries {
     /// @param details sentences about fencing and lost redundancy
     record Recovery(String what, String result, List<String> details, boolean needsAttention, SingleFailure slowest) {}
 
-    /// Returns every single failure of the sweep, tolerated or not.
+    /// Returns every single failure of the sweep, tolerated or not. Of equivalent failures, only the first has its own names.
     List<SingleFailure> all() {
         return List.copyOf(failures.values());
     }
 
     SingleFailure of(Part part) {
-        return Objects.requireNonNull(failures.get(part));
+        return represented.contains(part) ? SingleFailure.of(review.whatIf(), part) : Objects.requireNonNull(failures.get(part));
     }
 
     /// Returns the groups, the longest downtime first.
@@ -88,10 +107,12 @@ final class Recoveries {
         Set<Term> disruptive =
                 tolerated.stream().filter(SingleFailure::isDisruptive).map(each -> words.kind(each.part())).collect(Collectors.toSet());
         // In a running cluster a service may be on any node, so each failure counts as the worst of its kind.
+        Map<ServiceImpact, Boolean> harmless = new HashMap<>();
         Map<List<Object>, List<SingleFailure>> alike = tolerated.stream().collect(Collectors.groupingBy(
                 each -> review.isOfCluster() && disruptive.contains(words.kind(each.part())) ? List.<Object>of(words.kind(each.part()))
                         : List.<Object>of(words.kind(each.part()), each.outcome().fenced().isEmpty(), each.downtime().isPresent(),
-                                each.impact().isHarmless(), each.isDisruptive() || unfenced(List.of(each.part())).isEmpty()),
+                                harmless.computeIfAbsent(each.impact(), ServiceImpact::isHarmless),
+                                each.isDisruptive() || !unfenceable.containsKey(each.part())),
                 LinkedHashMap::new, Collectors.toList()));
         return Stream.concat(alike.values().stream().map(group -> recovery(words.named(parts(group), ", "), group)), link().stream())
                 .sorted(Comparator.comparing(Recovery::slowest, SingleFailure.BY_DOWNTIME.reversed())).toList();
@@ -122,13 +143,15 @@ final class Recoveries {
     }
 
     private Recovery recovery(String what, List<SingleFailure> group) {
-        SingleFailure slowest = SingleFailure.slowest(group).orElseThrow();
-        boolean isUniform = group.stream().map(each -> each.impact().result()).distinct().count() == 1;
+        List<SingleFailure> examples = examples(group);
+        SingleFailure slowest = SingleFailure.slowest(examples).orElseThrow();
+        boolean isUniform = examples.stream().map(each -> each.impact().result()).distinct().count() == 1
+                && (examples.size() == group.size() || slowest.downtime().isEmpty());
         List<String> details = new ArrayList<>(fencing(slowest).stream().toList());
         if (slowest.downtime().isEmpty()) {
-            details.addAll(lostRedundancy(group));
+            details.addAll(lostRedundancy(examples, examples.size() == group.size()));
         }
-        SingleFailure.possiblySlower(group)
+        SingleFailure.possiblySlower(examples)
                 .ifPresent(each -> details.add("If %s fails, %s.".formatted(words.name(each.part()), each.impact().result())));
         details.addAll(replication(slowest, group));
         String unfenced = whoIsUnfenced(parts(group));
@@ -136,7 +159,14 @@ final class Recoveries {
             details.add("Until the repair, %s cannot be fenced.".formatted(unfenced));
         }
         return new Recovery(what, (isUniform ? "" : "at worst (%s): ".formatted(words.name(slowest.part()))) + slowest.impact().result(),
-                details, !unfenced.isEmpty() || !group.stream().allMatch(SingleFailure::isAcceptable), slowest);
+                details, !unfenced.isEmpty() || !examples.stream().allMatch(SingleFailure::isAcceptable), slowest);
+    }
+
+    /// Returns one failure for each outcome, with its own names.
+    private List<SingleFailure> examples(List<SingleFailure> group) {
+        Set<ServiceImpact> seen = new HashSet<>();
+        return group.stream().filter(each -> seen.add(each.impact())).map(each -> represented.contains(each.part()) ? of(each.part()) : each)
+                .toList();
     }
 
     /// Returns one example of each risk to each replicated resource.
@@ -160,14 +190,14 @@ final class Recoveries {
                                 .formatted(Downtime.toSeconds(failure.outcome().settled()))));
     }
 
-    private List<String> lostRedundancy(List<SingleFailure> group) {
+    private List<String> lostRedundancy(List<SingleFailure> group, boolean isComplete) {
         Map<String, List<String>> alike = group.stream().collect(Collectors.groupingBy(
                 each -> String.join(" ", each.impact().lostRedundancy()), LinkedHashMap::new,
                 Collectors.mapping(each -> words.name(each.part()), Collectors.toList())));
         // A BMC or link has the name of its node, which the sentence contains already.
-        boolean isNamed = alike.size() > 1 && group.getFirst().part().aspect() == Part.Aspect.WHOLE;
+        boolean isNamed = (alike.size() > 1 || !isComplete) && group.getFirst().part().aspect() == Part.Aspect.WHOLE;
         alike.remove("");
-        if (alike.size() > MOST_DETAILS) {
+        if (alike.size() > MOST_DETAILS || !isComplete) {
             return alike.entrySet().stream().max(Comparator.comparingInt(each -> each.getKey().length()))
                     .map(each -> "For example%s: %s".formatted(isNamed ? ", " + each.getValue().getFirst() : "", each.getKey()))
                     .stream().toList();
@@ -179,21 +209,21 @@ final class Recoveries {
     /// One device may be the only way for several nodes.
     private String whoIsUnfenced(List<Part> parts) {
         List<String> all = unfenced(parts);
-        List<Integer> counts = parts.stream().map(part -> unfenced(List.of(part)).size()).filter(count -> count > 0).distinct().toList();
+        List<Integer> counts = parts.stream().map(part -> unfenceable.getOrDefault(part, List.of()).size())
+                .filter(count -> count > 0).distinct().toList();
         return all.isEmpty() ? ""
                 : (counts.equals(List.of(all.size())) ? "" : counts.equals(List.of(1)) ? "one of " : "one or more of ") + Ranges.of(all);
     }
 
     /// The nodes that cannot be fenced while one of these is broken.
     private List<String> unfenced(List<Part> parts) {
-        return review.failures().fencing().entrySet().stream()
-                .filter(each -> each.getValue().stream().anyMatch(set -> set.size() == 1 && parts.contains(set.getFirst())))
-                .map(Map.Entry::getKey).toList();
+        Set<String> nodes = parts.stream().flatMap(part -> unfenceable.getOrDefault(part, List.of()).stream()).collect(Collectors.toSet());
+        return review.failures().fencing().keySet().stream().filter(nodes::contains).toList();
     }
 
     /// What nobody says, and the predictions take for granted.
     List<Gap> gaps() {
-        return review.whatIf().gaps(tolerated.stream().map(SingleFailure::outcome).toList());
+        return review.whatIf().gaps(examples(tolerated).stream().map(SingleFailure::outcome).toList());
     }
 
     /// The failures of the network that no table has.

@@ -10,6 +10,7 @@ import java.util.concurrent.ForkJoinTask;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.analysis.LongWork;
 import org.quorate.export.picture.PdfWriter;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
@@ -73,12 +74,12 @@ public final class ReportText {
 
     /// Five parts take long for a large design, and none needs another: they are made at the same time.
     private static List<Object> body(Review review) {
-        ForkJoinTask<Html> figure = ForkJoinTask.adapt(() -> Figure.of(review)).fork();
-        ForkJoinTask<List<Html>> services = ForkJoinTask.adapt(() -> ServicesSection.of(review)).fork();
+        ForkJoinTask<Html> figure = LongWork.fork(() -> Figure.of(review));
+        ForkJoinTask<List<Html>> services = LongWork.fork(() -> ServicesSection.of(review));
         ForkJoinTask<List<Html>> sizing = forked(review, () -> SizingSection.of(review));
         ForkJoinTask<List<Html>> upkeep = forked(review, () -> new RollingUpdateSection(review).section());
         ForkJoinTask<List<Html>> tests = forked(review, () -> TestSheet.of(AcceptanceTests.of(review), review));
-        ForkJoinTask<List<Html>> capacity = ForkJoinTask.adapt(() -> CapacitySection.of(review)).fork();
+        ForkJoinTask<List<Html>> capacity = LongWork.fork(() -> CapacitySection.of(review));
         Recoveries recoveries = new Recoveries(review);
         Risks risks = new Risks(review, recoveries);
         FrontPage front = new FrontPage(review, risks, recoveries);
@@ -98,7 +99,7 @@ public final class ReportText {
 
     /// A section that a refused design does not have.
     private static ForkJoinTask<List<Html>> forked(Review review, Supplier<List<Html>> section) {
-        return ForkJoinTask.adapt(() -> review.isRefused() ? List.<Html>of() : section.get()).fork();
+        return LongWork.fork(() -> review.isRefused() ? List.<Html>of() : section.get());
     }
 
     private static Html signatures(Review review, boolean hasRisks) {

@@ -35,6 +35,7 @@ import org.quorate.simulate.quorum.QuorumTable;
 import org.quorate.simulate.sweep.Sweep;
 import org.quorate.simulate.sweep.SweepAssumptions;
 import org.quorate.simulate.sweep.SweepResult;
+import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.placement.Engine;
 import org.quorate.simulate.whatif.placement.Fate;
@@ -215,7 +216,12 @@ public record Review(
 
     /// The resources that do not run although nothing has failed.
     List<String> idle() {
-        return whatIf.next(whatIf.running(), List.of()).fates(Turn.IDLE).map(Fate::resource).distinct().toList();
+        return stable().fates(Turn.IDLE).map(Fate::resource).distinct().toList();
+    }
+
+    /// The outcome without any event.
+    Outcome stable() {
+        return facts.keep(Outcome.class, "stable", () -> whatIf.next(whatIf.running(), List.of()));
     }
 
     /// `2 cluster nodes may fail while the quorum device answers, and none without it`
@@ -245,7 +251,7 @@ public record Review(
 
     /// What is no mistake, and no consequence of one.
     List<Finding> notes() {
-        List<Finding> told = corrections().stream().flatMap(Cause::findings).toList();
+        Set<Finding> told = corrections().stream().flatMap(Cause::findings).collect(Collectors.toSet());
         return result.findings().stream().filter(finding -> !told.contains(finding)).toList();
     }
 

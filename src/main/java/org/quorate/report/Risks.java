@@ -17,6 +17,7 @@ import org.quorate.analysis.Resources;
 import org.quorate.analysis.Verdict;
 import org.quorate.model.Host;
 import org.quorate.model.NvSet;
+import org.quorate.model.Term;
 import org.quorate.model.Topology;
 import org.quorate.model.Value;
 import org.quorate.simulate.sweep.Pinged;
@@ -78,11 +79,8 @@ final class Risks {
                 .add(failure));
         Map<List<Object>, List<Loss>> ofOneKind = new LinkedHashMap<>();
         alike.forEach((loss, failures) -> {
-            boolean isAlone = failures.size() == 1;
-            List<Object> shape = isAlone
-                    ? List.of(words.kind(FailureWords.part(failures.getFirst())), loss.quorate(), loss.unfenceable().size(),
-                            loss.lost().size())
-                    : List.of(loss);
+            List<Object> shape = List.of(failures.stream().map(FailureWords::part).map(words::kind).toList(), loss.quorate(),
+                    loss.unfenceable().size(), loss.lost().size());
             ofOneKind.computeIfAbsent(shape, _ -> new ArrayList<>()).add(loss);
         });
         List<Risk> risks = new ArrayList<>();
@@ -93,15 +91,19 @@ final class Risks {
                     risks.add(new Risk(words.named(parts, " or "), stops(loss, parts.getFirst()), Optional.of(parts.getFirst())));
                 }
             } else {
-                List<Part> parts =
-                        losses.stream().flatMap(loss -> alike.getOrDefault(loss, List.of()).stream().limit(1)).map(FailureWords::part)
-                                .toList();
-                risks.add(new Risk(
-                        "One of the " + words.kind(parts.getFirst()).many() + " " + Ranges.of(parts.stream().map(words::name).toList()),
-                        stopsOneOf(losses, parts), Optional.of(parts.getFirst())));
+                List<Failure> failures = losses.stream().flatMap(loss -> alike.getOrDefault(loss, List.of()).stream()).toList();
+                List<Part> parts = failures.stream().map(FailureWords::part).toList();
+                risks.add(new Risk(oneOf(parts), stopsOneOf(losses, failures), Optional.of(parts.getFirst())));
             }
         });
         return risks;
+    }
+
+    private String oneOf(List<Part> parts) {
+        Map<Term, List<String>> byKind = parts.stream()
+                .collect(Collectors.groupingBy(words::kind, LinkedHashMap::new, Collectors.mapping(words::name, Collectors.toList())));
+        return byKind.entrySet().stream().map(each -> each.getKey().many() + " " + Ranges.of(each.getValue()))
+                .collect(Collectors.joining(" or the ", "One of the ", ""));
     }
 
     /// The addresses outside the design whose silence stops something.
@@ -201,9 +203,9 @@ final class Risks {
     }
 
     /// Describes failures of one kind that each affect other services.
-    private String stopsOneOf(List<Loss> losses, List<Part> parts) {
-        List<String> names = parts.stream().flatMap(part -> recoveries.of(part).stopped().stream()).distinct().toList();
-        String state = parts.stream().allMatch(part -> recoveries.of(part).outcome().unavailable().isEmpty()) ? "stay stopped" : "are down";
+    private String stopsOneOf(List<Loss> losses, List<Failure> failures) {
+        List<String> names = losses.stream().flatMap(loss -> services(loss.lost()).stream()).distinct().toList();
+        String state = failures.stream().allMatch(failure -> failure.unavailable().isEmpty()) ? "stay stopped" : "are down";
         List<String> unfenced = losses.stream().flatMap(loss -> loss.unfenceable().stream()).distinct().toList();
         return Stream.of(losses.getFirst().quorate() ? "" : "the cluster has no quorum",
                 names.isEmpty() ? "" : "the resources that depend on the failed component %s (%s)".formatted(state, Ranges.of(names)),

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Node;
@@ -11,9 +12,12 @@ import org.quorate.model.Clone;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.maintenance.RollingUpdate;
 import org.quorate.simulate.maintenance.RollingUpdate.Step;
+import org.quorate.simulate.sweep.EquivalentRemotes;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.text.Count;
+import org.quorate.text.Folds;
 import org.quorate.text.Names;
 import org.quorate.text.Ranges;
 
@@ -27,13 +31,19 @@ final class RollingUpdateSection {
     private static final int FEW = 8;
 
     private final Review review;
+    /// By remote node, the equivalent nodes whose steps are not simulated.
+    private final Map<String, List<String>> represented;
+    private final boolean isFolded;
 
     RollingUpdateSection(Review review) {
         this.review = review;
+        isFolded = review.facts().nodes().of(Node.Kind.REMOTE).count() > Folds.MOST_LISTED;
+        represented = isFolded ? EquivalentRemotes.of(review.whatIf()) : Map.of();
     }
 
     List<Html> section() {
-        RollingUpdate update = RollingUpdate.of(review.facts(), review.whatIf());
+        Set<String> omitted = represented.values().stream().flatMap(List::stream).collect(Collectors.toSet());
+        RollingUpdate update = RollingUpdate.without(omitted, review.facts(), review.whatIf());
         List<Step> steps = update.steps();
         if (steps.size() < 2) {
             return List.of();
@@ -52,7 +62,7 @@ final class RollingUpdateSection {
                                         ? "All nodes can be fenced throughout. " : "")
                                 + (review.facts().nodes().of(Node.Kind.GUEST).findAny().isEmpty() ? ""
                                         : "Resources on a guest node stop while that guest node is upgraded.")).styled("flow"),
-                order(steps)));
+                order(isFolded ? update.runs() : steps.stream().map(List::of).toList())));
     }
 
     /// The order depends on where the services stand, which no configuration says.
@@ -67,17 +77,24 @@ final class RollingUpdateSection {
                         .orElse("");
     }
 
-    private Html order(List<Step> steps) {
+    private Html order(List<List<Step>> steps) {
         Table table = new Table().numbers("No.", 5).column("Node", 10).column("Moved resources", 38).column("Stopped", 11)
                 .column("During the upgrade", 36);
         int number = 1;
-        for (Step step : steps) {
+        for (List<Step> run : steps) {
+            Step step = run.getFirst();
+            List<String> others = run.stream().map(each -> each.node().name())
+                    .flatMap(name -> Stream.concat(Stream.of(name), represented.getOrDefault(name, List.of()).stream())).skip(1).toList();
             table.row(Table.number(Integer.toString(number++)), Table.rowHead(step.node().name()),
                     List.of(away(step), step.movedBack().isEmpty() ? List.of()
                             : List.of(Html.of("small", "after the node returns: %s".formatted(moves(step.movedBack()))))),
                     names(step.stopped()),
                     List.of((step.isHarmless() && step.unfenceable().isEmpty() ? Sign.OK : Sign.ONLY).html(),
                             Html.of("span", step.meanwhile())));
+            if (!others.isEmpty()) {
+                table.row("", Html.of("td", "Repeat this step for %s, one at a time: %s."
+                        .formatted(Count.of(others.size(), "similar node"), Ranges.sorted(others))).with("colspan", "4"));
+            }
         }
         return Html.of("section", Html.of("p", caveats() + start()), table.html("rolling")).styled(steps.size() <= FEW ? "keep" : "flow");
     }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import org.quorate.export.svg.LanePages;
+import org.quorate.text.Folds;
 import org.quorate.text.Ranges;
 
 /// Shows the dependencies of the resources, lane by lane, at one legible scale.
@@ -43,10 +44,10 @@ final class ServicesSection {
         return parts;
     }
 
-    /// Consecutive names are given as a range; all others are listed.
+    /// Consecutive names are given as a range; a few others are listed.
     static String members(List<String> names) {
         String range = Ranges.of(names);
-        return range.equals(names.getFirst() + " to " + names.getLast()) ? range : String.join(", ", names);
+        return range.equals(names.getFirst() + " to " + names.getLast()) ? range : Folds.names(names, ", ");
     }
 
     private static Html figure(LanePages.Part part) {

@@ -10,7 +10,6 @@ import org.quorate.analysis.Facts;
 import org.quorate.simulate.sizing.FailoverLoad;
 import org.quorate.simulate.sizing.Sizing;
 import org.quorate.simulate.sizing.SizingText;
-import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.text.Ranges;
 
 /// Lists the sizing figures and, for a cluster with remote or guest nodes, the load of each member.
@@ -22,7 +21,7 @@ final class SizingSection {
     static List<Html> of(Review review) {
         Facts facts = review.facts();
         Sizing sizing = Sizing.of(facts);
-        SizingText text = new SizingText(sizing, FailoverLoad.of(facts, WhatIf.of(facts)));
+        SizingText text = new SizingText(sizing, FailoverLoad.of(facts, review.whatIf()));
         List<Html> parts = new ArrayList<>(List.of(Html.of("h2", "Sizing"), Html.of("p", String.join(" ", text.sentences()))));
         sizing.load().map(Sizing.Load::connections).filter(connections -> !connections.all().isEmpty()).ifPresent(connections -> {
             Table table = new Table().column(SizingText.COLUMNS.getFirst(), 24);

@@ -55,7 +55,7 @@ final class Software {
 
     /// those at which clients reach the services
     private static List<Html> addresses(Review review, List<String> names) {
-        List<String> addresses = review.services().stream().filter(each -> names.contains(each.name()))
+        List<String> addresses = names.stream().flatMap(name -> review.facts().topology().named(Primitive.class, name).stream())
                 .flatMap(each -> review.facts().agent(each).provided(Asset.ADDRESS)).toList();
         return addresses.isEmpty() ? List.of() : List.of(Html.of("small", Names.listed(addresses, MOST_TIES)));
     }

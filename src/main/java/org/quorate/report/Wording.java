@@ -56,4 +56,9 @@ final class Wording {
         return markdown.strip().split("\\R\\R", 2)[0]
                 .replaceAll("`|\\*\\*", "").replaceAll("\\[([^\\]]*)]\\([^)]*\\)", "$1").replaceAll("\\s+", " ");
     }
+
+    /// A line for the entries that a row also represents.
+    static List<Html> others(Optional<String> others) {
+        return others.<Html>map(text -> Html.of("small", "Also " + text + ".")).stream().toList();
+    }
 }

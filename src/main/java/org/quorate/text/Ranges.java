@@ -1,8 +1,12 @@
 package org.quorate.text;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -11,26 +15,41 @@ import java.util.stream.IntStream;
 public final class Ranges {
 
     private static final int MOST = 6;
+    private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
     private static final Pattern NUMBERED = Pattern.compile("(.*?)([0-9]{1,9})");
 
     private Ranges() {
     }
 
+    /// After a few names and ranges, the remaining names are counted.
+    ///
     /// @param names in their order
     public static String of(List<String> names) {
-        List<String> parts = new ArrayList<>();
+        List<List<String>> runs = new ArrayList<>();
         int start = 0;
         for (int i = 1; i <= names.size(); i++) {
             if (i == names.size() || !follows(names.get(i - 1), names.get(i))) {
                 if (i - start > 2) {
-                    parts.add(names.get(start) + " to " + names.get(i - 1));
+                    runs.add(names.subList(start, i));
                 } else {
-                    parts.addAll(names.subList(start, i));
+                    names.subList(start, i).forEach(name -> runs.add(List.of(name)));
                 }
                 start = i;
             }
         }
-        return Names.listed(parts, MOST);
+        List<String> parts = runs.stream().map(run -> run.getFirst() + (run.size() == 1 ? "" : " to " + run.getLast())).toList();
+        return parts.size() <= MOST + 1 ? Names.listed(parts)
+                : "%s and %d more".formatted(String.join(", ", parts.subList(0, MOST)), runs.stream().skip(MOST).mapToInt(List::size).sum());
+    }
+
+    /// The same for names in any order. Numbers in names are sorted by value.
+    public static String sorted(Collection<String> names) {
+        Map<String, String> byKey = new TreeMap<>();
+        for (String name : Set.copyOf(names)) {
+            String padded = NUMBER.matcher(name).replaceAll(number -> "0".repeat(9 - number.group().length()) + number.group());
+            byKey.put(padded + " " + name, name);
+        }
+        return of(List.copyOf(byKey.values()));
     }
 
     /// Lists a few names in full, and more as ranges.

@@ -5,18 +5,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.diff.ChangePattern;
 import org.quorate.diff.Comparison;
 import org.quorate.diff.Consequence;
 import org.quorate.diff.Hazard;
+import org.quorate.diff.ResourceMove;
+import org.quorate.diff.SimilarConsequences;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.ObjectChange.Kind;
 import org.quorate.finding.Severity;
 import org.quorate.text.Count;
+import org.quorate.text.Folds;
 import org.quorate.text.Names;
 
 /// Prints a comparison for people: the verdict, then everything to review before the change is applied.
 ///
-/// `--verbose` adds the improvements, long lists of causes, and the settings of removed objects.
+/// `--verbose` adds the improvements, similar entries, long lists of causes, and the settings of removed objects.
 record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> causes, TextOutput out) {
 
     private static final int NAMED = 3;
@@ -106,7 +110,14 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
 
     private void consequences(String title, List<Consequence> consequences) {
         heading(title, consequences);
-        consequences.forEach(this::consequence);
+        if (out.isVerbose()) {
+            consequences.forEach(this::consequence);
+            return;
+        }
+        for (SimilarConsequences similar : comparison.grouped(consequences)) {
+            consequence(similar.first());
+            similar.others().ifPresent(others -> out.field("    and ", others));
+        }
     }
 
     private void consequence(Consequence consequence) {
@@ -127,8 +138,12 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
 
     private void actions() {
         TextTable table = new TextTable("ACTION", "RESOURCE", "NODES");
-        comparison.moves().forEach(move -> table.row(move.kind().word(), move.resource(),
-                move.places() + move.why().map(" (because of %s)"::formatted).orElse("")));
+        for (List<ResourceMove> similar : out.folded(comparison.moves(), move -> List.of(move.kind(), move.why().isPresent()))) {
+            ResourceMove move = similar.getFirst();
+            table.row(move.kind().word(), move.resource(),
+                    (out.isVerbose() ? move.allPlaces() : move.places()) + move.why().map(" (because of %s)"::formatted).orElse(""));
+            Folds.others(similar, "action", ResourceMove::resource).ifPresent(table::more);
+        }
         out.paragraph();
         table.print(out);
     }
@@ -136,9 +151,11 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
     /// Values are not wrapped, so that they can be copied.
     private void changes(String title, List<ObjectChange> changes) {
         heading(title, changes);
-        for (ObjectChange change : changes) {
+        for (List<ObjectChange> similar : out.folded(changes, ChangePattern::of)) {
+            ObjectChange change = similar.getFirst();
             DiffReport.lines(change).stream().limit(change.kind() == Kind.REMOVED && !out.isVerbose() ? 1 : Long.MAX_VALUE)
                     .forEach(line -> out.unwrapped("  ", Style.PLAIN, line, ""));
+            Folds.others(similar, "change", ObjectChange::title).ifPresent(others -> out.field("    and ", others));
         }
     }
 }

@@ -9,6 +9,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.quorate.analysis.FenceAvailability.Attempt;
 import org.quorate.analysis.FenceFailure;
+import org.quorate.analysis.Fencing;
+import org.quorate.analysis.Node;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.whatif.Outcome;
@@ -22,13 +24,13 @@ import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.reach.Unavailable;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
+import org.quorate.text.Folds;
 import org.quorate.text.Names;
 
 /// Prints the tables of one outcome: resources, fencing and timeline.
 record OutcomeTables(WhatIf whatIf, Outcome outcome, ServiceImpact impact, TextOutput out) {
 
     private static final String NONE = "-";
-    private static final int NAMED = 12;
 
     void print() {
         out.paragraph();
@@ -51,19 +53,31 @@ record OutcomeTables(WhatIf whatIf, Outcome outcome, ServiceImpact impact, TextO
                         .thenComparing(this::isGuestVm)
                         .thenComparingLong(fate -> -outcome.downtime(fate).map(Downtime::typical).orElse(0L)))
                 .toList();
-        for (Fate fate : changes) {
+        for (List<Fate> similar : out.folded(changes, fate -> List.of(kind(fate), isOutage.test(fate)))) {
+            Fate fate = similar.getFirst();
             Optional<Downtime> time =
                     outcome.downtime(fate).filter(_ -> whatIf.isTabulated(fate) && !unavailable.containsKey(fate.instance()));
             String typical = isOutage.test(fate) ? "indefinite" : time.map(Downtime::brief).orElse("none");
             row(table, fate, whatIf.isTabulated(fate) ? typical : NONE, time.map(each -> each.worstSeconds() + " s").orElse(NONE),
                     unavailable.getOrDefault(fate.instance(), reason(fate)));
+            Folds.others(similar, "resource", Fate::label).ifPresent(table::more);
         }
         table.print(out);
         List<String> unaffected = impact.services(ServiceResult.State.UNAFFECTED).stream().filter(each -> each.unit().isService())
                 .map(ServiceResult::name).toList();
         if (!changes.isEmpty() && !unaffected.isEmpty()) {
-            out.field("Unaffected services: ", Names.first(unaffected, out.isVerbose() ? unaffected.size() : NAMED));
+            out.field("Unaffected services: ", out.names(unaffected));
         }
+    }
+
+    private List<?> kind(Fate fate) {
+        return List.of(fate.turn(), fate.role(), fate.to().isPresent(), fate.reason().map(Object::getClass), isGuestVm(fate));
+    }
+
+    private List<?> kind(FencingOutcome fencing) {
+        return List.of(fencing.possible(), outcome.isSelfFencing(fencing), fencing.isReset(), fencing.level(),
+                fencing.devices().contains(Fencing.WATCHDOG), whatIf.facts().nodes().find(fencing.node()).map(Node::kind),
+                fencing.attempts().stream().map(each -> each.reason() instanceof FenceFailure.Now now ? now.kind() : each.reason()).toList());
     }
 
     /// An instance that ends with its node is no outage while its clone serves, and neither is a replaced primary.
@@ -94,10 +108,12 @@ record OutcomeTables(WhatIf whatIf, Outcome outcome, ServiceImpact impact, TextO
         boolean hasLevels = outcome.fenced().stream().allMatch(each -> each.attempts().isEmpty() ? each.possible()
                 : each.attempts().stream().allMatch(attempt -> attempt.level().isPresent()));
         TextTable table = new TextTable("NODE", "FENCED BY", hasLevels ? "FAILED LEVELS" : "FAILURES");
-        for (FencingOutcome each : outcome.fenced()) {
+        for (List<FencingOutcome> similar : out.folded(outcome.fenced(), this::kind)) {
+            FencingOutcome each = similar.getFirst();
             String failures = each.attempts().isEmpty() ? each.possible() ? NONE : each.why()
                     : each.attempts().stream().map(OutcomeTables::attempt).collect(Collectors.joining(", "));
             table.row(each.possible() && !outcome.isSelfFencing(each) ? Style.PLAIN : Style.BAD, each.node(), method(each), failures);
+            Folds.others(similar, "node", FencingOutcome::node).ifPresent(table::more);
         }
         table.print(out);
     }
@@ -133,12 +149,17 @@ record OutcomeTables(WhatIf whatIf, Outcome outcome, ServiceImpact impact, TextO
 
     private void timeline() {
         TextTable table = new TextTable("TIME", "EVENT").firstColumnRight();
-        for (TimelineStep step : outcome.timeline()) {
+        List<TimelineStep> steps = outcome.timeline().stream().filter(step -> out.isVerbose() || step.milestone().isPresent()).toList();
+        for (List<TimelineStep> similar : out.folded(steps, step -> List.of(step.kind(), step.ending()))) {
+            TimelineStep step = similar.getFirst();
             String time = Downtime.toSeconds(step.typical()) + " s";
             if (out.isVerbose()) {
                 table.row(time, step.text() + (step.origin().isEmpty() ? "" : " [" + step.origin() + "]"));
             } else {
                 step.milestone().ifPresent(text -> table.row(time, text));
+            }
+            if (similar.size() > 1) {
+                table.row("", "and %d similar events until %d s".formatted(similar.size() - 1, Downtime.toSeconds(similar.getLast().typical())));
             }
         }
         table.print(out);

@@ -24,6 +24,7 @@ import org.quorate.simulate.whatif.reach.MissingMonitor;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
+import org.quorate.text.Ranges;
 
 /// Prints the result of `simulate`: the verdict, the warnings that affect it, and then the details.
 public final class OutcomeText {
@@ -135,10 +136,13 @@ public final class OutcomeText {
     private void warnings(String prefix, Outcome outcome) {
         List<String> unfenced = outcome.fenced().stream().filter(each -> !each.possible()).map(FencingOutcome::node).toList();
         if (!unfenced.isEmpty()) {
-            Caveats.warn(out, prefix + Names.listed(unfenced, NAMED)
+            Caveats.warn(out, prefix + (unfenced.size() > NAMED ? Ranges.of(unfenced) : Names.listed(unfenced))
                     + " cannot be fenced. Recovery is blocked until an administrator confirms the fencing.");
         }
-        outcome.warnings().stream().map(Warning::text).forEach(text -> Caveats.warn(out, prefix + text));
+        for (List<Warning> similar : out.folded(outcome.warnings(), each -> List.of(each.getClass(), each.danger()))) {
+            String others = similar.size() == 1 ? "" : " Use --verbose to list %d similar warnings.".formatted(similar.size() - 1);
+            Caveats.warn(out, prefix + similar.getFirst().text() + others);
+        }
     }
 
     private void quorum(Outcome outcome, String verb) {
@@ -168,7 +172,7 @@ public final class OutcomeText {
                         && !named.contains(death.part().element()))
                 .map(death -> whatIf.words().of(death.part()))).toList();
         if (!names.isEmpty()) {
-            out.field("Down:   ", Names.first(names, out.isVerbose() ? names.size() : 2 * NAMED));
+            out.field("Down:   ", out.isVerbose() || names.size() <= 2 * NAMED ? String.join(", ", names) : Ranges.of(names));
         }
         if (out.isVerbose()) {
             Map<Part, List<String>> byCause = new LinkedHashMap<>();

@@ -1,9 +1,12 @@
 package org.quorate.cli.output;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.quorate.analysis.Node;
+import org.quorate.model.Primitive;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.impact.ActiveMembers;
@@ -11,6 +14,7 @@ import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.FateReason;
 import org.quorate.text.Count;
+import org.quorate.text.Folds;
 import org.quorate.text.Names;
 
 /// Prints where resources run when `simulate` has no event.
@@ -32,6 +36,7 @@ record PlacementText(WhatIf whatIf, Outcome outcome, TextOutput out) {
     void printTables() {
         Map<String, List<String>> byNode = new LinkedHashMap<>();
         Map<String, List<String>> byReason = new LinkedHashMap<>();
+        Map<String, List<Object>> agents = new HashMap<>();
         outcome.partitions().forEach(partition -> partition.nodes().forEach(node -> byNode.put(node, new ArrayList<>())));
         for (Fate fate : outcome.fates()) {
             if (fate.to().isEmpty()) {
@@ -40,15 +45,26 @@ record PlacementText(WhatIf whatIf, Outcome outcome, TextOutput out) {
             } else if (out.isVerbose() || whatIf.isTabulated(fate)) {
                 byNode.computeIfAbsent(fate.to().get(), _ -> new ArrayList<>())
                         .add(fate.instance() + (fate.role().after() ? " (promoted)" : ""));
+                agents.computeIfAbsent(fate.to().get(), _ -> new ArrayList<>()).add(
+                        List.of(whatIf.facts().topology().named(Primitive.class, fate.resource()).map(Primitive::agent), fate.role()));
             }
         }
         TextTable nodes = new TextTable("NODE", out.isVerbose() ? "RESOURCES" : "SERVICES");
-        byNode.forEach((node, names) -> nodes.row(node, names.isEmpty() ? "-" : String.join(", ", names)));
+        for (var similar : out.folded(List.copyOf(byNode.entrySet()), each -> workload(each.getKey(), agents))) {
+            List<String> names = similar.getFirst().getValue();
+            nodes.row(similar.getFirst().getKey(), names.isEmpty() ? "-" : out.names(names));
+            Folds.others(similar, "node", Map.Entry::getKey).ifPresent(nodes::more);
+        }
         out.paragraph();
         nodes.print(out);
         TextTable stopped = new TextTable("STOPPED", "REASON");
-        byReason.forEach((reason, names) -> stopped.row(String.join(", ", names), reason));
+        byReason.forEach((reason, names) -> stopped.row(out.names(names), reason));
         out.paragraph();
         stopped.print(out);
+    }
+
+    /// Each cluster node has its own row.
+    private Object workload(String node, Map<String, List<Object>> agents) {
+        return whatIf.facts().nodes().find(node).filter(Node::isClusterNode).isPresent() ? node : agents.getOrDefault(node, List.of());
     }
 }

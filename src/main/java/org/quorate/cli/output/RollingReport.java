@@ -6,7 +6,6 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.simulate.maintenance.RollingUpdate;
 import org.quorate.simulate.maintenance.RollingUpdate.Step;
@@ -15,6 +14,7 @@ import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.text.Count;
+import org.quorate.text.Folds;
 import org.quorate.text.Names;
 
 /// A rolling update, for people and for programs.
@@ -41,12 +41,15 @@ public final class RollingReport {
         caveats.printWarnings(out);
         TextTable table = new TextTable("STEP", "NODE", "QUORUM", "RESOURCES").firstColumnRight();
         int number = 1;
-        for (Step step : update.steps()) {
+        for (List<Step> similar : update.runs().stream().flatMap(run -> out.folded(run, _ -> true).stream()).toList()) {
+            Step step = similar.getFirst();
             List<String> lines = resources(step, out.isVerbose());
-            table.row(step.isHarmless() ? Style.PLAIN : Style.BAD, Integer.toString(number++),
+            table.row(step.isHarmless() ? Style.PLAIN : Style.BAD, Integer.toString(number),
                     step.node().name() + (step.node().isClusterNode() ? "" : " (remote)"),
                     !step.out().isQuorate() ? "LOST" : step.endsQuorum().isEmpty() ? "kept" : "kept, no spare vote", lines.getFirst());
             lines.stream().skip(1).forEach(line -> table.row("", "", "", line));
+            Folds.others(similar, "step", each -> each.node().name()).ifPresent(table::more);
+            number += similar.size();
         }
         out.paragraph();
         table.print(out);
@@ -73,19 +76,19 @@ public final class RollingReport {
     }
 
     private static List<String> resources(Step step, boolean isVerbose) {
-        List<String> lines = Stream.of(line("Stopped", step.stopped().stream().filter(fate -> fate.turn() != Turn.BLOCKED).toList()),
-                line("Blocked", step.stopped().stream().filter(fate -> fate.turn() == Turn.BLOCKED).toList()), line("Moved", step.moved()),
-                line("Promoted", step.promoted()), line("Moved when the node returns", step.movedBack())).flatMap(Optional::stream)
-                .toList();
+        List<String> lines = Stream.of(
+                line("Stopped", step.stopped().stream().filter(fate -> fate.turn() != Turn.BLOCKED).toList(), isVerbose),
+                line("Blocked", step.stopped().stream().filter(fate -> fate.turn() == Turn.BLOCKED).toList(), isVerbose),
+                line("Moved", step.moved(), isVerbose), line("Promoted", step.promoted(), isVerbose),
+                line("Moved when the node returns", step.movedBack(), isVerbose)).flatMap(Optional::stream).toList();
         return Stream.concat(lines.isEmpty() ? Stream.of("No change") : lines.stream(),
                 Stream.of("While this node is upgraded, %s.".formatted(step.meanwhile()))
                         .filter(_ -> isVerbose || !step.unusable().isEmpty())).toList();
     }
 
-    private static Optional<String> line(String label, List<Fate> fates) {
-        return fates.isEmpty() ? Optional.empty()
-                : Optional.of(
-                        label + ": " + fates.stream().filter(Fate::isListed).map(RollingReport::told).collect(Collectors.joining(", ")));
+    private static Optional<String> line(String label, List<Fate> fates, boolean isVerbose) {
+        List<String> told = fates.stream().filter(Fate::isListed).map(RollingReport::told).toList();
+        return fates.isEmpty() ? Optional.empty() : Optional.of(label + ": " + Names.first(told, isVerbose ? told.size() : Folds.MOST_LISTED));
     }
 
     private static String told(Fate fate) {

@@ -3,6 +3,8 @@ package org.quorate.cli.output;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import org.quorate.text.Folds;
 
 /// Prints text for people. Wraps lines, applies styles, and escapes control characters.
 public final class TextOutput {
@@ -86,5 +88,15 @@ public final class TextOutput {
         }
         lines.add(safe.substring(start));
         return lines;
+    }
+
+    /// Groups similar items, unless the output is verbose.
+    <T> List<List<T>> folded(List<T> items, Function<T, ?> key) {
+        return isVerbose() ? items.stream().map(List::of).toList() : Folds.of(items, key);
+    }
+
+    /// Lists names; many are given as ranges, unless the output is verbose.
+    String names(List<String> names) {
+        return isVerbose() ? String.join(", ", names) : Folds.names(names, ", ");
     }
 }

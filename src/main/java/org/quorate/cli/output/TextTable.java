@@ -1,7 +1,10 @@
 package org.quorate.cli.output;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /// A table with aligned columns. The last column wraps.
@@ -15,6 +18,7 @@ public final class TextTable {
     }
 
     private final List<Row> rows = new ArrayList<>();
+    private final Map<Integer, String> notes = new HashMap<>();
     private boolean isFirstColumnRight;
 
     public TextTable(String... headings) {
@@ -36,11 +40,19 @@ public final class TextTable {
         rows.add(new Row(style, List.of(cells).stream().map(Terminal::line).toList()));
     }
 
+    /// Adds a line across all columns for the rows that are similar to the last one.
+    void more(String others) {
+        notes.put(rows.size() - 1, others);
+    }
+
     /// Prints nothing if the table has no rows.
     public void print(TextOutput out) {
         if (rows.size() > 1) {
             int[] widths = IntStream.range(0, rows.getFirst().cells().size() - 1).map(this::width).toArray();
-            rows.forEach(row -> print(row, widths, out));
+            for (int i = 0; i < rows.size(); i++) {
+                print(rows.get(i), widths, out);
+                Optional.ofNullable(notes.get(i)).ifPresent(others -> out.field("  and ", others));
+            }
         }
     }
 

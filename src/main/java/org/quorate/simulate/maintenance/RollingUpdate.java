@@ -2,14 +2,21 @@ package org.quorate.simulate.maintenance;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAvailability;
+import org.quorate.analysis.LongWork;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.model.Primitive;
@@ -85,29 +92,49 @@ public record RollingUpdate(List<Step> steps, List<String> cautions) {
             return goesOn() && stopped.isEmpty() && unusable.isEmpty();
         }
 
+        private List<?> pattern() {
+            return List.of(node.kind(), out.isQuorate(), out.settled(), endsQuorum, unfenceable, unusable,
+                    Stream.of(moved, promoted, stopped, movedBack).map(fates -> fates.stream().map(Fate::turn).toList()).toList());
+        }
+
         private boolean goesOn() {
             return out.partitions().stream().anyMatch(PartitionOutcome::acts);
         }
     }
 
     public static RollingUpdate of(Facts facts, WhatIf whatIf) {
-        List<Step> steps = new ArrayList<>();
-        ClusterCondition condition = whatIf.running();
+        return without(Set.of(), facts, whatIf);
+    }
+
+    /// Plans the upgrade of all nodes but some.
+    public static RollingUpdate without(Set<String> omitted, Facts facts, WhatIf whatIf) {
         Set<String> aids = facts.topology().all(Primitive.class).filter(each -> each.isFenceDevice() || each.isRemoteConnection())
                 .map(Primitive::name).collect(Collectors.toSet());
-        for (Node.Kind kind : List.of(Node.Kind.CLUSTER, Node.Kind.REMOTE)) {
-            List<Node> left = new ArrayList<>(facts.nodes().of(kind).toList());
-            while (!left.isEmpty()) {
-                ClusterCondition now = condition;
-                Node next = left.stream().min(Comparator.<Node>comparingLong(node -> load(node, now, aids))
-                        .thenComparingLong(node -> load(node, now, Set.of()))).orElseThrow();
-                left.remove(next);
-                Step step = step(facts, whatIf, next, condition);
-                steps.add(step);
-                condition = step.back().after();
-            }
-        }
+        List<Node> left = Stream.of(Node.Kind.CLUSTER, Node.Kind.REMOTE).flatMap(facts.nodes()::of)
+                .filter(node -> !omitted.contains(node.name())).collect(Collectors.toCollection(ArrayList::new));
+        AtomicReference<ClusterCondition> condition = new AtomicReference<>(whatIf.running());
+        List<Step> steps = LongWork.map("planning the rolling upgrade", List.copyOf(left), _ -> {
+            ClusterCondition now = Objects.requireNonNull(condition.get());
+            Node next = Collections.min(left, Comparator.comparing((Node node) -> !node.isClusterNode())
+                    .thenComparing(byLoad(now, aids)).thenComparing(byLoad(now, Set.of())));
+            left.remove(next);
+            Step step = step(facts, whatIf, next, now);
+            condition.set(step.back().after());
+            return step;
+        });
         return new RollingUpdate(steps, cautions(facts));
+    }
+
+    /// Groups consecutive steps of remote nodes that differ only in names.
+    public List<List<Step>> runs() {
+        List<List<Step>> runs = new ArrayList<>();
+        for (Step step : steps) {
+            if (runs.isEmpty() || step.node().isClusterNode() || !runs.getLast().getFirst().pattern().equals(step.pattern())) {
+                runs.add(new ArrayList<>());
+            }
+            runs.getLast().add(step);
+        }
+        return runs;
     }
 
     private static List<String> cautions(Facts facts) {
@@ -120,9 +147,10 @@ public record RollingUpdate(List<Step> steps, List<String> cautions) {
     }
 
     /// @param uncounted what moves without anybody feeling it
-    private static long load(Node node, ClusterCondition condition, Set<String> uncounted) {
-        return condition.placement().entrySet().stream()
-                .filter(each -> each.getValue().equals(node.name()) && !uncounted.contains(each.getKey())).count();
+    private static Comparator<Node> byLoad(ClusterCondition condition, Set<String> uncounted) {
+        Map<String, Long> loads = condition.placement().entrySet().stream().filter(each -> !uncounted.contains(each.getKey()))
+                .collect(Collectors.groupingBy(Map.Entry::getValue, Collectors.counting()));
+        return Comparator.comparingLong(node -> loads.getOrDefault(node.name(), 0L));
     }
 
     /// Whether everything goes on all the time.
@@ -144,9 +172,10 @@ public record RollingUpdate(List<Step> steps, List<String> cautions) {
         Set<String> devices = facts.topology().fenceDevices().map(Primitive::name).collect(Collectors.toSet());
         List<String> endsQuorum = new ArrayList<>();
         List<String> unfenceable = new ArrayList<>();
+        Predicate<Node> isSafe = safeRemotes(facts, whatIf, out.after());
         for (Node other : facts.nodes().all()) {
             OptionalInt number = facts.faultTree().number(Part.of(other.element()));
-            if (!other.equals(node) && other.kind() != Node.Kind.GUEST && number.isPresent()) {
+            if (!other.equals(node) && other.kind() != Node.Kind.GUEST && number.isPresent() && !isSafe.test(other)) {
                 BitSet failed = new BitSet();
                 failed.set(number.getAsInt());
                 FencingPlan plan = whatIf.plan(out.after(), facts.faultTree().outage(failed));
@@ -165,6 +194,18 @@ public record RollingUpdate(List<Step> steps, List<String> cautions) {
         return new Step(node, out, back, changed(out, devices), out.fates(Turn.PROMOTED).toList(),
                 stopped(whatIf, node, before, out).filter(fate -> !devices.contains(fate.resource())).toList(),
                 changed(back, devices), endsQuorum, unfenceable, unusable);
+    }
+
+    /// A remote node has no vote. If it can be fenced and no other fencing is pending, its failure needs no simulation.
+    private static Predicate<Node> safeRemotes(Facts facts, WhatIf whatIf, ClusterCondition condition) {
+        FencingPlan plan = whatIf.plan(condition, facts.faultTree().outage(List.of()));
+        if (plan.winner().isEmpty() || !plan.duties().isEmpty() || !plan.membership().votes().get(plan.winner().getAsInt()).quorate()) {
+            return _ -> false;
+        }
+        List<Node> executors = whatIf.fencingStage().nodes(plan.membership().partitions().get(plan.winner().getAsInt()));
+        FenceAvailability fencing = facts.fenceAvailability().withPlacement(condition.placement());
+        return node -> node.kind() == Node.Kind.REMOTE
+                && fencing.outlook(node, executors, facts.faultTree().outage(List.of(Part.of(node.element())))).possible();
     }
 
     /// A shutdown is planned as if the node were gone. What cannot stop on it shows in a standby, which has the same stops.

@@ -63,6 +63,14 @@ public final class EquivalentFailures {
         return List.copyOf(classes.values());
     }
 
+    Symmetry symmetry() {
+        return symmetry;
+    }
+
+    TieBreaks ties() {
+        return ties;
+    }
+
     Footprint footprint(Situation situation) {
         return new Footprint(symmetry, situation);
     }

@@ -81,7 +81,7 @@ final class TieBreaks {
     }
 
     /// Whether a resource runs on each of its eligible nodes, so that the scheduler has no choice.
-    private boolean runsEverywhere(String name) {
+    boolean runsEverywhere(String name) {
         if (facts.resources().find(name).map(facts.resources()::outermost).orElse(null) instanceof Clone clone) {
             return !clone.isPromotable() && clone.meta("clone-max").isEmpty();
         }

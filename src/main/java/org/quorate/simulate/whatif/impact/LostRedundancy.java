@@ -2,7 +2,9 @@ package org.quorate.simulate.whatif.impact;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -175,12 +177,35 @@ final class LostRedundancy {
                 each.getValue().size() == members.size() ? "" : " on " + Names.listed(each.getValue(), NAMED))).toList();
     }
 
-    private Optional<String> clones() {
-        Set<String> running = outcome.fates().stream().filter(fate -> fate.to().isPresent()).map(this::owner).collect(Collectors.toSet());
-        List<String> names = outcome.fates().stream().filter(fate -> fate.from().isPresent() && fate.to().isEmpty())
-                .map(this::owner).filter(running::contains).distinct().toList();
-        return names.isEmpty() ? Optional.empty()
-                : Optional.of("%s %s with fewer instances.".formatted(Names.listed(names, NAMED), Count.form(names.size(), "runs", "run")));
+    private List<String> clones() {
+        Map<String, List<Fate>> byOwner = outcome.fates().stream().filter(this::representsInstance)
+                .collect(Collectors.groupingBy(this::owner, LinkedHashMap::new, Collectors.toList()));
+        Map<String, Set<String>> byCount = new LinkedHashMap<>();
+        byOwner.forEach((owner, fates) -> {
+            long ran = fates.stream().filter(fate -> fate.from().isPresent()).count();
+            long run = fates.stream().filter(fate -> fate.to().isPresent()).count();
+            if (run > 0 && run < ran) {
+                String count = String.format(Locale.ROOT, "%,d of %,d %s running", run, ran, Count.form(run, "keeps", "keep"));
+                byCount.computeIfAbsent(count, _ -> new LinkedHashSet<>()).add(label(owner));
+            }
+        });
+        return byCount.entrySet().stream().map(each -> Names.listed(List.copyOf(each.getValue()), NAMED) + ": " + each.getKey() + ".").toList();
+    }
+
+    /// A bundle replica is counted by its primitive, or else by its container.
+    private boolean representsInstance(Fate fate) {
+        return before.running().problem().replicaOf(fate.instance()).map(replica -> facts.resources().exists(fate.resource())
+                || (replica.container().equals(fate.instance()) && primitives(replica.bundle()) == 0)).orElse(true);
+    }
+
+    /// The members of a cloned group can have different counts, so they keep their own names.
+    private String label(String owner) {
+        return facts.resources().find(owner).map(each -> facts.resources().outermost(each).name())
+                .filter(parent -> primitives(parent) == 1).orElse(owner);
+    }
+
+    private long primitives(String resource) {
+        return facts.resources().find(resource).stream().flatMap(facts.resources()::primitives).count();
     }
 
     private String owner(Fate fate) {

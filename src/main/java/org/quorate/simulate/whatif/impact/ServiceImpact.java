@@ -45,12 +45,18 @@ public final class ServiceImpact {
     private final Facts facts;
     private final Outcome outcome;
     private final List<ServiceResult> results;
+    private final boolean stopsServices;
+    private final List<ServiceResult> down;
+    private final Optional<Downtime> longest;
 
     private ServiceImpact(WhatIf whatIf, Outcome outcome) {
         this.whatIf = whatIf;
         this.outcome = outcome;
         facts = whatIf.facts();
         results = ImpactStage.after(whatIf, outcome);
+        stopsServices = results.stream().anyMatch(each -> each.isDown() && each.unit().isService());
+        down = results.stream().filter(each -> each.isDown() && each.unit().isService() == stopsServices).toList();
+        longest = services(State.INTERRUPTED).stream().flatMap(entry -> entry.downtime().stream()).reduce(Downtime::max);
     }
 
     public static ServiceImpact of(WhatIf whatIf, Outcome outcome) {
@@ -59,8 +65,7 @@ public final class ServiceImpact {
 
     /// Returns the services that are down in the end, or else the other resources that are.
     public List<ServiceResult> down() {
-        boolean stopsServices = stopsServices();
-        return results.stream().filter(each -> each.isDown() && each.unit().isService() == stopsServices).toList();
+        return down;
     }
 
     public List<ServiceResult> results() {
@@ -68,7 +73,7 @@ public final class ServiceImpact {
     }
 
     public boolean stopsServices() {
-        return results.stream().anyMatch(each -> each.isDown() && each.unit().isService());
+        return stopsServices;
     }
 
     public List<ServiceResult> services(State state) {
@@ -78,7 +83,7 @@ public final class ServiceImpact {
 
     /// Returns the longest typical downtime and the longest worst case; empty if no service is interrupted.
     public Optional<Downtime> longest() {
-        return services(State.INTERRUPTED).stream().flatMap(entry -> entry.downtime().stream()).reduce(Downtime::max);
+        return longest;
     }
 
     /// Returns the resources that count as running, but wait for cluster storage or a replica.

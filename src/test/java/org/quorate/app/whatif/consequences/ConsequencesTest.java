@@ -92,7 +92,7 @@ class ConsequencesTest {
         assertThat(outcomes.getLast().lost()).as("JSON lists every part").hasSize(4);
         assertThat(all(rows, Row.Instance.class)).filteredOn(row -> row.sign() == Sign.LOST).extracting(Row.Instance::name)
                 .containsExactly(replica);
-        assertThat(verdict(rows, "no service is interrupted").lines()).contains("b-http runs with fewer instances.");
+        assertThat(verdict(rows, "no service is interrupted").lines()).contains("b-http: 2 of 3 keep running.");
         assertThat(outcomes.getLast().timeline()).filteredOn(step -> step.text().contains("b-http")).hasSize(2)
                 .allSatisfy(step -> assertThat(step.text()).contains(replica).doesNotContain("b-http-"));
     }
