@@ -33,6 +33,7 @@ import org.quorate.simulate.whatif.ScenarioRun;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.UnclearEventException;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.reach.Unavailable;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
 import org.quorate.simulate.whatif.timeline.TimelineStep.Ending;
@@ -275,10 +276,20 @@ public final class AcceptanceTests {
             Map<String, String> before = placement;
             List<Event> earlier = stages.stream().flatMap(stage -> stage.events().stream()).toList();
             stages.add(new Stage(outcome.events(),
-                    outcome.events().stream().flatMap(event -> deeds.of(event, earlier, before).stream()).toList(), lines(outcome)));
+                    outcome.events().stream().flatMap(event -> deeds.of(event, earlier, before).stream()).toList(), 
+                    Stream.concat(lines(outcome).stream(), unavailable(outcome)).toList()));
             placement = outcome.after().placement();
         }
         return new AcceptanceTest(trial.title(), stages, "");
+    }
+
+    /// The cluster status does not show these outages.
+    private static Stream<Line> unavailable(Outcome outcome) {
+        return outcome.unavailable().stream().map(Unavailable::kind).distinct().map(kind -> {
+            List<String> names =
+                    outcome.unavailable().stream().filter(each -> each.kind() == kind).map(Unavailable::resource).distinct().toList();
+            return new Line("%s %s.".formatted(Ranges.of(names), kind.text(names.size())), 0, 0);
+        });
     }
 
     private List<Line> lines(Outcome outcome) {

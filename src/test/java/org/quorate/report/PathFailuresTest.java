@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.analysis.CabledDesigns;
+import org.quorate.model.Design;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
 
@@ -17,6 +18,13 @@ class PathFailuresTest {
         assertThat(events("gateway")).contains("unreachable:192.0.2.254@n1");
         assertThat(events("mounted-twice")).anyMatch(event -> event.endsWith("/port3"));
         assertThat(events("san-one-switch")).noneMatch(event -> event.contains("/port"));
+    }
+
+    @Test
+    void aTestExpectsAnOutageThatTheStatusHides() {
+        Design design = CabledDesigns.design("client-switch", "\ncluster:", "\nscenarios: [{scenario: cut, steps: [[sw-public]]}]\ncluster:");
+        assertThat(AcceptanceTests.of(Review.of(design, "", Optional.empty(), new Checker(Rules.standard()))).toString())
+                .contains("run, but are unreachable");
     }
 
     private static List<String> events(String design) {

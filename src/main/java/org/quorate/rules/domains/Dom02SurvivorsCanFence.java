@@ -94,6 +94,9 @@ final class Dom02SurvivorsCanFence implements Rule {
                         .formatted(domain, Ranges.ifMany(stuck.stream().map(Node::name).toList())),
                 Stream.concat(Stream.of(domain.element()), stuck.stream().map(Node::element)).toList())
                 .because("Every fencing method fails too, so the cluster does not recover the resources that ran there.");
+        List<String> attempts = plan(facts, outage).duties().stream().filter(duty -> duty.target().equals(stuck.getFirst()))
+                .flatMap(duty -> duty.outlook().failed().stream()).map(FenceAvailability.Attempt::text).distinct().toList();
+        problem = problem.because("Fencing of %s fails (%s).".formatted(stuck.getFirst().name(), String.join("; ", attempts)));
         for (Edit edit : Precautions.forFencing(facts, outage, all, changed -> stuck(changed, domain).isEmpty())) {
             problem = problem.choice(edit);
         }
@@ -106,11 +109,15 @@ final class Dom02SurvivorsCanFence implements Rule {
         if (!needsPrediction(facts, outage)) {
             return List.of();
         }
-        WhatIf whatIf = facts.keep(WhatIf.class, "", () -> WhatIf.of(facts));
-        FencingPlan plan = whatIf.plan(whatIf.running(), outage);
+        FencingPlan plan = plan(facts, outage);
         return plan.duties().stream().filter(duty -> plan.isQuorate() && duty.isLost() && !duty.outlook().possible())
                 .map(FencingPlan.Duty::target).filter(facts.fenceAvailability()::canFence)
                 .filter(node -> !isAlwaysApart(facts, node)).toList();
+    }
+
+    private static FencingPlan plan(Facts facts, Outage outage) {
+        WhatIf whatIf = facts.keep(WhatIf.class, "", () -> WhatIf.of(facts));
+        return whatIf.plan(whatIf.running(), outage);
     }
 
     /// NET-22 reports a cluster node that is cut off without any failure.

@@ -1,11 +1,13 @@
 package org.quorate.rules.domains;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.rules.ExpectedFix.changing;
 import static org.quorate.rules.ExpectedProblem.on;
 
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.analysis.CabledDesigns;
 import org.quorate.model.Network;
 import org.quorate.model.Switch;
 import org.quorate.rules.ExpectedFix;
@@ -55,5 +57,10 @@ class Dom02SurvivorsCanFenceTest {
         RuleVerdict.of(rule, two).everyFixRemoves();
         ExpectedFix both = changing("host1", "host2").writing("ffsplit", "stonith-watchdog-timeout").asChoice();
         RuleVerdict.of(rule, two).offers(both, both);
+    }
+
+    @Test
+    void theHiddenDependencyIsNamed() {
+        assertThat(RuleVerdict.of("DOM-02", CabledDesigns.design("vcenter-by-address")).first().because()).anyMatch(each -> each.contains("fence-vc"));
     }
 }
