@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -170,10 +169,10 @@ public final class FaultTree {
         return found.stream().mapToObj(parts::get).toList();
     }
 
-    /// What took a part along: of several things that had to fail for that, the last. Empty when it failed by itself, or works.
+    /// Returns for each part the number of the last failure that it needed to fail; -1 if it failed by itself, or works.
     ///
     /// @param failed one after the other
-    Optional<Part> cause(Part part, List<Part> failed) {
+    int[] causes(List<Part> failed) {
         int[] causes = new int[parts.size()];
         Arrays.fill(causes, -1);
         BitSet dead = new BitSet();
@@ -195,7 +194,7 @@ public final class FaultTree {
                 }
             }
         }
-        return number(part).stream().filter(number -> causes[number] >= 0).mapToObj(number -> parts.get(causes[number])).findFirst();
+        return causes;
     }
 
     private BitSet spread(BitSet from) {

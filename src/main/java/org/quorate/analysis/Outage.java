@@ -27,6 +27,7 @@ public final class Outage {
     private final Set<Unreachable> unreachable;
     private final Map<Part, Route> cutOff;
     private final @Nullable IntConsumer recorder;
+    private final Lazy<int[]> causes;
 
     /// @param order what failed by itself, one after the other
     /// @param cutOff the parts that are down because a route is cut
@@ -43,6 +44,7 @@ public final class Outage {
         this.failed = failed;
         this.dead = dead;
         this.order = order;
+        causes = new Lazy<>(() -> tree.causes(Stream.concat(order.stream(), cutOff.keySet().stream()).toList()));
     }
 
     /// Whether an element still works; one that the design does not have does.
@@ -93,7 +95,9 @@ public final class Outage {
         if (cutOff.containsKey(part)) {
             return cutOff.get(part).state(this).cutBy().stream().filter(each -> !works(each) && !cutOff.containsKey(each)).findFirst();
         }
-        Optional<Part> cause = tree.cause(part, Stream.concat(order.stream(), cutOff.keySet().stream()).toList());
+        OptionalInt number = tree.number(part);
+        int found = number.isPresent() ? causes.get()[number.getAsInt()] : -1;
+        Optional<Part> cause = found < 0 ? Optional.empty() : Optional.of(tree.parts().get(found));
         return cause.isEmpty() || cause.get().canFail() ? cause : cause(cause.get());
     }
 

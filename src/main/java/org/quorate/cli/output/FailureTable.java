@@ -16,6 +16,7 @@ import org.quorate.simulate.whatif.event.EventWords;
 import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
+import org.quorate.text.Ranges;
 
 /// Prints the harmful single failures of a sweep, the worst first. Failures with the same impact share a row.
 ///
@@ -45,12 +46,23 @@ record FailureTable(Facts facts, EventWords words, Set<String> services, TextOut
                 row(table, alike.getFirst());
                 table.row("%d similar failures".formatted(alike.stream().skip(1).mapToInt(List::size).sum()),
                         quorum(alike.getFirst().getFirst()),
-                        Count.of(alike.getFirst().getFirst().down().size(), "resource") + " each. Use --verbose to list them.");
+                        counts(alike.getFirst().getFirst()) + " each. Use --verbose to list them.");
             } else {
                 alike.forEach(row -> row(table, row));
             }
         }
         table.print(out);
+    }
+
+    private static String counts(Failure failure) {
+        List<String> counts = new ArrayList<>();
+        if (!failure.down().isEmpty() || failure.unfenceable().isEmpty()) {
+            counts.add(Count.of(failure.down().size(), "resource"));
+        }
+        if (!failure.unfenceable().isEmpty()) {
+            counts.add(Count.of(failure.unfenceable().size(), "unfenced node"));
+        }
+        return Names.listed(counts);
     }
 
     private static <T> Collection<List<T>> grouped(Collection<T> all, Function<T, Object> key) {
@@ -65,8 +77,13 @@ record FailureTable(Facts facts, EventWords words, Set<String> services, TextOut
     private void row(TextTable table, List<Failure> same) {
         Failure first = same.getFirst();
         String unfenced = first.unfenceable().isEmpty() ? "" : " (%s cannot be fenced)".formatted(listed(first.unfenceable()));
-        table.row(same.stream().map(failure -> words.of(failure.failed().getFirst())).collect(Collectors.joining(" or ")), quorum(first),
-                down(first) + unfenced);
+        table.row(alternatives(same), quorum(first), down(first) + unfenced);
+    }
+
+    private String alternatives(List<Failure> same) {
+        int shown = out.isVerbose() || same.size() <= NAMED ? same.size() : MOST_ALIKE;
+        return same.stream().limit(shown).map(failure -> words.of(failure.failed().getFirst())).collect(Collectors.joining(" or "))
+                + (shown < same.size() ? " or %d others".formatted(same.size() - shown) : "");
     }
 
     private String down(Failure failure) {
@@ -87,9 +104,9 @@ record FailureTable(Facts facts, EventWords words, Set<String> services, TextOut
         for (Services.Kind kind : List.of(Services.Kind.GUEST_VM, Services.Kind.SERVICE)) {
             List<String> all = Services.of(facts).units().stream().filter(unit -> unit.kind() == kind).map(Services.Unit::name)
                     .filter(services::contains).toList();
-            if (all.size() >= LEAST_FOR_ALL && lost.containsAll(all)) {
+            if (all.size() >= LEAST_FOR_ALL && Set.copyOf(lost).containsAll(all)) {
                 parts.add("all %d %s".formatted(all.size(), kind == Services.Kind.GUEST_VM ? "VMs" : "services"));
-                rest.removeAll(all);
+                rest.removeAll(Set.copyOf(all));
             }
         }
         if (!rest.isEmpty()) {
@@ -99,6 +116,6 @@ record FailureTable(Facts facts, EventWords words, Set<String> services, TextOut
     }
 
     private String listed(List<String> names) {
-        return Names.first(names, out.isVerbose() ? names.size() : NAMED);
+        return out.isVerbose() || names.size() <= NAMED ? String.join(", ", names) : Ranges.of(names);
     }
 }

@@ -2,9 +2,13 @@ package org.quorate.simulate.schedule;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// Keeps the numbers of clone instances. When nodes are gone, a scheduler counts the instances of an anonymous clone anew, node after node;
 /// they are the same ones all the same, so an instance keeps the number that it had on its node.
@@ -35,41 +39,36 @@ public final class CloneNumbers {
     }
 
     private void match(List<String> instances, Map<String, Placed> places) {
-        List<String> open = new ArrayList<>(instances);
-        List<String> free = new ArrayList<>(instances);
-        for (String instance : instances) {
-            List<String> now = places.get(instance).before();
-            take(instance, open, free, name -> name.equals(instance) && now.contains(before.getOrDefault(name, "")));
-        }
-        for (String instance : List.copyOf(open)) {
-            List<String> now = places.get(instance).before();
-            take(instance, open, free, name -> now.contains(before.getOrDefault(name, "")));
+        SequencedSet<String> free = new LinkedHashSet<>(instances);
+        free.removeIf(instance -> places.get(instance).before().contains(before.getOrDefault(instance, "")));
+        List<String> open = List.copyOf(free);
+        Map<String, List<Integer>> byNode = IntStream.range(0, open.size()).boxed()
+                .collect(Collectors.groupingBy(position -> before.getOrDefault(open.get(position), "")));
+        for (String instance : open) {
+            places.get(instance).before().stream().flatMap(node -> byNode.getOrDefault(node, List.of()).stream()).sorted().map(open::get)
+                    .filter(free::contains).findFirst().ifPresent(name -> take(instance, name, free));
         }
         // what runs now takes the place of one that is gone, under its own number if it can
+        SequencedSet<String> gone = free.stream().filter(before::containsKey).collect(Collectors.toCollection(LinkedHashSet::new));
         for (boolean runs : new boolean[] {true, false}) {
-            for (String instance : List.copyOf(open)) {
-                if (places.get(instance).runs() == runs) {
-                    take(instance, open, free, name -> name.equals(instance) && before.containsKey(name));
-                    take(instance, open, free, before::containsKey);
-                    take(instance, open, free, instance::equals);
-                    take(instance, open, free, _ -> true);
+            for (String instance : open) {
+                if (!names.containsKey(instance) && places.get(instance).runs() == runs) {
+                    SequencedSet<String> choices = gone.isEmpty() ? free : gone;
+                    String name = choices.contains(instance) ? instance : choices.getFirst();
+                    take(instance, name, free);
+                    gone.remove(name);
                 }
             }
         }
     }
 
-    private void take(String instance, List<String> open, List<String> free, Predicate<String> fits) {
-        if (open.contains(instance)) {
-            free.stream().filter(fits).findFirst().ifPresent(name -> {
-                names.put(instance, name);
-                open.remove(instance);
-                free.remove(name);
-            });
-        }
+    private void take(String instance, String name, Set<String> free) {
+        names.put(instance, name);
+        free.remove(name);
     }
 
     private static boolean isNumbered(String instance) {
-        return instance.contains(":") && instance.matches(".+:\\d+");
+        return !Assignment.resource(instance).equals(instance);
     }
 
     private static String resource(String instance) {

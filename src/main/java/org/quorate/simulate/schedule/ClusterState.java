@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.quorate.analysis.Lazy;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Numbers;
 
@@ -27,6 +28,7 @@ public final class ClusterState {
     private final Set<String> granted;
     private final Set<String> standbyTickets;
     private final boolean hasRun;
+    private final Lazy<List<SchedulerNode>> withFailures = new Lazy<>(this::findFailures);
     private final Set<String> beyondFencing;
     /// nothing more follows from nodes and activities
     private final boolean isComplete;
@@ -272,11 +274,10 @@ public final class ClusterState {
     /// @param places what runs where
     public Set<String> startedInVain(Map<String, String> places, Predicate<String> inService) {
         Set<String> found = new LinkedHashSet<>();
-        for (SchedulerNode node : problem.nodes) {
+        for (SchedulerNode node : nodesWithFailures()) {
             Map<String, String> attributes = node(node.index()).attributes();
             String name = node.name();
-            if (attributes.isEmpty() || attributes.keySet().stream().noneMatch(attribute -> attribute.startsWith("fail-count-"))
-                    || !inService.test(name)) {
+            if (!inService.test(name)) {
                 continue;
             }
             problem.items.stream().filter(item -> item.isPrimitive() && attributes.containsKey("fail-count-" + (item.unique ? item.id : item.base) + "#start_0"))
@@ -421,7 +422,8 @@ public final class ClusterState {
     /// Whether an instance of a resource's clone or bundle, whatever its number, is promoted on a node.
     public boolean isPromoted(String instance, String node) {
         Optional<SchedulerNode> found = problem.node(node);
-        return found.isPresent() && problem.item(instance).filter(item -> item.top().promotable).stream()
+        Optional<Item> promotable = problem.item(instance).filter(item -> item.top().promotable);
+        return found.isPresent() && promotable.isPresent() && promotable.stream()
                 .flatMap(item -> problem.instances(item.base).stream()).flatMap(other -> problem.item(other).stream()).map(this::activity)
                 .anyMatch(activity -> activity.role() == Role.PROMOTED && activity.nodes().contains(found.get().index()));
     }
@@ -443,5 +445,15 @@ public final class ClusterState {
 
     boolean isStandby(String ticket) {
         return standbyTickets.contains(ticket);
+    }
+
+    /// Returns the nodes that have a fail count.
+    List<SchedulerNode> nodesWithFailures() {
+        return withFailures.get();
+    }
+
+    private List<SchedulerNode> findFailures() {
+        return problem.nodes.stream().filter(node -> !node(node.index()).attributes().isEmpty()
+                && node(node.index()).attributes().keySet().stream().anyMatch(name -> name.startsWith("fail-count-"))).toList();
     }
 }

@@ -2,6 +2,7 @@ package org.quorate.simulate.schedule;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,8 @@ final class Consequences {
     private final SchedulingProblem problem;
     private final NodeState[] nodes;
     private final Activity[] activities;
+    /// The items that ran on each node at first. It is filled when a node is down or has failed.
+    private final Map<Integer, List<Integer>> itemsByNode = new HashMap<>();
 
     Consequences(SchedulingProblem problem, List<NodeState> nodes, List<Activity> activities) {
         this.problem = problem;
@@ -51,11 +54,18 @@ final class Consequences {
     }
 
     private void forget(int node) {
-        for (int i = 0; i < activities.length; i++) {
-            if (activities[i].nodes().contains(node)) {
-                activities[i] = Activity.NONE;
+        itemsOn(node).forEach(item -> activities[item] = Activity.NONE);
+    }
+
+    private List<Integer> itemsOn(int node) {
+        if (itemsByNode.isEmpty()) {
+            for (int item = 0; item < activities.length; item++) {
+                for (Integer each : activities[item].nodes()) {
+                    itemsByNode.computeIfAbsent(each, _ -> new ArrayList<>()).add(item);
+                }
             }
         }
+        return itemsByNode.getOrDefault(node, List.of()).stream().filter(item -> activities[item].nodes().contains(node)).toList();
     }
 
     private void remote(SchedulerNode node) {
@@ -76,7 +86,7 @@ final class Consequences {
         boolean hostLost = guest && !host.online() && host.unclean();
         boolean containerFailed = guest && container.marks().contains(Activity.Mark.FAILED);
         boolean failed = containerFailed || hostLost || connection.marks().contains(Activity.Mark.FAILED);
-        boolean inside = failed && runsSomething(node.index());
+        boolean inside = failed && !itemsOn(node.index()).isEmpty();
         boolean standby = before.known() ? before.standby() : isOn(node, "standby");
         boolean maintenance = (before.known() ? before.maintenance() : isOn(node, "maintenance")) || !item.managed || host.maintenance();
         boolean fence = inside && !guest && problem.options.fencing();
@@ -88,21 +98,8 @@ final class Consequences {
         }
     }
 
-    private boolean runsSomething(int node) {
-        for (Activity activity : activities) {
-            if (activity.nodes().contains(node)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     private void failInside(int node) {
-        for (int i = 0; i < activities.length; i++) {
-            if (activities[i].nodes().contains(node)) {
-                activities[i] = failed(activities[i]);
-            }
-        }
+        itemsOn(node).forEach(item -> activities[item] = failed(activities[item]));
     }
 
     private static Activity failed(Activity activity) {
@@ -146,7 +143,8 @@ final class Consequences {
 
     private int place(Item instance) {
         if (instance.isPrimitive()) {
-            return activities[instance.index].nodes().stream().findFirst().orElse(-1);
+            List<Integer> running = activities[instance.index].nodes();
+            return running.isEmpty() ? -1 : running.getFirst();
         }
         return instance.children.stream().mapToInt(this::place).filter(node -> node >= 0).findFirst().orElse(-1);
     }

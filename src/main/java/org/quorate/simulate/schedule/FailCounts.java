@@ -2,7 +2,6 @@ package org.quorate.simulate.schedule;
 
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /// How often a resource has failed on a node, and whether that was too often.
 ///
@@ -21,7 +20,7 @@ final class FailCounts {
     }
 
     static boolean reachedAnywhere(Work work, Rsc rsc) {
-        return IntStream.range(0, work.nodes).anyMatch(node -> reached(work, rsc, node));
+        return work.state.nodesWithFailures().stream().anyMatch(node -> reached(work, rsc, node.index()));
     }
 
     private static int count(Work work, Item item, int node, boolean withFillers) {

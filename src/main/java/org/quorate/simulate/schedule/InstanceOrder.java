@@ -61,7 +61,7 @@ final class InstanceOrder implements Comparator<Rsc> {
     }
 
     private static boolean failed(Rsc rsc) {
-        return rsc.failed || rsc.children.stream().anyMatch(InstanceOrder::failed);
+        return rsc.failed || (!rsc.children.isEmpty() && rsc.children.stream().anyMatch(InstanceOrder::failed));
     }
 
     private int colocated(Rsc instance, int node) {

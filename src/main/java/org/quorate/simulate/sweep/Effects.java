@@ -56,7 +56,9 @@ final class Effects {
     private record Loss(Footprint footprint, BitSet services) {
     }
 
-    private record Prediction(Loss loss, Map<String, String> unavailable, RecoveryTimes times) {
+    /// @param unplaced the services that the scheduler does not run
+    /// @param loss     also those that hang, or whose stop fails
+    private record Prediction(Loss unplaced, Loss loss, Map<String, String> unavailable, RecoveryTimes times) {
     }
 
     private final Facts facts;
@@ -142,7 +144,13 @@ final class Effects {
         Lazy<Prediction> prediction = new Lazy<>(() -> predict(plan, outcome));
         boolean mayHang = plan.warnings().stream().anyMatch(each -> each instanceof Warning.StorageWaits || each instanceof Warning.LocksAwaitFencing);
         boolean usesOutcome = needsOutcome || mayHang || equivalents.mayCutPaths(plan);
-        BitSet lost = usesOutcome ? transfer(prediction.get().loss(), plan.situation()) : lost(plan.situation());
+        boolean isTimed = detail == Detail.TIMES && failed.cardinality() == 1;
+        BitSet lost;
+        if (usesOutcome || isTimed) {
+            lost = transfer(usesOutcome ? prediction.get().loss() : prediction.get().unplaced(), plan.situation());
+        } else {
+            lost = lost(plan.situation());
+        }
         BitSet endangered = new BitSet();
         Map<String, Integer> spare = Map.of();
         if (detail != Detail.SERVICES && plan.isQuorate()) {
@@ -152,7 +160,6 @@ final class Effects {
             spare = capacity.of(nodes, lost, () -> usesOutcome ? outcome.get().decision().assignment() : whatIf.place(start, plan.situation()));
         }
         List<String> stuck = plan.duties().stream().filter(duty -> !duty.isPossible()).map(duty -> duty.target().name()).toList();
-        boolean isTimed = detail == Detail.TIMES && failed.cardinality() == 1;
         return new Effect(plan.isQuorate(), endangered, stuck, lost, usesOutcome ? prediction.get().unavailable() : Map.of(), spare,
                 isTimed ? Optional.of(prediction.get().times()) : Optional.empty());
     }
@@ -168,8 +175,9 @@ final class Effects {
         ServiceImpact impact = ServiceImpact.of(whatIf, outcome);
         Map<String, String> unavailable = new LinkedHashMap<>();
         impact.results().forEach(result -> result.cause().ifPresent(cause -> unavailable.put(result.name(), cause.reason())));
-        return new Prediction(new Loss(equivalents.footprint(plan.situation()), lost(impact.results())), unavailable,
-                RecoveryTimes.of(outcome, impact));
+        Footprint footprint = equivalents.footprint(plan.situation());
+        return new Prediction(new Loss(footprint, lost(outcome.decision().assignment(), plan.situation().silent())),
+                new Loss(footprint, lost(impact.results())), unavailable, RecoveryTimes.of(outcome, impact));
     }
 
     private BitSet lost(Situation situation) {

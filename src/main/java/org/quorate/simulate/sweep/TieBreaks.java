@@ -59,8 +59,8 @@ final class TieBreaks {
 
     /// Whether the resources of a cell recover within it, and compete with no other resource.
     boolean isSelfContained(Symmetry.Cell cell) {
-        return cell.members().stream().flatMap(name -> facts.topology().named(Primitive.class, name).stream())
-                .allMatch(each -> !competes(each) && recoversWithin(each, cell));
+        return cell.members().stream().flatMap(name -> facts.resources().find(name).stream())
+                .allMatch(each -> !(each instanceof Primitive primitive) || (!competes(primitive) && recoversWithin(primitive, cell)));
     }
 
     private boolean competes(Primitive primitive) {

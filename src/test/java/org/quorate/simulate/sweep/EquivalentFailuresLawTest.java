@@ -46,6 +46,9 @@ class EquivalentFailuresLawTest {
         for (List<Part> alike : EquivalentFailures.of(whatIf).classes(Candidates.of(facts, false))) {
             assertThat(alike.stream().map(part -> compare(whatIf, effects, List.of(part))).distinct()).as("%s", alike).hasSize(1);
         }
+        FailureTrials untimed = new FailureTrials(facts, whatIf);
+        assertThat(Sweep.timed(facts, whatIf, false).run(1, (_, _) -> {}, () -> false).failures())
+                .allSatisfy(each -> assertThat(untimed.failure(each.failed()).down()).isEqualTo(each.down()));
         List<Part> machines = new ArrayList<>(facts.topology().all(Machine.class).map(each -> Part.of(each.id())).toList());
         Random random = new Random(seed);
         for (int i = 0; i < PAIRS; i++) {

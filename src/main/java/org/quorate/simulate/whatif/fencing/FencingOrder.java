@@ -57,7 +57,7 @@ public final class FencingOrder {
     ///
     /// @param known the nodes that were lost before this moment; of the others the cluster nodes are noticed first, so that none of them waits for a remote node
     List<Duty> inTurn(List<Duty> duties, Set<String> known) {
-        if (isConcurrent() || duties.size() < 2) {
+        if (duties.size() < 2 || isConcurrent()) {
             return duties;
         }
         List<Duty> ordered = new ArrayList<>(duties);

@@ -49,7 +49,8 @@ final class Downtimes {
     /// Returns the actions that begin the interruption which the given action ends.
     private static Stream<RecoveryAction> causes(RecoveryAction end, List<RecoveryAction> ofResource) {
         return switch (end.deed()) {
-            case START -> ofResource.stream().filter(each -> each.deed() == Deed.STOP && each.fate().equals(end.fate()));
+            case START -> ofResource.stream()
+                    .filter(each -> each.deed() == Deed.STOP && each.fate().instance().equals(end.fate().instance()));
             case PROMOTE -> ofResource.stream().filter(each -> each.deed() == Deed.DEMOTE);
             case DEMOTE, STOP, MIGRATE, BOOT -> Stream.empty();
         };

@@ -3,7 +3,9 @@ package org.quorate.simulate.whatif.timeline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
@@ -19,12 +21,12 @@ import org.quorate.simulate.whatif.timeline.TimelineStep.Kind;
 ///
 /// Source: Pacemaker Remote, "Remote connection resource"; daemons/controld/controld_remote_ra.c
 ///
-record LateRemotes(Course course, List<Late> remotes) {
+record LateRemotes(Course course, List<Late> remotes, Set<String> names) {
 
     private static final long SECOND = Timeline.SECOND;
 
-    LateRemotes {
-        remotes = List.copyOf(remotes);
+    LateRemotes(Course course, List<Late> remotes) {
+        this(course, List.copyOf(remotes), remotes.stream().map(Late::name).collect(Collectors.toSet()));
     }
 
     /// One of them, with the resource that connects to it.
@@ -88,6 +90,6 @@ record LateRemotes(Course course, List<Late> remotes) {
     }
 
     boolean has(String node) {
-        return remotes.stream().anyMatch(late -> late.name().equals(node));
+        return names.contains(node);
     }
 }

@@ -37,8 +37,8 @@ final class RecoveryOrder {
         this.actions = actions;
         byResource = actions.stream().collect(Collectors.groupingBy(action -> action.fate().resource()));
         actions.forEach(action -> before.put(action, new ArrayList<>()));
-        byResource.values().forEach(
-                own -> link(own, own, (first, then) -> first.number().equals(then.number()) && first.deed().compareTo(then.deed()) < 0));
+        actions.stream().collect(Collectors.groupingBy(action -> action.fate().instance())).values()
+                .forEach(own -> link(own, own, (first, then) -> first.deed().compareTo(then.deed()) < 0));
         facts.resources().all().forEach(this::addParts);
         facts.startOrder().orders().forEach(this::addOrder);
         addNodes();
