@@ -28,7 +28,8 @@ public final class GuestFencingLoop {
                     return placed.unpromotedOn(source.get());
                 }
                 boolean waits =
-                        problem.startAwaitsFencing(instance, node -> problem.replicaOf(node).isPresent() && state.node(node).reset())
+                        problem.startAwaitsFencing(instance, problem.nodeNames().stream()
+                                .filter(node -> problem.replicaOf(node).isPresent() && state.node(node).reset()))
                                 || isInStartingGuest(placed, problem, plan) || problem.container(instance).isPresent();
                 return waits ? placed.undone() : placed;
             }

@@ -143,7 +143,12 @@ final class Item {
 
     /// What carries the guest node that this resource's VM is, or null.
     @Nullable Item guestConnection() {
-        return fillers.stream().filter(filler -> filler.connection).findFirst().orElse(null);
+        for (Item filler : fillers) {
+            if (filler.connection) {
+                return filler;
+            }
+        }
+        return null;
     }
 
     @Override

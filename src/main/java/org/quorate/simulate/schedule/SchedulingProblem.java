@@ -327,16 +327,16 @@ public final class SchedulingProblem {
         return item(instance).filter(item -> item.requires == Item.Requires.FENCING).isPresent();
     }
 
-    /// Whether a start waits for the fencing of any node that a predicate selects. With `requires=quorum`, it waits only for a node
+    /// Whether a start waits for the fencing of any of some nodes. With `requires=quorum`, it waits only for a node
     /// where the resource was not probed.
     ///
     /// Source: lib/pacemaker/pcmk_sched_fencing.c (`order_start_vs_fencing`)
-    public boolean startAwaitsFencing(String instance, Predicate<String> isFenced) {
+    public boolean startAwaitsFencing(String instance, Stream<String> fenced) {
         return item(instance).filter(item -> switch (item.requires) {
             case NOTHING -> false;
             case FENCING -> true;
-            case QUORUM -> nodes.stream().anyMatch(node -> initial[item.index].at(node.index()) != Scores.ABSENT
-                    && !StartProbes.isProbed(item, node) && isFenced.test(node.name()));
+            case QUORUM -> fenced.flatMap(name -> node(name).stream())
+                    .anyMatch(node -> initial[item.index].at(node.index()) != Scores.ABSENT && !StartProbes.isProbed(item, node));
         }).isPresent();
     }
 

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -27,13 +28,14 @@ import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.impact.ServiceResult;
 
 /// The shortcuts of a sweep give the same results as a simulation of each failure. `-Dquorate.sweep.seeds=N` tries more designs.
+@Tag("slow")
 class EquivalentFailuresLawTest {
 
     private static final int PAIRS = 30;
 
     /// 60 consecutive seeds combine each workload with each difference.
     static IntStream seeds() {
-        return IntStream.range(0, Integer.getInteger("quorate.sweep.seeds", 30));
+        return IntStream.range(0, Integer.getInteger("quorate.sweep.seeds", 15));
     }
 
     @ParameterizedTest

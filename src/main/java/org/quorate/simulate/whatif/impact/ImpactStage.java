@@ -1,6 +1,7 @@
 package org.quorate.simulate.whatif.impact;
 
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -100,7 +101,10 @@ public final class ImpactStage {
     }
 
     private Set<Turn> turns(List<String> members) {
-        return members.stream().flatMap(this::fates).map(Fate::turn).filter(turn -> turn != Turn.IDLE).collect(Collectors.toSet());
+        Set<Turn> turns = EnumSet.noneOf(Turn.class);
+        members.forEach(member -> byMember.getOrDefault(member, List.of()).forEach(fate -> turns.add(fate.turn())));
+        turns.remove(Turn.IDLE);
+        return turns;
     }
 
     private Stream<Fate> fates(String member) {

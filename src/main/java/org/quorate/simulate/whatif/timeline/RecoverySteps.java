@@ -48,8 +48,9 @@ final class RecoverySteps {
 
     /// Returns the actions with their order, before they are scheduled.
     RecoveryOrder actions(Course course) {
+        List<String> fenced = course.decision().problem().nodeNames().stream().filter(node -> isFenced(node, course)).toList();
         return new RecoveryOrder(facts, course.fates().stream()
-                .flatMap(fate -> primitive(fate).stream().flatMap(primitive -> actions(primitive, fate, course))).toList());
+                .flatMap(fate -> primitive(fate).stream().flatMap(primitive -> actions(primitive, fate, course, fenced))).toList());
     }
 
     List<TimelineStep> steps(RecoveryOrder order, Course course) {
@@ -83,13 +84,13 @@ final class RecoverySteps {
     }
 
     /// what happens to an instance, in its order
-    private Stream<RecoveryAction> actions(Primitive primitive, Fate fate, Course course) {
+    private Stream<RecoveryAction> actions(Primitive primitive, Fate fate, Course course, List<String> fenced) {
         boolean starts = fate.turn() == Turn.MOVED || fate.turn() == Turn.RESTARTED || fate.turn() == Turn.STARTED;
         if (primitive.isRemoteConnection() && fate.turn() == Turn.RESTARTED && course.plan().situation().gone().contains(fate.instance())) {
             return Stream.of(new RecoveryAction(Deed.BOOT, primitive, fate, Awaits.FENCING, OperationTimes.BOOT, 60 * SECOND));
         }
         if (primitive.isRemoteConnection()) {
-            return starts || fate.turn() == Turn.MIGRATED ? Stream.of(new RecoveryAction(Deed.START, primitive, fate, startAwaits(fate, course), OperationTimes.of(facts, primitive, "start"), 60 * SECOND)) : Stream.empty();
+            return starts || fate.turn() == Turn.MIGRATED ? Stream.of(new RecoveryAction(Deed.START, primitive, fate, startAwaits(fate, course, fenced), OperationTimes.of(facts, primitive, "start"), 60 * SECOND)) : Stream.empty();
         }
         List<RecoveryAction> actions = new ArrayList<>();
         if (fate.role().before() && (!fate.role().after() || fate.turn() != Turn.KEPT) && fate.from().isPresent()) {
@@ -108,7 +109,7 @@ final class RecoverySteps {
             if (fate.turn() != Turn.STARTED && fate.from().isPresent()) {
                 actions.add(stop(primitive, fate, course));
             }
-            actions.add(new RecoveryAction(Deed.START, primitive, fate, startAwaits(fate, course), OperationTimes.of(facts, primitive, "start"),
+            actions.add(new RecoveryAction(Deed.START, primitive, fate, startAwaits(fate, course, fenced), OperationTimes.of(facts, primitive, "start"),
                     limit(primitive, "start")));
             if (subject(primitive) == Subject.GUESTS) {
                 actions.add(new RecoveryAction(Deed.BOOT, primitive, fate, Awaits.NOTHING, OperationTimes.BOOT, primitive.meta("remote-connect-timeout").flatMap(Durations::millis).orElse(60 * SECOND)));
@@ -124,9 +125,9 @@ final class RecoverySteps {
         return course.decision().problem().requiresFencing(fate.instance()) ? Awaits.FENCING : Awaits.PLAN;
     }
 
-    private static Awaits startAwaits(Fate fate, Course course) {
+    private static Awaits startAwaits(Fate fate, Course course, List<String> fenced) {
         SchedulingProblem problem = course.decision().problem();
-        if (!problem.startAwaitsFencing(fate.instance(), node -> isFenced(node, course) && !fate.from().equals(Optional.of(node)))) {
+        if (!problem.startAwaitsFencing(fate.instance(), fenced.stream().filter(node -> !fate.from().equals(Optional.of(node))))) {
             return course.decision().startsLater(fate.resource(), fate.to()) ? Awaits.FENCING : Awaits.PLAN;
         }
         return problem.isConnection(fate.instance()) && !problem.requiresFencing(fate.instance()) ? Awaits.REMOTE_FENCING : Awaits.FENCING;
