@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,7 @@ public final class Elements implements Iterable<Element> {
     private final Map<ElementId, Element> byId;
     /// as far as somebody has asked
     private final Map<Class<?>, List<? extends Element>> byType = new ConcurrentHashMap<>();
+    private final Map<Class<?>, Map<String, Element>> byName = new ConcurrentHashMap<>();
 
     private Elements(Map<ElementId, Element> byId) {
         this.byId = byId;
@@ -52,6 +54,13 @@ public final class Elements implements Iterable<Element> {
     @SuppressWarnings("unchecked")
     public <E extends Element> Stream<E> of(Class<E> type) {
         return (Stream<E>) byType.computeIfAbsent(type, _ -> byId.values().stream().filter(type::isInstance).toList()).stream();
+    }
+
+    /// The first of a type that has a name.
+    <E extends Element> Optional<E> named(Class<E> type, String name) {
+        Map<String, Element> index =
+                byName.computeIfAbsent(type, _ -> of(type).collect(Collectors.toMap(Element::name, each -> each, (first, _) -> first)));
+        return Optional.ofNullable(index.get(name)).map(type::cast);
     }
 
     public Stream<Element> stream() {

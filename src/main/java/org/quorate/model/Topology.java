@@ -59,7 +59,7 @@ public record Topology(Elements elements, Cluster cluster, Intentions intentions
 
     /// The first element of a type with a name.
     public <E extends Element> Optional<E> named(Class<E> type, String name) {
-        return elements.of(type).filter(element -> element.name().equals(name)).findFirst();
+        return elements.named(type, name);
     }
 
     public Stream<Primitive> fenceDevices() {
