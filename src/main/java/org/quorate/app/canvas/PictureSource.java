@@ -4,6 +4,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.quorate.app.canvas.state.CanvasModel;
 import org.quorate.app.canvas.state.Picture;
+import org.quorate.app.task.Newest;
+import org.quorate.app.task.Tasks;
 import org.quorate.model.Design;
 
 /// Keeps the canvas' picture in step with the design: at once for what people draw by hand, in the background for large
@@ -14,13 +16,11 @@ final class PictureSource {
     private static final int AT_ONCE = 600;
 
     private final CanvasModel model;
-    private final Executor background;
-    private final Executor foreground;
+    private final Newest arranging;
 
     PictureSource(CanvasModel model, Executor background, Executor foreground) {
         this.model = model;
-        this.background = background;
-        this.foreground = foreground;
+        arranging = new Newest(new Tasks(background, foreground));
         model.session().listen((_, after) -> changed(after));
     }
 
@@ -29,10 +29,7 @@ final class PictureSource {
         if (design.topology().elements().size() <= AT_ONCE) {
             model.show(source.get());
         } else {
-            background.execute(() -> {
-                Picture next = source.get();
-                foreground.execute(() -> arrived(next));
-            });
+            arranging.run(source, this::arrived);
         }
     }
 

@@ -3,8 +3,9 @@ package org.quorate.app.task;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.quorate.analysis.LongWork;
 
-/// Background work of which only the newest counts: what a later start has overtaken is not begun, or its result is dropped.
+/// Background work of which only the newest counts: what a later start has overtaken is cancelled.
 /// Called from the JavaFX thread; results come back to it.
 public final class Newest {
 
@@ -30,7 +31,7 @@ public final class Newest {
         tasks.background().execute(() -> {
             if (wanted == ticket) {
                 try {
-                    T result = work.get();
+                    T result = LongWork.monitored(() -> wanted != ticket, work::get);
                     tasks.foreground().execute(() -> finish(ticket, () -> onDone.accept(result)));
                 } catch (RuntimeException | VirtualMachineError defect) {
                     tasks.foreground().execute(() -> finish(ticket, () -> {
