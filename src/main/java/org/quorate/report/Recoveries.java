@@ -30,6 +30,7 @@ import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
+import org.quorate.text.Folds;
 import org.quorate.text.MemorySize;
 import org.quorate.text.Names;
 import org.quorate.text.Ranges;
@@ -52,6 +53,7 @@ final class Recoveries {
     /// The nodes that cannot be fenced while a part is down.
     private final Map<Part, List<String>> unfenceable = new HashMap<>();
     private final List<Recovery> rows;
+    private final List<Gap> gaps;
 
     Recoveries(Review review) {
         this.review = review;
@@ -77,6 +79,7 @@ final class Recoveries {
                 && links.stream().flatMap(link -> link.outcome().fenced().stream()).allMatch(FencingOutcome::possible)
                 && links.stream().flatMap(link -> link.outcome().warnings().stream()).noneMatch(Warning.FencingRace.class::isInstance);
         rows = rows();
+        gaps = review.whatIf().gaps(examples(tolerated).stream().map(SingleFailure::outcome).toList());
     }
 
     private Map<Part, SingleFailure> simulate(List<Part> parts) {
@@ -191,9 +194,13 @@ final class Recoveries {
     }
 
     private List<String> lostRedundancy(List<SingleFailure> group, boolean isComplete) {
-        Map<String, List<String>> alike = group.stream().collect(Collectors.groupingBy(
-                each -> String.join(" ", each.impact().lostRedundancy()), LinkedHashMap::new,
-                Collectors.mapping(each -> words.name(each.part()), Collectors.toList())));
+        Map<String, List<String>> alike = new LinkedHashMap<>();
+        for (SingleFailure each : group) {
+            // With this many results, the row gives only one example.
+            if (alike.size() <= Folds.MOST_LISTED) {
+                alike.computeIfAbsent(String.join(" ", each.impact().lostRedundancy()), _ -> new ArrayList<>()).add(words.name(each.part()));
+            }
+        }
         // A BMC or link has the name of its node, which the sentence contains already.
         boolean isNamed = (alike.size() > 1 || !isComplete) && group.getFirst().part().aspect() == Part.Aspect.WHOLE;
         alike.remove("");
@@ -223,7 +230,7 @@ final class Recoveries {
 
     /// What nobody says, and the predictions take for granted.
     List<Gap> gaps() {
-        return review.whatIf().gaps(examples(tolerated).stream().map(SingleFailure::outcome).toList());
+        return gaps;
     }
 
     /// The failures of the network that no table has.
