@@ -111,7 +111,8 @@ public final class AgentBehaviour {
 
     /// The text of the first statement with a verb.
     public Optional<String> value(Verb verb) {
-        return leading(description.all(verb).stream()).flatMap(each -> values.fill(each.words()).stream()).findFirst();
+        return description.all(verb).isEmpty() ? Optional.empty()
+                : leading(description.all(verb).stream()).flatMap(each -> values.fill(each.words()).stream()).findFirst();
     }
 
     /// The rest of the first statement that begins with a verb and a word: `150` of `score promoted 150`.
@@ -137,7 +138,7 @@ public final class AgentBehaviour {
 
     /// The description of the ports that a fence agent accepts, if this port is not one of them.
     public Optional<String> plugInsteadOf(String port) {
-        return leading(description.all(Verb.PLUG).stream()).findFirst()
+        return description.all(Verb.PLUG).isEmpty() ? Optional.empty() : leading(description.all(Verb.PLUG).stream()).findFirst()
                 .filter(each -> !AgentPattern.of(each.words().getFirst()).matches(port, values.agent()))
                 .map(each -> String.join(" ", each.words().subList(1, each.words().size())));
     }

@@ -56,6 +56,9 @@ record ResourceValues(AgentName agent, String id, Function<String, Optional<Stri
     }
 
     private Optional<String> fill(String text) {
+        if (text.indexOf('{') < 0) {
+            return Optional.of(text);
+        }
         Matcher found = PLACEHOLDER.matcher(text);
         StringBuilder filled = new StringBuilder();
         while (found.find()) {

@@ -1,5 +1,6 @@
 package org.quorate.analysis;
 
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,6 +54,7 @@ public final class Facts {
     private final Lazy<Flows> flows = new Lazy<>(() -> new Flows(this));
     private final Lazy<Routes> routes = new Lazy<>(() -> new Routes(this));
     private final Lazy<Members> members = new Lazy<>(() -> new Members(this));
+    private final Lazy<Map<Primitive, AgentBehaviour>> behaviours = new Lazy<>(this::describeAll);
     private final Lazy<Totem> totem;
     private final Lazy<Capacity> capacity;
     private final Lazy<Colocations> colocations;
@@ -169,7 +171,14 @@ public final class Facts {
 
     /// The behaviour of a resource or fence device, by its agent's description.
     public AgentBehaviour agent(Primitive primitive) {
-        return agents.of(primitive);
+        AgentBehaviour known = behaviours.get().get(primitive);
+        return known == null ? agents.of(primitive) : known;
+    }
+
+    private Map<Primitive, AgentBehaviour> describeAll() {
+        Map<Primitive, AgentBehaviour> all = new IdentityHashMap<>();
+        topology.all(Primitive.class).forEach(primitive -> all.put(primitive, agents.of(primitive)));
+        return all;
     }
 
     /// The primitives whose agents have a trait, in document order.

@@ -38,8 +38,12 @@ public record FenceDevice(Primitive primitive, FenceAgent agent, Set<String> tar
 
     /// The ports that `pcmk_host_map` gives for a node, ignoring case; empty: none.
     public List<String> ports(String node) {
-        return ports.entrySet().stream().filter(entry -> entry.getKey().equalsIgnoreCase(node)).findFirst()
-                .map(Map.Entry::getValue).orElse(List.of());
+        for (Map.Entry<String, List<String>> entry : ports.entrySet()) {
+            if (entry.getKey().equalsIgnoreCase(node)) {
+                return entry.getValue();
+            }
+        }
+        return List.of();
     }
 
     /// Whether the agent asks its platform for a virtual machine that is called as the node is, since nothing gives another name.

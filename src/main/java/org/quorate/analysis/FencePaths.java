@@ -32,6 +32,7 @@ public final class FencePaths {
     private final FenceRoutes routes;
     private final Map<Node, FencingMatrix.ByDevice> rows = new ConcurrentHashMap<>();
     private final Map<String, List<Node>> executors = new ConcurrentHashMap<>();
+    private final Map<String, Optional<String>> refusals = new ConcurrentHashMap<>();
     private final Topology topology;
     private final Fencing fencing;
     private final Locations locations;
@@ -169,7 +170,8 @@ public final class FencePaths {
         if (ignored.isPresent()) {
             return Verdict.of(Cause.DEVICE_IGNORED, ignored.get());
         }
-        Optional<String> refused = FenceValues.refused(device, timeouts).map(FenceValues.Refusal::text).findFirst();
+        Optional<String> refused = kept(refusals, device.name(),
+                () -> FenceValues.refused(device, timeouts).map(FenceValues.Refusal::text).findFirst());
         if (refused.isPresent()) {
             return Verdict.of(Cause.WRONG_VALUE, refused.get());
         }

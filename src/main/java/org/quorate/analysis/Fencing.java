@@ -49,6 +49,7 @@ public final class Fencing {
     private final Lazy<Map<String, List<FencingLevel>>> levelsByTarget;
     private final boolean known;
     private final boolean enabled;
+    private final Map<List<String>, Boolean> pretences = new ConcurrentHashMap<>();
     /// by node, as far as somebody has asked
     private final Map<String, List<FencingLevel>> levelsByNode = new ConcurrentHashMap<>();
 
@@ -154,7 +155,7 @@ public final class Fencing {
     ///
     /// Source: cluster-glue lib/plugins/stonith/null.c; Pacemaker cts/support/fence_dummy.in; fence-agents agents/heuristics_ping
     public boolean isPretence(List<String> names) {
-        return onlyReport(names) || !defeatingActions(names).isEmpty();
+        return pretences.computeIfAbsent(List.copyOf(names), level -> onlyReport(level) || !defeatingActions(level).isEmpty());
     }
 
     /// The replaced actions because of which devices that are used together report success and leave the node running.
@@ -259,15 +260,24 @@ public final class Fencing {
     }
 
     private List<FencingLevel> levelsFor(String node) {
-        List<FencingLevel> matching = Stream.of(node.toLowerCase(Locale.ROOT), "").distinct()
-                .flatMap(key -> levelsByTarget.get().getOrDefault(key, List.of()).stream())
-                .filter(level -> matches(level.target(), node))
-                .filter(level -> Numbers.integer(level.index()).filter(index -> index >= 1 && index <= 9).isPresent()).toList();
-        Optional<FencingLevel.Target> target = matching.stream().map(FencingLevel::target)
-                .filter(FencingLevel.NodeTarget.class::isInstance).findFirst()
-                .or(() -> matching.stream().map(FencingLevel::target).findFirst());
-        return matching.stream().filter(level -> target.equals(Optional.of(level.target())))
-                .sorted(Comparator.comparingInt(level -> Numbers.integer(level.index()).orElse(Integer.MAX_VALUE))).toList();
+        List<FencingLevel> byName = ofFirstTarget(node.toLowerCase(Locale.ROOT), node);
+        return byName.isEmpty() ? ofFirstTarget("", node) : byName;
+    }
+
+    private List<FencingLevel> ofFirstTarget(String key, String node) {
+        List<FencingLevel> found = new ArrayList<>();
+        for (FencingLevel level : levelsByTarget.get().getOrDefault(key, List.of())) {
+            boolean applies = found.isEmpty() ? matches(level.target(), node) : level.target().equals(found.getFirst().target());
+            if (applies && index(level) >= 1 && index(level) <= 9) {
+                found.add(level);
+            }
+        }
+        found.sort(Comparator.comparingInt(Fencing::index));
+        return List.copyOf(found);
+    }
+
+    private static int index(FencingLevel level) {
+        return Numbers.integer(level.index()).orElse(0);
     }
 
     private boolean matches(FencingLevel.Target target, String node) {

@@ -6,6 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.model.CibBoolean;
@@ -26,6 +28,8 @@ public final class Nodes {
     private final List<Node> all;
     private final List<Node> clusterNodes;
     private final Map<String, Node> byName = new LinkedHashMap<>();
+    private final Set<String> namesInAnyCase = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    private final Map<ElementId, Node> byMachine = new HashMap<>();
     private final Map<ElementId, MachineRole> roles;
     private final Map<String, List<NvSet>> attributes = new HashMap<>();
     private final Map<String, List<NvSet>> utilization = new HashMap<>();
@@ -34,7 +38,11 @@ public final class Nodes {
         this.all = List.copyOf(all);
         clusterNodes = all.stream().filter(Node::isClusterNode).toList();
         this.roles = roles;
-        all.forEach(node -> byName.putIfAbsent(node.name(), node));
+        for (Node node : all) {
+            byName.putIfAbsent(node.name(), node);
+            namesInAnyCase.add(node.name());
+            node.machine().ifPresent(machine -> byMachine.putIfAbsent(machine, node));
+        }
     }
 
     static Nodes of(Topology topology) {
@@ -94,6 +102,11 @@ public final class Nodes {
         return Optional.ofNullable(byName.get(name));
     }
 
+    /// Whether a node has this name, ignoring case as the fencer does.
+    public boolean hasIgnoringCase(String name) {
+        return namesInAnyCase.contains(name);
+    }
+
     /// What a machine is in the cluster.
     public MachineRole role(ElementId machine) {
         return roles.getOrDefault(machine, MachineRole.OUTSIDE);
@@ -101,7 +114,7 @@ public final class Nodes {
 
     /// The node that runs on a machine.
     public Optional<Node> on(ElementId machine) {
-        return all.stream().filter(node -> node.machine().equals(Optional.of(machine))).findFirst();
+        return Optional.ofNullable(byMachine.get(machine));
     }
 
     /// The permanent attributes of a node.

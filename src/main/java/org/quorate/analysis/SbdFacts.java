@@ -30,6 +30,7 @@ public final class SbdFacts {
     private static final int SYNC_TIMEOUT = 30_000;
 
     private final Topology topology;
+    private final Lazy<List<Primitive>> diskDevices;
     private final PacemakerVersion version;
     private final AgentDescriptions agents;
     private final Origins origins;
@@ -39,6 +40,7 @@ public final class SbdFacts {
 
     SbdFacts(Topology topology, PacemakerVersion version, AgentDescriptions agents, Origins origins) {
         this.topology = topology;
+        diskDevices = new Lazy<>(() -> topology.fenceDevices().filter(this::isDisk).toList());
         this.version = version;
         this.agents = agents;
         this.origins = origins;
@@ -54,7 +56,7 @@ public final class SbdFacts {
         if (told.isPresent() && !hasHeader() && !isPartOnly(told.get())) {
             return Known.absent(Source.DESIGN);
         }
-        List<String> ofDevices = topology.fenceDevices().filter(this::isDisk).flatMap(SbdFacts::disks).distinct().toList();
+        List<String> ofDevices = diskDevices.get().stream().flatMap(SbdFacts::disks).distinct().toList();
         if (!ofDevices.isEmpty()) {
             return Known.of(ofDevices, Source.CIB);
         }
@@ -64,7 +66,7 @@ public final class SbdFacts {
     /// Whether somebody has told an option of sbd beside a CIB whose fence devices need disks, and nothing of the disks.
     private boolean isPartOnly(Sbd told) {
         return topology.cluster().validateWith().isPresent() && !told.options().containsKey("SBD_DEVICE")
-                && topology.fenceDevices().anyMatch(this::isDisk);
+                && !diskDevices.get().isEmpty();
     }
 
     /// whether somebody says what stands on the disks, and so that there are some
@@ -83,7 +85,7 @@ public final class SbdFacts {
 
     /// whether the CIB has traces of sbd
     private boolean isHinted() {
-        return haveWatchdog().orElse(false) || waits() || topology.fenceDevices().anyMatch(this::isDisk);
+        return haveWatchdog().orElse(false) || waits() || !diskDevices.get().isEmpty();
     }
 
     /// `have-watchdog`: the controller writes down whether it found sbd.
@@ -101,7 +103,7 @@ public final class SbdFacts {
 
     /// Whether the nodes are told by way of disks, wherever that shows.
     public boolean hasDisks() {
-        return disks().value().isPresent() || hasHeader() || topology.fenceDevices().anyMatch(this::isDisk);
+        return disks().value().isPresent() || hasHeader() || !diskDevices.get().isEmpty();
     }
 
     /// How long whoever writes a message to the disks waits until it counts as read, in ms: `msgwait` of their header.

@@ -20,6 +20,7 @@ final class SharedFencePath {
     private final Facts facts;
     private final FenceRoutes routes;
     private final boolean hasTransit;
+    private final Map<ElementId, Optional<ElementId>> onlyCarriers = new ConcurrentHashMap<>();
     private final Map<Pair, List<Route>> links = new ConcurrentHashMap<>();
 
     SharedFencePath(Facts facts, FenceRoutes routes) {
@@ -30,9 +31,12 @@ final class SharedFencePath {
     }
 
     Set<ElementId> parts(FenceDevice device, Node node) {
-        List<Node> peers = facts.nodes().clusterNodes().stream().filter(peer -> !peer.equals(node)).toList();
         FenceRoutes.Group hardware = routes.of(device, node).getFirst();
-        if (peers.isEmpty() || !mayShare(hardware) || isIsolated(node, peers, routes.healthy())) {
+        if (!mayShare(hardware)) {
+            return Set.of();
+        }
+        List<Node> peers = facts.nodes().clusterNodes().stream().filter(peer -> !peer.equals(node)).toList();
+        if (peers.isEmpty() || isIsolated(node, peers, routes.healthy())) {
             return Set.of();
         }
         Stream<NetworkPath> paths = hardware.from(peers.getFirst(), Optional.empty()).flatMap(route -> route.paths().stream());
@@ -73,11 +77,12 @@ final class SharedFencePath {
 
     /// Empty: any of several switches may be used.
     private Optional<ElementId> carrier(Attachment attachment) {
-        return attachment.through().or(() -> {
-            List<ElementId> switches =
-                    facts.topology().all(Switch.class).filter(each -> each.networks().contains(attachment.network())).map(Switch::id)
-                            .toList();
-            return switches.size() > 1 ? Optional.empty() : Optional.of(switches.stream().findFirst().orElse(attachment.network()));
-        });
+        return attachment.through().or(() -> onlyCarriers.computeIfAbsent(attachment.network(), this::onlyCarrier));
+    }
+
+    private Optional<ElementId> onlyCarrier(ElementId network) {
+        List<ElementId> switches =
+                facts.topology().all(Switch.class).filter(each -> each.networks().contains(network)).map(Switch::id).toList();
+        return switches.size() > 1 ? Optional.empty() : Optional.of(switches.stream().findFirst().orElse(network));
     }
 }

@@ -1,6 +1,7 @@
 package org.quorate.designfile;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -27,9 +28,10 @@ final class MachinesByName {
         Set<ElementId> taken = Stream.concat(topology.all(ClusterNode.class).map(ClusterNode::machine),
                 topology.all(Primitive.class).filter(each -> node(each).isPresent()).map(Primitive::machine))
                 .flatMap(Optional::stream).collect(Collectors.toSet());
+        Map<String, List<Machine>> machines = topology.all(Machine.class).collect(Collectors.groupingBy(Machine::name));
         return topology.all(Primitive.class)
                 .filter(each -> each.machine().isEmpty() && !said.apply(each).contains(NodesByHost.AS_WRITTEN))
-                .flatMap(each -> machine(each, topology).filter(id -> !taken.contains(id)).map(id -> each.withMachine(Optional.of(id)))
+                .flatMap(each -> machine(each, machines).filter(id -> !taken.contains(id)).map(id -> each.withMachine(Optional.of(id)))
                         .stream())
                 .toList();
     }
@@ -38,8 +40,8 @@ final class MachinesByName {
         return resource.isRemoteConnection() ? Optional.of(resource.name()) : resource.guestNode();
     }
 
-    private static Optional<ElementId> machine(Primitive resource, Topology topology) {
-        List<Machine> named = node(resource).stream().flatMap(name -> topology.all(Machine.class).filter(each -> each.name().equals(name)))
+    private static Optional<ElementId> machine(Primitive resource, Map<String, List<Machine>> machines) {
+        List<Machine> named = node(resource).map(machines::get).orElse(List.of()).stream()
                 .filter(each -> resource.isRemoteConnection() || each instanceof VirtualMachine).toList();
         return named.size() == 1 ? Optional.of(named.getFirst().id()) : Optional.empty();
     }

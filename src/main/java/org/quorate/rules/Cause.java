@@ -34,6 +34,9 @@ public record Cause(Finding finding, List<Finding> consequences) {
     /// Groups the findings of a design, by trying each remedy. Every finding is in one group; the group with the worst one comes first.
     public static List<Cause> of(Checker checker, Design design, CheckResult result) {
         List<Finding> findings = result.findings();
+        if (findings.size() < 2) {
+            return findings.stream().map(finding -> new Cause(finding, List.of())).toList();
+        }
         Set<String> rules = findings.stream().map(Finding::rule).collect(Collectors.toSet());
         Map<Edit, List<Finding>> remaining = new IdentityHashMap<>();
         Function<Edit, List<Finding>> checkAfter = edit -> {

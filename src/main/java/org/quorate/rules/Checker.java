@@ -118,6 +118,9 @@ public final class Checker {
         List<Problem> open = new ArrayList<>();
         Map<Object, List<Problem>> byAcceptance = new LinkedHashMap<>();
         List<Problem> found = found(rule, design, facts).toList();
+        if (found.isEmpty()) {
+            return new CheckResult(List.of(), List.of(), List.of());
+        }
         List<Problem> certain = certain(found, rule, design, facts);
         certain.forEach(problem -> accepted(judged(rule, problem, design.settings()), design.settings())
                 .ifPresentOrElse(each -> byAcceptance.computeIfAbsent(List.of(cause(problem), each.waiver().map(Waiving::terms)),
@@ -152,7 +155,7 @@ public final class Checker {
     /// Keeps the problems that hold whatever values the unknown node attributes have.
     private List<Problem> certain(List<Problem> found, Rule rule, Design design, Facts facts) {
         List<Problem> certain = new ArrayList<>(found);
-        for (Facts variant : found.isEmpty() ? List.<Facts>of() : facts.attributeVariants()) {
+        for (Facts variant : facts.attributeVariants()) {
             List<List<ElementId>> subjects = rule.missing(variant).isPresent() ? List.of()
                     : found(rule, design.withTopology(variant.topology()), variant).map(Problem::subjects).toList();
             certain.removeIf(problem -> !subjects.contains(problem.subjects()));

@@ -190,6 +190,9 @@ record NameRange(String text, List<String> parts, Set<Integer> numbered, boolean
     }
 
     private static String numbered(String text, int number) {
+        if (text.indexOf('{') < 0) {
+            return text;
+        }
         return NUMBER.matcher(text)
                 .replaceAll(found -> Integer.toString(number + Optional.ofNullable(found.group(1)).map(Integer::parseInt).orElse(0)));
     }

@@ -34,6 +34,9 @@ final class StorageLoops {
         facts.topology().all(Primitive.class)
                 .forEach(user -> facts.flows().of(user, anyNode).stream().filter(StorageLoops::isServedByCluster)
                         .forEach(flow -> waiting.computeIfAbsent(user, _ -> new ArrayList<>()).add(flow)));
+        if (waiting.isEmpty()) {
+            return Stream.empty();
+        }
         do {
             waiting.values()
                     .forEach(flows -> flows.removeIf(flow -> servers(flow).anyMatch(server -> !waitsFor(server, waiting.keySet()))));

@@ -43,7 +43,7 @@ final class Fen09TargetsExist implements Rule {
     public Stream<Problem> check(Facts facts) {
         return facts.fencing().devices().stream().flatMap(device -> TargetRemedy.targets(device).compared().stream()
                 .filter(name -> NAME.matcher(name).matches())
-                .filter(name -> facts.nodes().all().stream().noneMatch(node -> node.name().equalsIgnoreCase(name)))
+                .filter(name -> !facts.nodes().hasIgnoringCase(name))
                 .map(name -> problem(facts, device, name)));
     }
 

@@ -1,5 +1,6 @@
 package org.quorate.rules.fencing.devices;
 
+import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
@@ -18,9 +19,10 @@ final class Fen36FabricNotForRemotes implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.nodes().of(Node.Kind.REMOTE).flatMap(remote -> facts.fencing().devices().stream()
-                .filter(device -> device.behaviour().is(AgentTrait.RESERVATION)
-                        && device.reach(remote.name()) == FenceDevice.Reach.YES)
+        List<FenceDevice> reserving =
+                facts.fencing().devices().stream().filter(device -> device.behaviour().is(AgentTrait.RESERVATION)).toList();
+        return facts.nodes().of(Node.Kind.REMOTE).flatMap(remote -> reserving.stream()
+                .filter(device -> device.reach(remote.name()) == FenceDevice.Reach.YES)
                 .map(device -> FenceRemedy.offerRemoval(Problem.of(device.name() + " targets remote node " + remote.name()
                         + ", which cannot unfence itself.",
                         device.primitive().id(), remote.element()).atValue(remote.name())

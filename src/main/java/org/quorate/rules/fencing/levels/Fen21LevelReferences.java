@@ -93,7 +93,7 @@ final class Fen21LevelReferences implements Rule {
 
     private static Stream<Problem> target(Facts facts, FencingLevel level) {
         return level.target() instanceof FencingLevel.NodeTarget(String name)
-                && facts.nodes().all().stream().noneMatch(node -> node.name().equalsIgnoreCase(name))
+                && !facts.nodes().hasIgnoringCase(name)
                 ? Stream.of(forNobody(facts, level, name)) : Stream.empty();
     }
 

@@ -62,6 +62,9 @@ public final class RemotesAtRisk {
 
     /// Returns the remote nodes that are down, or that some cluster node cannot reach.
     public static List<Node> after(Facts facts, Outage outage) {
+        if (facts.nodes().of(Node.Kind.REMOTE).findAny().isEmpty()) {
+            return List.of();
+        }
         RemotesAtRisk known = facts.keep(RemotesAtRisk.class, () -> new RemotesAtRisk(facts));
         List<Node> found = new ArrayList<>();
         for (CablingGroup cabled : known.remotes) {
