@@ -33,6 +33,8 @@ public final class FailureDomains {
     private final FaultTree tree;
     private final Map<ElementId, FailureDomain> domains = new LinkedHashMap<>();
     private final Map<ElementId, Outage> outages = new LinkedHashMap<>();
+    private final Lazy<Map<FailureDomain.Kind, List<FailureDomain>>> byKind =
+            new Lazy<>(() -> domains.values().stream().collect(Collectors.groupingBy(FailureDomain::kind)));
 
     private FailureDomains(FaultTree tree) {
         this.tree = tree;
@@ -81,7 +83,7 @@ public final class FailureDomains {
     }
 
     public Stream<FailureDomain> of(FailureDomain.Kind kind) {
-        return domains.values().stream().filter(domain -> domain.kind() == kind);
+        return byKind.get().getOrDefault(kind, List.of()).stream();
     }
 
     public Optional<FailureDomain> find(ElementId element) {

@@ -84,11 +84,13 @@ final class Dom02SurvivorsCanFence implements Rule {
         // one remedy for all: a cluster has watchdogs or has none
         Set<Node> anywhere = stuck.values().stream().flatMap(List::stream).collect(Collectors.toSet());
         List<Node> all = facts.nodes().all().stream().filter(anywhere::contains).toList();
-        return DomainProblem.merged(stuck.entrySet().stream().filter(entry -> !entry.getValue().isEmpty())
-                .map(entry -> new DomainProblem(entry.getKey(), problem(facts, entry.getKey(), entry.getValue(), all))));
+        stuck.values().removeIf(List::isEmpty);
+        List<Outage> outages = stuck.keySet().stream().map(facts.failureDomains()::outage).toList();
+        return DomainProblem.merged(stuck.entrySet().stream()
+                .map(entry -> new DomainProblem(entry.getKey(), problem(facts, entry.getKey(), entry.getValue(), all, outages))));
     }
 
-    private static Problem problem(Facts facts, FailureDomain domain, List<Node> stuck, List<Node> all) {
+    private static Problem problem(Facts facts, FailureDomain domain, List<Node> stuck, List<Node> all, List<Outage> outages) {
         Outage outage = facts.failureDomains().outage(domain);
         Problem problem = Problem.of("If %s fails, %s cannot be fenced."
                         .formatted(domain, Ranges.ifMany(stuck.stream().map(Node::name).toList())),
@@ -97,7 +99,7 @@ final class Dom02SurvivorsCanFence implements Rule {
         List<String> attempts = plan(facts, outage).duties().stream().filter(duty -> duty.target().equals(stuck.getFirst()))
                 .flatMap(duty -> duty.outlook().failed().stream()).map(FenceAvailability.Attempt::text).distinct().toList();
         problem = problem.because("Fencing of %s fails (%s).".formatted(stuck.getFirst().name(), String.join("; ", attempts)));
-        for (Edit edit : Precautions.forFencing(facts, outage, all, changed -> stuck(changed, domain).isEmpty())) {
+        for (Edit edit : Precautions.forFencing(facts, outage, outages, all, changed -> stuck(changed, domain).isEmpty())) {
             problem = problem.choice(edit);
         }
         return problem;
@@ -117,7 +119,7 @@ final class Dom02SurvivorsCanFence implements Rule {
 
     private static FencingPlan plan(Facts facts, Outage outage) {
         WhatIf whatIf = facts.keep(WhatIf.class, "", () -> WhatIf.of(facts));
-        return whatIf.plan(whatIf.running(), outage);
+        return facts.keep(FencingPlan.class, outage, () -> whatIf.plan(whatIf.running(), outage));
     }
 
     /// NET-22 reports a cluster node that is cut off without any failure.

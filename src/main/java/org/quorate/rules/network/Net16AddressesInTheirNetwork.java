@@ -1,6 +1,8 @@
 package org.quorate.rules.network;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -41,18 +43,25 @@ final class Net16AddressesInTheirNetwork implements Rule {
     }
 
     private static Stream<Problem> floating(Facts facts) {
+        Map<ElementId, Set<Node>> uncabled = new HashMap<>();
         return facts.primitives(AgentTrait.ADDRESS).flatMap(resource -> facts.agent(resource).owned(Asset.ADDRESS)
                 .flatMap(address -> facts.topology().find(facts.endpoints().network(address), Network.class).stream())
-                .flatMap(network -> floating(facts, resource, network)));
+                .flatMap(network -> floating(facts, resource, network,
+                        uncabled.computeIfAbsent(network.id(), _ -> uncabled(facts, network)))));
     }
 
     /// If no node has a port on the network, the design does not describe its cabling.
-    private static Stream<Problem> floating(Facts facts, Primitive resource, Network network) {
+    private static Set<Node> uncabled(Facts facts, Network network) {
         Predicate<Node> isCabled = node -> facts.links().plugged(node.machine())
                 .filter(machine -> machine.ports().stream().anyMatch(port -> port.network().equals(network.id()))).isPresent();
+        return facts.nodes().all().stream().noneMatch(isCabled) ? Set.of() : facts.nodes().all().stream()
+                .filter(node -> facts.links().plugged(node.machine()).isPresent() && !isCabled.test(node)).collect(Collectors.toSet());
+    }
+
+    private static Stream<Problem> floating(Facts facts, Primitive resource, Network network, Set<Node> uncabled) {
         List<String> without = facts.colocations().places(facts.resources().outermost(resource), facts.locations()).stream()
-                .filter(node -> facts.links().plugged(node.machine()).isPresent() && !isCabled.test(node)).map(Node::name).toList();
-        if (without.isEmpty() || facts.nodes().all().stream().noneMatch(isCabled)) {
+                .filter(uncabled::contains).map(Node::name).toList();
+        if (without.isEmpty()) {
             return Stream.empty();
         }
         return Stream.of(Problem.of("%s can run on %s, which %s no port on network %s.".formatted(resource.name(), Names.listed(without, 3),

@@ -2,6 +2,7 @@ package org.quorate.rules.resources;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
@@ -36,15 +37,16 @@ final class Res19LookedForInVain implements Rule {
                 facts.nodes().all().stream().filter(node -> !node.isClusterNode() || onlyVotes(facts, node, demanding)).toList();
         List<Resource> services = demanding.stream()
                 .filter(resource -> facts.resources().primitives(resource).noneMatch(Preferences::runsOnClusterNodesOnly))
-                .filter(resource -> remotes.stream().anyMatch(node -> isKeptOff(facts, resource, node)))
+                .filter(resource -> remotes.stream().anyMatch(keptOff(facts, resource)))
                 .filter(facts.locations()::isLookedForEverywhere).toList();
         return services.isEmpty() ? Stream.empty() : Stream.of(Problem.alike(services, some -> problem(facts, remotes, some)));
     }
 
     /// By its own constraints, or by those of a resource that it must run with.
-    private static boolean isKeptOff(Facts facts, Resource resource, Node node) {
-        return !facts.locations().allows(resource, node)
-                || facts.colocations().followed(resource).stream().anyMatch(with -> !facts.locations().allows(with, node));
+    private static Predicate<Node> keptOff(Facts facts, Resource resource) {
+        List<Resource> followed = facts.colocations().followed(resource);
+        return node -> !facts.locations().allows(resource, node)
+                || (!followed.isEmpty() && followed.stream().anyMatch(with -> !facts.locations().allows(with, node)));
     }
 
     /// Whether all services whose software it would need are kept off one of three or more cluster nodes.
@@ -55,8 +57,8 @@ final class Res19LookedForInVain implements Rule {
     }
 
     private static Problem problem(Facts facts, List<Node> remotes, List<Resource> services) {
-        List<Node> closed =
-                remotes.stream().filter(node -> services.stream().anyMatch(resource -> isKeptOff(facts, resource, node))).toList();
+        List<Predicate<Node>> exclusions = services.stream().map(resource -> keptOff(facts, resource)).toList();
+        List<Node> closed = remotes.stream().filter(node -> exclusions.stream().anyMatch(each -> each.test(node))).toList();
         Problem problem = Problem.of("Pacemaker probes %s on %s, where %s."
                 .formatted(Names.listed(services.stream().map(Element::name).toList(), NAMED),
                         Names.listed(closed.stream().map(Node::name).toList(), NAMED),

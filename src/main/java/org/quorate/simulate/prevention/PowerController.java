@@ -6,7 +6,7 @@ import org.quorate.analysis.Part;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.Host;
-import org.quorate.model.edit.Changes;
+import org.quorate.model.edit.Edit;
 import org.quorate.simulate.prevention.Candidate.Effort;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -34,11 +34,9 @@ final class PowerController implements Countermeasure {
     }
 
     private static Design powered(Design design, List<Host> hosts, Source source) {
-        Design powered = Source.drawn(design, List.of(source));
-        for (Host host : hosts) {
-            powered = Changes.element(powered, host.id(), Host.class, each -> each.withController(
-                    each.controller().map(controller -> controller.withPower(Optional.of(source.id())))));
-        }
-        return powered;
+        List<Host> changed = hosts.stream().flatMap(host -> design.topology().elements().find(host.id(), Host.class).stream())
+                .map(host -> host.withController(host.controller().map(controller -> controller.withPower(Optional.of(source.id())))))
+                .toList();
+        return Edit.put("", changed).apply(Source.drawn(design, List.of(source)));
     }
 }

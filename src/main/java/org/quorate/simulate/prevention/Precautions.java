@@ -1,6 +1,8 @@
 package org.quorate.simulate.prevention;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -32,13 +34,16 @@ public final class Precautions {
     }
 
     /// The same for nodes that nobody can fence in an outage. Where watchdogs alone are not safe, they come with a quorum device.
-    public static List<Edit> forFencing(Facts facts, Outage outage, List<Node> unfenced, Predicate<Facts> helps) {
+    ///
+    /// @param alike all outages with this harm
+    public static List<Edit> forFencing(Facts facts, Outage outage, List<Outage> alike, List<Node> unfenced, Predicate<Facts> helps) {
         if (!facts.wantsFixes()) {
             return List.of();
         }
         Watchdogs watchdogs = facts.keep(Watchdogs.class, unfenced, () -> Watchdogs.of(facts, unfenced));
         Trouble trouble = trouble(facts, outage, unfenced(unfenced));
-        List<Edit> plain = tried(trouble, helps, Stream.of(watchdogs.alone(), new PowerController().against(trouble)));
+        BmcPower power = facts.keep(BmcPower.class, List.of(alike, unfenced), () -> BmcPower.of(facts, alike, unfenced));
+        List<Edit> plain = tried(trouble, helps, Stream.of(watchdogs.alone(), power.byOutage().getOrDefault(outage, List.of())));
         return !plain.isEmpty() || facts.topology().quorumDevice().isPresent() ? plain
                 : tried(trouble, helps, Stream.of(watchdogs.withQuorumDevice().get()));
     }
@@ -51,6 +56,25 @@ public final class Precautions {
             List<Hurt> hurts = unfenced(nodes);
             return new Watchdogs(new FenceByWatchdog().against(trouble(facts, none, hurts)),
                     new Lazy<>(() -> withArbiter(facts, none, hurts)));
+        }
+    }
+
+    /// The candidates that give BMCs separate power. Many outages share one, because each trial analyses the whole design.
+    private record BmcPower(Map<Outage, List<Candidate>> byOutage) {
+
+        private static final int MOST_TRIALS = 8;
+
+        static BmcPower of(Facts facts, List<Outage> outages, List<Node> nodes) {
+            List<Hurt> hurts = unfenced(nodes);
+            Map<Outage, List<Candidate>> own = new LinkedHashMap<>();
+            outages.forEach(outage -> own.put(outage, new PowerController().against(trouble(facts, outage, hurts))));
+            own.values().removeIf(List::isEmpty);
+            if (own.size() > MOST_TRIALS) {
+                Outage all = facts.faultTree().outage(own.keySet().stream().flatMap(outage -> outage.failed().stream()).toList());
+                List<Candidate> shared = new PowerController().against(trouble(facts, all, hurts));
+                own.replaceAll((_, single) -> shared.isEmpty() ? single : shared);
+            }
+            return new BmcPower(own);
         }
     }
 

@@ -8,6 +8,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.analysis.CabledDesigns;
+import org.quorate.model.Design;
+import org.quorate.model.Host;
 import org.quorate.model.Network;
 import org.quorate.model.Switch;
 import org.quorate.rules.ExpectedFix;
@@ -62,5 +64,19 @@ class Dom02SurvivorsCanFenceTest {
     @Test
     void theHiddenDependencyIsNamed() {
         assertThat(RuleVerdict.of("DOM-02", CabledDesigns.design("vcenter-by-address")).first().because()).anyMatch(each -> each.contains("fence-vc"));
+    }
+
+    @Test
+    void oneFixPowersTheBmcsOnManyFeeds() {
+        Designs designs = Designs.cluster().hosts(9).network("mgmt", Network.Purpose.MANAGEMENT).switches("msw", "mgmt");
+        for (int i = 1; i <= 9; i++) {
+            designs = designs.feed("feed" + i).supplies("host" + i, "feed" + i).controller("host" + i, "10.8.0." + i, "mgmt", "msw");
+        }
+        Design design = designs.fenceEach().design();
+
+        Design fixed = RuleVerdict.of(rule, design).first().fixes().getLast().edit().apply(design);
+
+        assertThat(fixed.topology().all(Host.class)).allMatch(host -> host.controller().orElseThrow().power().isPresent());
+        RuleVerdict.of(rule, fixed).findsNothing();
     }
 }
