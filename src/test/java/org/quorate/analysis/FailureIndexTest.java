@@ -19,7 +19,8 @@ class FailureIndexTest {
         });
         tested.clear();
 
-        assertThat(running.matching(facts.faultTree().outage(Part.of(Designs.id("rack"))))).map(Node::name).containsExactly("node1", "node3");
+        assertThat(running.matching(facts.faultTree().outage(Part.of(Designs.id("rack"))))).map(Node::name)
+                .containsExactly("node1", "node3");
         assertThat(tested).containsExactly("node2");
     }
 }

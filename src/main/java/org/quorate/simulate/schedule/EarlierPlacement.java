@@ -135,7 +135,7 @@ final class EarlierPlacement implements PlacementRules {
 
         @Override
         boolean keep(Rsc parent, Rsc instance, int current, int unplaced) {
-            restrict(parent, instance);
+            restrictRunning(parent, instance, current);
             Table backup = instance.table.copy();
             int chosen = assigner.assign(instance, current);
             if (chosen >= 0 && chosen != current) {

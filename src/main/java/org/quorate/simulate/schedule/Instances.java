@@ -101,6 +101,28 @@ abstract class Instances {
         instance.children.forEach(member -> member.table.exclude(node -> instance.table.at(node) == Scores.ABSENT ? null : obstacle(parent, instance, node)));
     }
 
+    /// The same for a running instance. If it is certain to stay, only its node remains, which saves a test of every other node.
+    void restrictRunning(Rsc parent, Rsc instance, int current) {
+        if (dependsOnlyOnScores(parent, instance) && obstacle(parent, instance, current) == null && instance.table.isHighest(current)) {
+            int score = instance.table.at(current);
+            instance.table = Table.only(current);
+            instance.table.set(current, score);
+        } else {
+            restrict(parent, instance);
+        }
+    }
+
+    /// Whether no colocation, promotion, capacity or explanation reads the scores of the other nodes.
+    private boolean dependsOnlyOnScores(Rsc parent, Rsc instance) {
+        boolean isPlainClone = parent.item.variant == Variant.CLONE && parent.parent == null && !parent.item.promotable;
+        return isPlainClone && instance.item.isPrimitive() && !isColocated(parent) && !isColocated(instance)
+                && work.options.strategy() == ClusterOptions.Strategy.DEFAULT && !instance.table.isRecording();
+    }
+
+    private static boolean isColocated(Rsc rsc) {
+        return !rsc.thisWith.isEmpty() || !rsc.withThis.isEmpty();
+    }
+
     private @Nullable ScoreOrigin obstacle(Rsc parent, Rsc instance, int node) {
         if (!work.standing.isAvailable(node)) {
             return ScoreOrigin.UNAVAILABLE;

@@ -41,7 +41,7 @@ final class ReservingInstances extends Instances {
         int[] counts = parent.counts.clone();
         int chosen = -1;
         for (int reserved = 0; reserved < unplaced; reserved++) {
-            restrict(parent, instance);
+            restrictRunning(parent, instance, current);
             chosen = assigner.assign(instance, current);
             if (chosen == current) {
                 break;

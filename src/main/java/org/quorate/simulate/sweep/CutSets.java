@@ -49,7 +49,8 @@ final class CutSets {
 
     /// {rack A, host in rack A} is {rack A}
     private boolean isRedundant(int[] set) {
-        return Arrays.stream(set).anyMatch(member -> Arrays.stream(set).anyMatch(other -> other != member && implied[other].get(numbers[member])));
+        return Arrays.stream(set)
+                .anyMatch(member -> Arrays.stream(set).anyMatch(other -> other != member && implied[other].get(numbers[member])));
     }
 
     private static void addTo(List<int[]> minimal, int[] set) {

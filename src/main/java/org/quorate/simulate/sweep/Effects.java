@@ -95,7 +95,8 @@ final class Effects {
         }
         Set<String> constrained = facts.topology().all(Constraint.class).filter(each -> !(each instanceof LocationConstraint))
                 .flatMap(each -> each.resources().stream()).collect(Collectors.toSet());
-        devices = facts.topology().fenceDevices().map(Primitive::name).filter(each -> !constrained.contains(each)).collect(Collectors.toSet());
+        devices = facts.topology().fenceDevices().map(Primitive::name).filter(each -> !constrained.contains(each))
+                .collect(Collectors.toSet());
         targets = facts.nodes().all().stream().filter(node -> node.kind() != Node.Kind.GUEST).toList();
         units = Services.of(facts).units().stream().filter(unit -> unit.members().stream().anyMatch(expected::runs)).toList();
         services = units.stream().map(Services.Unit::name).toList();
@@ -142,7 +143,8 @@ final class Effects {
         FencingPlan plan = whatIf.plan(outage);
         Lazy<Outcome> outcome = new Lazy<>(() -> whatIf.next(start, outage.failed().stream().<Event>map(Event.Fail::new).toList()));
         Lazy<Prediction> prediction = new Lazy<>(() -> predict(plan, outcome));
-        boolean mayHang = plan.warnings().stream().anyMatch(each -> each instanceof Warning.StorageWaits || each instanceof Warning.LocksAwaitFencing);
+        boolean mayHang = plan.warnings().stream()
+                .anyMatch(each -> each instanceof Warning.StorageWaits || each instanceof Warning.LocksAwaitFencing);
         boolean usesOutcome = needsOutcome || mayHang || equivalents.mayCutPaths(plan);
         boolean isTimed = detail == Detail.TIMES && failed.cardinality() == 1;
         BitSet lost;
@@ -157,7 +159,8 @@ final class Effects {
             int winner = plan.winner().getAsInt();
             List<Node> nodes = whatIf.fencingStage().nodes(plan.membership().partitions().get(winner));
             endangered = unfenceable.after(outage, nodes, plan.membership().votes().get(winner));
-            spare = capacity.of(nodes, lost, () -> usesOutcome ? outcome.get().decision().assignment() : whatIf.place(start, plan.situation()));
+            spare = capacity.of(nodes, lost,
+                    () -> usesOutcome ? outcome.get().decision().assignment() : whatIf.place(start, plan.situation()));
         }
         List<String> stuck = plan.duties().stream().filter(duty -> !duty.isPossible()).map(duty -> duty.target().name()).toList();
         return new Effect(plan.isQuorate(), endangered, stuck, lost, usesOutcome ? prediction.get().unavailable() : Map.of(), spare,
@@ -182,7 +185,8 @@ final class Effects {
 
     private BitSet lost(Situation situation) {
         // a stopped device changes the balance of the nodes, which matters where a move can block or displace a service
-        Situation asked = equivalents.isLoose() && (situation.stuck().isEmpty() || !situation.quorum()) ? situation.without(devices) : situation;
+        Situation asked = equivalents.isLoose() && (situation.stuck().isEmpty() || !situation.quorum())
+                ? situation.without(devices) : situation;
         Lazy<Loss> own = new Lazy<>(() -> new Loss(equivalents.footprint(asked), lost(whatIf.place(start, asked), asked.silent())));
         return transfer(placed.computeIfAbsent(equivalents.placementKey(asked), _ -> own).get(), asked);
     }
@@ -209,7 +213,8 @@ final class Effects {
     }
 
     private BitSet lost(List<ServiceResult> results) {
-        Set<String> names = results.stream().filter(each -> each.isDown() && each.cause().isEmpty()).map(ServiceResult::name).collect(Collectors.toSet());
+        Set<String> names = results.stream().filter(each -> each.isDown() && each.cause().isEmpty()).map(ServiceResult::name)
+                .collect(Collectors.toSet());
         return numbers(unit -> names.contains(unit.name()));
     }
 

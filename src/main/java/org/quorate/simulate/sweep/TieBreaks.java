@@ -38,7 +38,8 @@ final class TieBreaks {
         isLoose = !countsCapacity && separated.isEmpty()
                 && facts.resources().all().noneMatch(each -> each instanceof Bundle || NvSet.names(each.metaAttributes(), "container"));
         keepServices = isLoose && facts.colocations().all().stream().allMatch(each -> runsEverywhere(each.with()))
-                && facts.topology().all(Primitive.class).allMatch(each -> facts.agent(each).attributes().isEmpty() || runsEverywhere(each.name()));
+                && facts.topology().all(Primitive.class)
+                        .allMatch(each -> facts.agent(each).attributes().isEmpty() || runsEverywhere(each.name()));
         keepPlaces = start.placement().keySet().stream().allMatch(instance -> problem.isSticky(instance) || hasOneNode(instance));
     }
 

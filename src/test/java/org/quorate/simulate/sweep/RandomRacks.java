@@ -102,12 +102,14 @@ final class RandomRacks {
         switch (difference) {
             case NONE -> {}
             case ATTRIBUTE -> {
-                designs.with(new RemoteNodeEntry(Designs.id("entry"), node, List.of(NvSet.of(Nv.of("disk", "slow"))), List.of(), Foreign.NONE));
+                designs.with(
+                        new RemoteNodeEntry(Designs.id("entry"), node, List.of(NvSet.of(Nv.of("disk", "slow"))), List.of(), Foreign.NONE));
                 ban(service(node), "disk", "eq", "slow");
             }
             case POWER_CABLE -> designs.supplies(host, "pdu" + otherRack);
             case NETWORK_CABLE -> designs.change(Host.class, host, each -> each.withPorts(List.of())).port(host, "lan", "sw" + otherRack);
-            case BMC_CABLE -> designs.controller(host, "10.8.0." + (workload == Workload.GUESTS ? 2 : number + 4), "lan", "sw" + number / 2);
+            case BMC_CABLE ->
+                    designs.controller(host, "10.8.0." + (workload == Workload.GUESTS ? 2 : number + 4), "lan", "sw" + number / 2);
             case BAN -> ban(service(node), "#uname", "eq", node);
             case ORDER -> designs.order(random.nextBoolean() ? service(node) : carrier(node), "queue");
             case COLOCATION -> designs.resource("extra").confine("extra", node).colocation("extra", service(node), "INFINITY");

@@ -29,12 +29,14 @@ public final class Upkeep {
         machines = facts.topology().all(Primitive.class).filter(primitive -> primitive.machine().isPresent()).toList();
         unwatched = new Unwatched(facts);
         downMachines = new FailureIndex<>(facts.faultTree(), machines, (each, outage) -> !outage.works(each.machine().orElseThrow()));
-        downRemotes = new FailureIndex<>(facts.faultTree(), facts.nodes().of(Node.Kind.REMOTE).toList(), (node, outage) -> !outage.works(node));
+        downRemotes = new FailureIndex<>(facts.faultTree(), facts.nodes().of(Node.Kind.REMOTE).toList(),
+                (node, outage) -> !outage.works(node));
     }
 
     /// The remote nodes that were connected and no longer answer.
     public List<Node> lostRemotes(ClusterCondition before, Outage outage) {
-        Stream<Node> suspects = before.paths().lostRemotes().isEmpty() ? downRemotes.matching(outage).stream() : facts.nodes().of(Node.Kind.REMOTE);
+        Stream<Node> suspects = before.paths().lostRemotes().isEmpty() ? downRemotes.matching(outage).stream()
+                : facts.nodes().of(Node.Kind.REMOTE);
         return suspects.filter(node -> before.placement().containsKey(node.name()) || before.stuck().contains(node.name()))
                 .filter(node -> !answers(before, node, outage)).toList();
     }
