@@ -71,7 +71,9 @@ record OutcomeTables(WhatIf whatIf, Outcome outcome, ServiceImpact impact, TextO
     }
 
     private List<?> kind(Fate fate) {
-        return List.of(fate.turn(), fate.role(), fate.to().isPresent(), fate.reason().map(Object::getClass), isGuestVm(fate));
+        return List.of(fate.turn(), fate.role(), fate.to().isPresent(), fate.reason().map(Object::getClass),
+                whatIf.facts().topology().named(Primitive.class, fate.resource()).map(Primitive::agent),
+                outcome.downtime(fate).map(Downtime::isPartial));
     }
 
     private List<?> kind(FencingOutcome fencing) {

@@ -261,7 +261,7 @@ public final class SchedulingProblem {
 
     /// Returns the bundle replica that an instance is a part of.
     public Optional<BundleReplica> replicaOf(String instance) {
-        return item(instance).filter(part -> !part.top().replicas.isEmpty())
+        return item(instance).filter(part -> part.top().parent != null)
                 .flatMap(part -> Stream.iterate(part, Objects::nonNull, each -> each.parent)
                 .flatMap(bundle -> IntStream.range(0, bundle.replicas.size()).filter(number -> bundle.replicas.get(number).has(part))
                         .mapToObj(number -> bundle.replicas.get(number).described(bundle, number)))
