@@ -22,6 +22,14 @@ public final class LongWork {
         }
     }
 
+    private record WithoutProgress(Monitor outer) implements Monitor {
+
+        @Override
+        public boolean isCancelled() {
+            return outer.isCancelled();
+        }
+    }
+
     private static final ThreadLocal<Monitor> MONITOR = ThreadLocal.withInitial(() -> () -> false);
 
     private LongWork() {
@@ -53,7 +61,7 @@ public final class LongWork {
     /// Starts a job on another thread. It is cancelled with this thread's work, and reports no progress.
     public static <T> ForkJoinTask<T> fork(Supplier<T> job) {
         Monitor monitor = MONITOR.get();
-        return ForkJoinTask.adapt(() -> monitored(monitor::isCancelled, job::get)).fork();
+        return ForkJoinTask.adapt(() -> monitored(new WithoutProgress(monitor), job::get)).fork();
     }
 
     /// Applies a step to each item, and reports the progress. Phases within a step report none.
@@ -71,7 +79,7 @@ public final class LongWork {
         try {
             return items.map(item -> {
                 monitor.progress(phase, started.getAndIncrement(), total);
-                return monitored(monitor::isCancelled, () -> step.apply(item));
+                return monitored(new WithoutProgress(monitor), () -> step.apply(item));
             }).toList();
         } finally {
             monitor.progress(phase, total, total);

@@ -35,8 +35,10 @@ public record SimilarConsequences(List<Consequence> all, Optional<String> others
         List<Consequence> results = consequences.stream().filter(each -> side.finding(each).isEmpty()).toList();
         return Stream.concat(
                 SimilarFindings.group(findings, finding, elements).stream()
-                        .map(group -> new SimilarConsequences(group, new SimilarFindings(group.stream().map(finding).toList()).others(elements))),
-                Folds.of(results, Consequence::pattern).stream().map(group -> new SimilarConsequences(group, otherResults(group, elements))));
+                        .map(group -> new SimilarConsequences(group,
+                                new SimilarFindings(group.stream().map(finding).toList()).others(elements))),
+                Folds.of(results, Consequence::pattern).stream()
+                        .map(group -> new SimilarConsequences(group, otherResults(group, elements))));
     }
 
     private static Optional<String> otherResults(List<Consequence> group, Elements elements) {

@@ -276,7 +276,7 @@ public final class AcceptanceTests {
             Map<String, String> before = placement;
             List<Event> earlier = stages.stream().flatMap(stage -> stage.events().stream()).toList();
             stages.add(new Stage(outcome.events(),
-                    outcome.events().stream().flatMap(event -> deeds.of(event, earlier, before).stream()).toList(), 
+                    outcome.events().stream().flatMap(event -> deeds.of(event, earlier, before).stream()).toList(),
                     Stream.concat(lines(outcome).stream(), unavailable(outcome)).toList()));
             placement = outcome.after().placement();
         }

@@ -204,7 +204,8 @@ final class EvidenceSections {
     /// The same for nodes that use different devices of the same kinds, such as the PDUs of their racks.
     private List<?> methods(FencingMatrix.ByDevice row) {
         return List.of(row.node().kind(), row.verdict().text(), row.ways().stream().map(way -> List.of(way.verdict().text(),
-                way.cells().stream().map(cell -> review.facts().fencing().device(cell.device()).map(each -> each.agent())).toList())).toList());
+                way.cells().stream().map(cell -> review.facts().fencing().device(cell.device()).map(each -> each.agent())).toList()))
+                .toList());
     }
 
     private static String devices(List<FencingMatrix.ByDevice> alike, int way) {

@@ -64,7 +64,8 @@ final class FailureInjection {
             case Event.Cut(String resource, String node, boolean on) -> List.of(Deed.byHand(
                     "%s the replication port of %s in the firewall of %s.".formatted(on ? "Block" : "Unblock", resource, node)));
             case Event.Reachability(Unreachable(String address, var node), boolean isLost) -> List.of(Deed.byHand(
-                    "%s all traffic to %s in the firewall of %s.".formatted(isLost ? "Block" : "Unblock", address, node.orElse("each node"))));
+                    "%s all traffic to %s in the firewall of %s.".formatted(isLost ? "Block" : "Unblock", address,
+                            node.orElse("each node"))));
             case Event.StartFails _, Event.StopFails _ ->
                     List.of(Deed.byHand("Cause this failure manually: " + review.whatIf().words().phrase(event) + "."));
         };

@@ -168,7 +168,8 @@ final class Recoveries {
     /// Returns one failure for each outcome, with its own names.
     private List<SingleFailure> examples(List<SingleFailure> group) {
         Set<ServiceImpact> seen = new HashSet<>();
-        return group.stream().filter(each -> seen.add(each.impact())).map(each -> represented.contains(each.part()) ? of(each.part()) : each)
+        return group.stream().filter(each -> seen.add(each.impact()))
+                .map(each -> represented.contains(each.part()) ? of(each.part()) : each)
                 .toList();
     }
 
@@ -198,7 +199,8 @@ final class Recoveries {
         for (SingleFailure each : group) {
             // With this many results, the row gives only one example.
             if (alike.size() <= Folds.MOST_LISTED) {
-                alike.computeIfAbsent(String.join(" ", each.impact().lostRedundancy()), _ -> new ArrayList<>()).add(words.name(each.part()));
+                alike.computeIfAbsent(String.join(" ", each.impact().lostRedundancy()), _ -> new ArrayList<>())
+                        .add(words.name(each.part()));
             }
         }
         // A BMC or link has the name of its node, which the sentence contains already.

@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -38,7 +37,7 @@ public record Cause(Finding finding, List<Finding> consequences) {
             return findings.stream().map(finding -> new Cause(finding, List.of())).toList();
         }
         Set<String> rules = findings.stream().map(Finding::rule).collect(Collectors.toSet());
-        Map<Edit, List<Finding>> remaining = new IdentityHashMap<>();
+        IdentityHashMap<Edit, List<Finding>> remaining = new IdentityHashMap<>();
         Function<Edit, List<Finding>> checkAfter = edit -> {
             Design changed = edit.apply(design);
             return checker.findings(changed, Facts.withoutFixes(changed.topology(), Optional.empty()), rules);

@@ -44,7 +44,8 @@ public final class Folds {
     /// Describes all items but the first: `19 similar nodes: node2 to node20`. Empty: there is only one.
     public static <T> Optional<String> others(List<T> group, String noun, Function<T, String> name) {
         return group.size() < 2 ? Optional.empty()
-                : Optional.of(Count.of(group.size() - 1, "similar " + noun) + ": " + Ranges.sorted(group.stream().skip(1).map(name).toList()));
+                : Optional.of(
+                        Count.of(group.size() - 1, "similar " + noun) + ": " + Ranges.sorted(group.stream().skip(1).map(name).toList()));
     }
 
     /// Joins a few names with a separator, and gives many as ranges.

@@ -39,7 +39,8 @@ public final class Ranges {
         }
         List<String> parts = runs.stream().map(run -> run.getFirst() + (run.size() == 1 ? "" : " to " + run.getLast())).toList();
         return parts.size() <= MOST + 1 ? Names.listed(parts)
-                : "%s and %d more".formatted(String.join(", ", parts.subList(0, MOST)), runs.stream().skip(MOST).mapToInt(List::size).sum());
+                : "%s and %d more".formatted(String.join(", ", parts.subList(0, MOST)),
+                        runs.stream().skip(MOST).mapToInt(List::size).sum());
     }
 
     /// The same for names in any order. Numbers in names are sorted by value.

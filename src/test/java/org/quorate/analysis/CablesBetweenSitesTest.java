@@ -11,6 +11,7 @@ import org.quorate.model.PhysicalElement;
 /// Tests two nodes in one site. Only their addresses show the network of their Corosync link.
 class CablesBetweenSitesTest {
 
+    @SuppressWarnings("InlineFormatString")
     private static final String DESIGN = """
             quorate: 4
             topology:

@@ -51,7 +51,8 @@ class RoutesTest {
 
     @Test
     void anOutOfBandLinkCarriesOnlyItsNetworks() {
-        Facts facts = facts("fence-over-cut-link", "  siteLinks:", "  siteLinks:\n    - {name: oob, from: main, to: annex, networks: [mgmt]}");
+        Facts facts =
+                facts("fence-over-cut-link", "  siteLinks:", "  siteLinks:\n    - {name: oob, from: main, to: annex, networks: [mgmt]}");
         Flow fencing = facts.flows().fencing(node(facts, "n1"), facts.fencing().device("fence-n3").orElseThrow(), node(facts, "n3"))
                 .orElseThrow();
         assertThat(facts.routes().of(fencing).isOpen(outage(facts, "fibre"))).isTrue();

@@ -170,6 +170,8 @@ class TwoRoomsTest {
             user.select("remote" + first, "remote" + (first + 1));
             addTwoFileSystems(user, first);
         }
+        // the whole design is too small to show resources
+        user.press("Shortcut+Equals");
         user.select("filesystem1", "filesystem2", "filesystem3", "filesystem4");
         insert(user, "shared storage");
     }

@@ -28,7 +28,8 @@ class SecondPathsTest {
 
     @Test
     void twoCablesToOneSwitchAreNoSecondPath() {
-        assertThat(paths(CabledDesigns.design("mounted-twice"), CabledDesigns.design("mounted-twice", "through: sw-san2", "through: sw-san")))
+        assertThat(
+                paths(CabledDesigns.design("mounted-twice"), CabledDesigns.design("mounted-twice", "through: sw-san2", "through: sw-san")))
                 .singleElement().satisfies(lost -> assertThat(lost.now()).endsWith("around sw-san"));
     }
 

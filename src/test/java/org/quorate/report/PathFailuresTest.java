@@ -22,7 +22,8 @@ class PathFailuresTest {
 
     @Test
     void aTestExpectsAnOutageThatTheStatusHides() {
-        Design design = CabledDesigns.design("client-switch", "\ncluster:", "\nscenarios: [{scenario: cut, steps: [[sw-public]]}]\ncluster:");
+        Design design =
+                CabledDesigns.design("client-switch", "\ncluster:", "\nscenarios: [{scenario: cut, steps: [[sw-public]]}]\ncluster:");
         assertThat(AcceptanceTests.of(Review.of(design, "", Optional.empty(), new Checker(Rules.standard()))).toString())
                 .contains("run, but are unreachable");
     }

@@ -79,7 +79,8 @@ record OutcomeTables(WhatIf whatIf, Outcome outcome, ServiceImpact impact, TextO
     private List<?> kind(FencingOutcome fencing) {
         return List.of(fencing.possible(), outcome.isSelfFencing(fencing), fencing.isReset(), fencing.level(),
                 fencing.devices().contains(Fencing.WATCHDOG), whatIf.facts().nodes().find(fencing.node()).map(Node::kind),
-                fencing.attempts().stream().map(each -> each.reason() instanceof FenceFailure.Now now ? now.kind() : each.reason()).toList());
+                fencing.attempts().stream().map(each -> each.reason() instanceof FenceFailure.Now now ? now.kind() : each.reason())
+                        .toList());
     }
 
     /// An instance that ends with its node is no outage while its clone serves, and neither is a replaced primary.
@@ -161,7 +162,8 @@ record OutcomeTables(WhatIf whatIf, Outcome outcome, ServiceImpact impact, TextO
                 step.milestone().ifPresent(text -> table.row(time, text));
             }
             if (similar.size() > 1) {
-                table.row("", "and %d similar events until %d s".formatted(similar.size() - 1, Downtime.toSeconds(similar.getLast().typical())));
+                table.row("",
+                        "and %d similar events until %d s".formatted(similar.size() - 1, Downtime.toSeconds(similar.getLast().typical())));
             }
         }
         table.print(out);

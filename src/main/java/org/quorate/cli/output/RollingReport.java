@@ -88,7 +88,8 @@ public final class RollingReport {
 
     private static Optional<String> line(String label, List<Fate> fates, boolean isVerbose) {
         List<String> told = fates.stream().filter(Fate::isListed).map(RollingReport::told).toList();
-        return fates.isEmpty() ? Optional.empty() : Optional.of(label + ": " + Names.first(told, isVerbose ? told.size() : Folds.MOST_LISTED));
+        return fates.isEmpty() ? Optional.empty()
+                : Optional.of(label + ": " + Names.first(told, isVerbose ? told.size() : Folds.MOST_LISTED));
     }
 
     private static String told(Fate fate) {

@@ -65,7 +65,7 @@ final class Net16AddressesInTheirNetwork implements Rule {
             return Stream.empty();
         }
         return Stream.of(Problem.of("%s can run on %s, which %s no port on network %s.".formatted(resource.name(), Names.listed(without, 3),
-                        Count.form(without.size(), "has", "have"), network.name()), resource.id(), network.id())
+                Count.form(without.size(), "has", "have"), network.name()), resource.id(), network.id())
                 .withCase("floating").as(Severity.INFO)
                 .because("If the design lists all ports, the address fails to start there or clients cannot reach it."));
     }

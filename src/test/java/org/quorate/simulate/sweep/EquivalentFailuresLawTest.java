@@ -41,8 +41,8 @@ class EquivalentFailuresLawTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void shortcutsChangeNoResult(int seed) {
-        Facts facts = RandomRacks.of(Workload.values()[seed % Workload.values().length],
-                Difference.values()[seed % Difference.values().length], seed);
+        Facts facts = RandomRacks.of(List.of(Workload.values()).get(seed % Workload.values().length),
+                List.of(Difference.values()).get(seed % Difference.values().length), seed);
         WhatIf whatIf = WhatIf.of(facts);
         Effects effects = new Effects(facts, whatIf, Effects.Detail.TIMES);
         for (List<Part> alike : EquivalentFailures.of(whatIf).classes(Candidates.of(facts, false))) {

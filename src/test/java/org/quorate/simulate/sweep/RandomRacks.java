@@ -100,7 +100,8 @@ final class RandomRacks {
         String host = workload == Workload.GUESTS ? "host2" : node + "-host";
         int otherRack = (number / 2 + 1) % RACKS;
         switch (difference) {
-            case NONE -> {}
+            case NONE -> {
+            }
             case ATTRIBUTE -> {
                 designs.with(
                         new RemoteNodeEntry(Designs.id("entry"), node, List.of(NvSet.of(Nv.of("disk", "slow"))), List.of(), Foreign.NONE));

@@ -189,7 +189,8 @@ final class LostRedundancy {
                 byCount.computeIfAbsent(count, _ -> new LinkedHashSet<>()).add(label(owner));
             }
         });
-        return byCount.entrySet().stream().map(each -> Names.listed(List.copyOf(each.getValue()), NAMED) + ": " + each.getKey() + ".").toList();
+        return byCount.entrySet().stream().map(each -> Names.listed(List.copyOf(each.getValue()), NAMED) + ": " + each.getKey() + ".")
+                .toList();
     }
 
     /// A bundle replica is counted by its primitive, or else by its container.
