@@ -262,7 +262,7 @@ class ReportTextTest {
         Design told = alone.withTopology(alone.topology().withElements(alone.topology().elements().with(host.withPorts(List.of()))));
         assertThat(text(
                 ReportText.html(review(told).since(told, alone, List.of("case.tgz"), new Checker(Rules.standard())))))
-                .contains("once the hosts are reconfigured", "0 errors and 4 warnings. The design assumes",
+                .contains("once the hosts are reconfigured", "0 errors and 5 warnings. The design assumes",
                         message(alone, "NET-16"),
                         "assume that the quorum device is reachable. The predictions may be wrong");
     }
@@ -278,7 +278,7 @@ class ReportTextTest {
         Design accepted = design.withSettings(Settings.DEFAULT.withWaivers(List.of(new Settings.Waiver("FEN-38", Optional.empty(), "so"))));
         assertThat(text(ReportText
                 .html(review(accepted).since(accepted, design, List.of("case.tgz"), new Checker(Rules.standard())))))
-                .contains("the cluster has 0 errors and 4 warnings. The design does not change the cluster.", "The design has 3 warnings")
+                .contains("the cluster has 0 errors and 5 warnings. The design does not change the cluster.", "The design has 4 warnings")
                 .doesNotContain("changes are applied", "Apply the changes");
     }
 
