@@ -79,14 +79,14 @@ public final class NetworkPath {
         return isOpen(_ -> true);
     }
 
-    void forEachPart(Consumer<Part> action) {
+    void forEachUsualPart(Consumer<Part> action) {
         near.forEach(action);
-        segments.forEach(segment -> segment.parts().forEach(action));
+        segments.forEach(segment -> segment.shortest().forEach(action));
         far.forEach(action);
     }
 
     boolean isOpen(Predicate<Part> works) {
-        return blocking.isEmpty() && all(near, works) && all(far, works) && all(segments, segment -> segment.chain(works).isPresent());
+        return blocking.isEmpty() && all(near, works) && all(far, works) && all(segments, segment -> segment.isOpen(works));
     }
 
     /// Returns the parts that cut it. An endpoint that is down comes before the cables, and those near the source come first.
@@ -100,7 +100,7 @@ public final class NetworkPath {
         return parts.stream().filter(works.negate()).limit(1).toList();
     }
 
-    private static <T> boolean all(List<T> items, Predicate<T> test) {
+    static <T> boolean all(List<T> items, Predicate<T> test) {
         for (T item : items) {
             if (!test.test(item)) {
                 return false;

@@ -21,15 +21,17 @@ public final class Route {
     private final Flow flow;
     private final List<NetworkPath> paths;
     private final FaultTree tree;
-    private final BitSet used = new BitSet();
+    /// the parts of one chain that works while nothing has failed
+    private final BitSet usual = new BitSet();
     private final boolean isOpenWithoutFailure;
 
     Route(Flow flow, List<NetworkPath> paths, FaultTree tree) {
         this.flow = flow;
         this.paths = List.copyOf(paths);
         this.tree = tree;
-        paths.forEach(path -> path.forEachPart(part -> tree.number(part).ifPresent(used::set)));
-        isOpenWithoutFailure = paths.stream().anyMatch(path -> path.isOpen(_ -> true));
+        Optional<NetworkPath> open = paths.stream().filter(path -> path.isOpen(_ -> true)).findFirst();
+        open.ifPresent(path -> path.forEachUsualPart(part -> tree.number(part).ifPresent(usual::set)));
+        isOpenWithoutFailure = open.isPresent();
     }
 
     public Flow flow() {
@@ -45,9 +47,9 @@ public final class Route {
         return paths.stream().filter(path -> path.isOpen(_ -> true)).flatMap(path -> path.chains().stream()).toList();
     }
 
-    /// Whether a path works or is assumed to. This is fast for an outage that touches none of its parts.
+    /// Whether a path works or is assumed to. This is fast for an outage that spares its usual path.
     public boolean isOpen(Outage outage) {
-        if (!isAffectedBy(outage)) {
+        if (!outage.includesAny(usual) && outage.unreachable().isEmpty()) {
             return isOpenWithoutFailure;
         }
         for (NetworkPath path : paths) {
@@ -56,11 +58,6 @@ public final class Route {
             }
         }
         return false;
-    }
-
-    /// Whether an outage may cut any of its paths.
-    public boolean isAffectedBy(Outage outage) {
-        return outage.includesAny(used) || !outage.unreachable().isEmpty();
     }
 
     public State state(Outage outage) {
@@ -80,15 +77,15 @@ public final class Route {
             return List.of();
         }
         List<Part> source = paths.getFirst().from().endpoint().needs();
-        return tree.withInputs(used).stream().filter(Part::canFail).filter(part -> {
+        return tree.withInputs(usual).stream().filter(Part::canFail).filter(part -> {
             Outage outage = tree.outage(part);
             return source.stream().allMatch(outage::forwards) && !isOpen(outage);
         }).toList();
     }
 
-    /// Returns the numbers of its parts in the fault tree.
+    /// Returns the numbers of the parts on its usual path. Only an outage that includes one of them can cut the flow.
     public IntStream used() {
-        return used.stream();
+        return usual.stream();
     }
 
     private boolean isOpen(NetworkPath path, Outage outage) {

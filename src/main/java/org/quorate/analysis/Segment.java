@@ -36,6 +36,7 @@ final class Segment {
     private final Set<Part> blocking;
     private final Set<Part> parts = new LinkedHashSet<>();
     private final Map<Set<Part>, Optional<List<Part>>> chains = new ConcurrentHashMap<>();
+    private final Lazy<List<List<Part>>> usual = new Lazy<>(() -> chain(_ -> true).isPresent() ? alternatives() : List.of());
 
     /// @param blocking the parts that do not carry the network
     Segment(Graph<Part, Cable> graph, Part from, Part to, Set<Part> blocking) {
@@ -53,6 +54,21 @@ final class Segment {
     /// Returns every part that a chain may use.
     Set<Part> parts() {
         return parts;
+    }
+
+    /// Returns the chain of an open segment while nothing has failed.
+    List<Part> shortest() {
+        return usual.get().getFirst();
+    }
+
+    /// Tries the usual chains first, because a search reads every switch.
+    boolean isOpen(Predicate<Part> works) {
+        for (List<Part> chain : usual.get()) {
+            if (NetworkPath.all(chain, works)) {
+                return true;
+            }
+        }
+        return chain(works).isPresent();
     }
 
     /// Returns the shortest chain of working parts.

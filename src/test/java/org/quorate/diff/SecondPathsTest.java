@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.quorate.analysis.CabledDesigns;
+import org.quorate.export.change.Differences;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
@@ -38,6 +41,15 @@ class SecondPathsTest {
         Design one = CabledDesigns.design("mounted-twice", SECOND_PORT, "");
         assertThat(paths(one, CabledDesigns.design("mounted-twice", SECOND_PORT, "", "through: sw-san", "through: sw-san2"))).isEmpty();
         assertThat(paths(CabledDesigns.design("mounted-twice", SECOND_PORT, "", ", through: sw-san", ""), one)).isEmpty();
+    }
+
+    @Test
+    void aLostMirrorIsShownWithoutTheOtherVolumes() {
+        String others = IntStream.range(0, 50).mapToObj("{name: volume%d}, "::formatted).collect(Collectors.joining());
+        Design mirrored = CabledDesigns.design("mirrored-arrays", "{name: lun,", others + "{name: lun, mirrors: [array-b],");
+        Design single = CabledDesigns.design("mirrored-arrays", "{name: lun,", others + "{name: lun,");
+        assertThat(Differences.between(mirrored, single).getFirst().values().getFirst().abridged().after())
+                .contains("..., lun device /dev/mapper/data");
     }
 
     private static List<Consequence> paths(Design before, Design after) {

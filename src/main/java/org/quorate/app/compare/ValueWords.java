@@ -12,7 +12,8 @@ final class ValueWords {
     private ValueWords() {
     }
 
-    static String of(ObjectChange change, ValueChange value) {
+    static String of(ObjectChange change, ValueChange whole) {
+        ValueChange value = whole.abridged();
         Optional<String> old = value.before().map(text -> words(change.part(), text));
         Optional<String> now = value.after().map(text -> words(change.part(), text));
         // they differ in nothing but what the words leave out

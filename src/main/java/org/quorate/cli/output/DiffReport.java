@@ -47,7 +47,8 @@ public final class DiffReport {
                 change.values().stream().map(value -> "    " + told(change, value))).toList();
     }
 
-    private static String told(ObjectChange change, ValueChange value) {
+    private static String told(ObjectChange change, ValueChange whole) {
+        ValueChange value = whole.abridged();
         String sign = value.before().isEmpty() ? "+" : value.after().isEmpty() ? "-" : "~";
         String text = value.name() + ": "
                 + value.before().flatMap(old -> value.after().map(now -> old + " -> " + now)).or(value::after).or(value::before).orElse("");
