@@ -224,7 +224,8 @@ record Changes(Comparison comparison, Reasons reasons, AsFound found, Optional<S
             case REMOVED -> List.of(List.of(told(change, ValueChange::before), "present", "removed"));
             case ADDED -> List.of(List.of(told(change, ValueChange::after), "–", "added"));
             case CHANGED -> change.values().stream()
-                    .map(ValueChange::abridged).map(value -> List.of(value.name(), value.before().orElse("not set"), value.after().orElse("not set"))).toList();
+                    .map(ValueChange::abridged)
+                    .map(value -> List.of(value.name(), value.before().orElse("not set"), value.after().orElse("not set"))).toList();
         };
     }
 

@@ -63,12 +63,12 @@ final class Res49OneThingOnce implements Rule {
 
     private static Stream<Problem> twoOwners(Facts facts, Set<String> reported) {
         return Ownership.of(facts, kind -> !Ownership.isClusterWide(kind)).flatMap(owned -> {
-                    Primitive first = owned.owners().getFirst();
-                    return owned.rivals(facts).filter(_ -> !reported.contains(owned.name())).limit(1).map(other -> Problem
-                            .of("%s and %s both use %s.".formatted(first.name(), other.name(), owned.kind().named(owned.name())), other.id(),
-                                    first.id())
-                            .because("The resources conflict: one can stop, hide or damage the service of the other.")
-                            .atValue(owned.name()));
-                });
+            Primitive first = owned.owners().getFirst();
+            return owned.rivals(facts).filter(_ -> !reported.contains(owned.name())).limit(1).map(other -> Problem
+                    .of("%s and %s both use %s.".formatted(first.name(), other.name(), owned.kind().named(owned.name())), other.id(),
+                            first.id())
+                    .because("The resources conflict: one can stop, hide or damage the service of the other.")
+                    .atValue(owned.name()));
+        });
     }
 }
