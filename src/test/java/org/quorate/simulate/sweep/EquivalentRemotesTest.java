@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.quorate.analysis.Facts;
-import org.quorate.drawing.Difference;
 import org.quorate.simulate.maintenance.RollingUpdate;
 import org.quorate.simulate.whatif.WhatIf;
 
@@ -23,7 +22,7 @@ class EquivalentRemotesTest {
     @EnumSource(RandomRacks.Difference.class)
     void anOmittedUpgradeStepEqualsThatOfItsExample(RandomRacks.Difference difference) {
         for (RandomRacks.Workload workload : List.of(RandomRacks.Workload.CLONE, RandomRacks.Workload.PAIRS)) {
-            Facts facts = RandomRacks.of(workload, difference, List.of(Difference.values()).indexOf(difference));
+            Facts facts = RandomRacks.of(workload, difference, List.of(RandomRacks.Difference.values()).indexOf(difference));
             WhatIf whatIf = WhatIf.of(facts);
             Map<String, List<String>> others = EquivalentRemotes.of(whatIf);
             Set<String> omitted = others.values().stream().flatMap(List::stream).collect(Collectors.toSet());
