@@ -174,6 +174,7 @@ class TwoRoomsTest {
         user.press("Shortcut+Equals");
         user.select("filesystem1", "filesystem2", "filesystem3", "filesystem4");
         insert(user, "shared storage");
+        user.press("Shortcut+1");
     }
 
     private static void addTwoFileSystems(TrialUser user, int first) throws TimeoutException {
