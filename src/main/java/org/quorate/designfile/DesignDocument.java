@@ -42,6 +42,7 @@ import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.Resource;
 import org.quorate.model.Sbd;
 import org.quorate.model.Scenario;
+import org.quorate.model.ServiceGoal;
 import org.quorate.model.Settings;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Site;
@@ -56,7 +57,7 @@ import org.quorate.model.VirtualMachine;
 /// A design in the shape of the file: elements by their kinds, those of one CIB section in one list, in their order.
 ///
 /// @param quorate the version of the file format
-record DesignDocument(int quorate, Info design, Intentions intentions, Physical topology, Configuration cluster,
+record DesignDocument(int quorate, Info design, Intentions intentions, List<ServiceGoal> goals, Physical topology, Configuration cluster,
                       Map<ElementId, Diagram.Spot> diagram, Settings settings, List<Scenario> scenarios) {
 
     /// The machine room.
@@ -130,7 +131,7 @@ record DesignDocument(int quorate, Info design, Intentions intentions, Physical 
 
     static DesignDocument of(Design design) {
         Topology topology = design.topology();
-        return new DesignDocument(FormatVersion.NEWEST, design.info(), topology.intentions(), Physical.of(topology.elements()), Configuration.of(topology),
+        return new DesignDocument(FormatVersion.NEWEST, design.info(), topology.intentions(), design.goals(), Physical.of(topology.elements()), Configuration.of(topology),
                 design.diagram().spots(), design.settings(), design.scenarios());
     }
 
@@ -158,7 +159,7 @@ record DesignDocument(int quorate, Info design, Intentions intentions, Physical 
         List<ClusterElement> fencing = cluster.fencing().map(each -> each.elements(complete)).orElse(List.of());
         Topology whole = fencing.isEmpty() ? complete
                 : complete.withElements(Elements.of(Stream.concat(fencing.stream(), complete.elements().stream()).toList()));
-        Design made = new Design(design, whole, new Diagram(diagram), settings, scenarios);
+        Design made = new Design(design, whole, new Diagram(diagram), settings, scenarios, goals);
         return new Read(fencing.isEmpty() ? made : made.withTopology(whole.withElements(of(made).elements())),
                 new ShortForms(reading.members(), Stream.concat(completed.nodes().stream(), resources.stream().map(Primitive::id)).collect(Collectors.toSet()),
                         fencing.stream().map(Element::id).collect(Collectors.toSet()), cluster.fencing()));

@@ -150,7 +150,8 @@ final class DocumentForms {
             Field.optional("object", Forms.ID, "The name or ID of the object. Default: all findings of the rule."),
             Field.withDefault("reason", Forms.TEXT, "", "The reason for accepting the finding."),
             Field.withDefault("by", Forms.TEXT, "", "The person who accepted the finding.").since(2),
-            Field.optional("until", DATE, "The expiry date, on which the finding is reported again. Default: no expiry.").since(2));
+            Field.optional("until", DATE, "The expiry date, on which the finding is reported again. Default: no expiry.").since(2),
+            Field.optional("failure", Forms.TEXT, "For GOAL-01, the accepted failure, such as `array-a`. Default: any failure.").since(4));
 
     static final RecordForm<Settings> SETTINGS = RecordForm.of(Settings.class, "settings", "The settings for checking the design.",
             Field.withDefault("waivers", Forms.lines(WAIVER), List.of(), "The accepted findings."),
@@ -168,6 +169,7 @@ final class DocumentForms {
                     .formatted(FormatVersion.LEAST, FormatVersion.NEWEST)),
             Field.withDefault("design", INFO, Info.EMPTY, "The title, author and target versions of the design."),
             Field.withDefault("intentions", INTENTIONS, Intentions.NONE, "The availability goals of the cluster."),
+            Field.withDefault("goals", Forms.lines(GoalForms.GOAL), List.of(), "The failures that each service must survive.").since(4),
             Field.withDefault("topology", TOPOLOGY, Physical.NONE, "The physical infrastructure: sites, racks, power, networks, hosts and virtual machines."),
             Field.withDefault("cluster", CLUSTER, Configuration.NONE, "The Corosync and Pacemaker configuration."),
             Field.withDefault("diagram", Forms.map(DocumentForms::id, ElementId::value, SPOT, Style.BLOCK), Map.of(),

@@ -4,13 +4,19 @@ import java.util.List;
 
 /// A whole design, which is one cluster: what a file holds. Meaning, picture, settings and scenarios are apart, so that a change of
 /// one is seen not to touch the others (by identity).
-public record Design(Info info, Topology topology, Diagram diagram, Settings settings, List<Scenario> scenarios) {
+public record Design(Info info, Topology topology, Diagram diagram, Settings settings, List<Scenario> scenarios, List<ServiceGoal> goals) {
 
     public static final Design EMPTY = new Design(Info.EMPTY, Topology.EMPTY, Diagram.EMPTY, Settings.DEFAULT, List.of());
 
     public Design {
         topology = topology.withTarget(new TargetVersions(info.pacemaker(), info.pcs()));
         scenarios = List.copyOf(scenarios);
+        goals = List.copyOf(goals);
+    }
+
+    /// This constructor is part of the released rule API.
+    public Design(Info info, Topology topology, Diagram diagram, Settings settings, List<Scenario> scenarios) {
+        this(info, topology, diagram, settings, scenarios, List.of());
     }
 
     /// Returns a design with a topology and its target versions, on which edits can be tried.
@@ -29,22 +35,26 @@ public record Design(Info info, Topology topology, Diagram diagram, Settings set
     }
 
     public Design withInfo(Info newInfo) {
-        return new Design(newInfo, topology, diagram, settings, scenarios);
+        return new Design(newInfo, topology, diagram, settings, scenarios, goals);
     }
 
     public Design withTopology(Topology newTopology) {
-        return new Design(info, newTopology, diagram, settings, scenarios);
+        return new Design(info, newTopology, diagram, settings, scenarios, goals);
     }
 
     public Design withDiagram(Diagram newDiagram) {
-        return new Design(info, topology, newDiagram, settings, scenarios);
+        return new Design(info, topology, newDiagram, settings, scenarios, goals);
     }
 
     public Design withSettings(Settings newSettings) {
-        return new Design(info, topology, diagram, newSettings, scenarios);
+        return new Design(info, topology, diagram, newSettings, scenarios, goals);
     }
 
     public Design withScenarios(List<Scenario> newScenarios) {
-        return new Design(info, topology, diagram, settings, newScenarios);
+        return new Design(info, topology, diagram, settings, newScenarios, goals);
+    }
+
+    public Design withGoals(List<ServiceGoal> newGoals) {
+        return new Design(info, topology, diagram, settings, scenarios, newGoals);
     }
 }

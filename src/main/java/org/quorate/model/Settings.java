@@ -26,7 +26,19 @@ public record Settings(List<Waiver> waivers, Map<String, String> severities, Opt
     /// @param object the name of the object that the finding is about; empty: all of the rule's findings
     /// @param by     who accepted it; may be empty
     /// @param until  the day on which the finding comes back; empty: never
-    public record Waiver(String rule, Optional<ElementId> object, String reason, String by, Optional<LocalDate> until) {
+    /// @param failure for a missed goal, the accepted failure in the words of `simulate`; empty: any
+    public record Waiver(String rule, Optional<ElementId> object, String reason, String by, Optional<LocalDate> until, Optional<String> failure) {
+
+        /// This constructor is part of the released rule API.
+        public Waiver(String rule, Optional<ElementId> object, String reason, String by, Optional<LocalDate> until) {
+            this(rule, object, reason, by, until, Optional.empty());
+        }
+
+        /// Whether it applies to an object. The name `beta` also means the node with the ID `node.beta`.
+        public boolean covers(ElementId id) {
+            return object.map(written -> id.equals(written) || id.value().substring(id.value().indexOf('.') + 1).equals(written.value()))
+                    .orElse(true);
+        }
 
         public Waiver(String rule, Optional<ElementId> object, String reason) {
             this(rule, object, reason, "", Optional.empty());

@@ -240,7 +240,7 @@ public final class Checker {
         Optional<Problem> rest = Optional.of(whole);
         for (Settings.Waiver waiver : settings.waivers()) {
             if (waiver.rule().equals(rule.id()) && waiver.object().isPresent()) {
-                Predicate<ElementId> meant = id -> isMeant(waiver.object().get(), id);
+                Predicate<ElementId> meant = waiver::covers;
                 Optional<Problem> before = rest;
                 before.flatMap(Problem::part).ifPresent(part -> part.apply(meant).ifPresent(parts::add));
                 rest = before.flatMap(problem -> problem.part().map(part -> part.apply(meant.negate())).orElse(before));
@@ -251,11 +251,6 @@ public final class Checker {
 
     static Stream<Settings.Waiver> waivers(Finding finding, Settings settings) {
         return settings.waivers().stream().filter(waiver -> waiver.rule().equals(finding.rule()))
-                .filter(waiver -> waiver.object().map(object -> finding.subjects().stream().anyMatch(id -> isMeant(object, id))).orElse(true));
-    }
-
-    /// By hand one writes `beta`, and means the node as well, which has the id `node.beta`.
-    private static boolean isMeant(ElementId written, ElementId id) {
-        return id.equals(written) || id.value().substring(id.value().indexOf('.') + 1).equals(written.value());
+                .filter(waiver -> waiver.object().isEmpty() || finding.subjects().stream().anyMatch(waiver::covers));
     }
 }

@@ -1,0 +1,92 @@
+package org.quorate.simulate.goal;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.model.FailureKind;
+import org.quorate.text.Count;
+
+/// The verdicts of a design. Every command, the report and the window show this one result.
+///
+/// @param cells       one for each service and column, by service
+/// @param assumptions sentences about missing data that the simulations replaced with an assumption
+public record GoalMatrix(List<GoalColumn> columns, List<GoalCell> cells, List<ScenarioVerdict> scenarios, List<String> assumptions) {
+
+    public List<GoalService> services() {
+        return byService().stream().map(own -> own.getFirst().service()).toList();
+    }
+
+    public Optional<GoalCell> cell(String service, FailureKind kind) {
+        return cells.stream().filter(cell -> cell.kind() == kind && cell.service().name().equals(service)).findFirst();
+    }
+
+    /// Returns the cells that a goal or an intention requires.
+    public List<GoalCell> required() {
+        return cells.stream().filter(cell -> cell.verdict().isPresent()).toList();
+    }
+
+    /// Returns the open and the accepted counterexamples.
+    public List<GoalMiss> misses() {
+        return cells.stream().flatMap(cell -> cell.misses().stream()).toList();
+    }
+
+    /// Returns the worst verdict of all cells and scenarios; empty if nothing is required.
+    public Optional<GoalVerdict> verdict() {
+        return Stream.concat(cells.stream().flatMap(cell -> cell.verdict().stream()), scenarios.stream().map(ScenarioVerdict::verdict))
+                .min(Comparator.naturalOrder());
+    }
+
+    /// Counts the services whose worst verdict is the given one.
+    public int count(GoalVerdict verdict) {
+        return (int) byService().stream()
+                .flatMap(own -> own.stream().flatMap(cell -> cell.verdict().stream()).min(Comparator.naturalOrder()).stream())
+                .filter(verdict::equals).count();
+    }
+
+    /// Returns the verdict without a full stop: `7 of 9 services miss a goal`.
+    public String headline() {
+        GoalVerdict worst = verdict().orElse(GoalVerdict.MET);
+        int count = count(worst);
+        int saved = (int) scenarios.stream().filter(each -> each.verdict() == worst).count();
+        String ofScenarios = saved + " of " + Count.of(scenarios.size(), "scenario");
+        return switch (worst) {
+            case NOT_MET -> count > 0 ? share(count) + Count.form(count, " misses a goal", " miss a goal")
+                    : ofScenarios + Count.form(saved, " is", " are") + " not as expected";
+            case UNKNOWN -> "The verdict is unknown for " + (count > 0 ? share(count) : ofScenarios);
+            case ACCEPTED -> "All goals are met, apart from accepted risks";
+            case MET -> count == 0 ? "No goals are specified" : share(count) + Count.form(count, " meets its goals", " meet their goals");
+        };
+    }
+
+    private String share(int count) {
+        return count + " of " + Count.of(services().size(), "service");
+    }
+
+    /// Folds alike services whose names differ only in numbers.
+    public List<GoalRow> rows() {
+        Map<Object, List<List<GoalCell>>> alike = new LinkedHashMap<>();
+        for (List<GoalCell> own : byService()) {
+            GoalService service = own.getFirst().service();
+            Object key = List.of(service.name().replaceAll("\\d+", "0"), service.type(), service.instances(),
+                    own.stream().map(GoalMatrix::likeness).toList());
+            alike.computeIfAbsent(key, _ -> new ArrayList<>()).add(own);
+        }
+        return alike.values().stream().map(group -> new GoalRow(group.stream().map(own -> own.getFirst().service()).toList(),
+                group.stream().flatMap(List::stream).toList())).toList();
+    }
+
+    private static Object likeness(GoalCell cell) {
+        return List.of(cell.requirement().map(each -> List.of(each.isGoal(), each.text(cell.kind()))), cell.verdict(),
+                cell.worst().filter(trial -> trial.effect().isDown()).isPresent(), cell.mayLoseData(), cell.gap().map(GoalGap::label));
+    }
+
+    private Collection<List<GoalCell>> byService() {
+        return cells.stream().collect(Collectors.groupingBy(cell -> cell.service().name(), LinkedHashMap::new, Collectors.toList())).values();
+    }
+}

@@ -1,0 +1,45 @@
+package org.quorate.simulate.goal;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import org.quorate.model.FailureKind;
+import org.quorate.text.Ranges;
+
+/// Services of one type with the same goals and the same results, apart from times and the names of failures.
+///
+/// @param cells those of all these services
+public record GoalRow(List<GoalService> services, List<GoalCell> cells) {
+
+    public String label() {
+        return Ranges.of(services.stream().map(GoalService::name).toList());
+    }
+
+    /// Returns the type and the limits: `group of 3 · within 120 s`.
+    public String description() {
+        GoalService first = services.getFirst();
+        List<Requirement> all = cells.stream().flatMap(cell -> cell.requirement().stream()).distinct().toList();
+        List<String> parts = new ArrayList<>(List.of(first.type()));
+        IntSummaryStatistics limits = all.stream().flatMap(each -> each.within().stream()).mapToInt(each -> each).summaryStatistics();
+        if (limits.getCount() > 0) {
+            parts.add("within %s%d s".formatted(limits.getMin() < limits.getMax() ? limits.getMin() + " to " : "", limits.getMax()));
+        }
+        all.stream().mapToInt(Requirement::instances).filter(count -> count > 1).max()
+                .ifPresent(count -> parts.add("at least %d of %d".formatted(count, first.instances())));
+        if (all.stream().anyMatch(Requirement::duringMaintenance)) {
+            parts.add("during maintenance");
+        }
+        return String.join(" · ", parts);
+    }
+
+    public List<GoalCell> cells(FailureKind kind) {
+        return cells.stream().filter(cell -> cell.kind() == kind).toList();
+    }
+
+    /// Returns the worst cell in one of the matrix's columns.
+    public GoalCell cell(FailureKind kind) {
+        return cells(kind).stream().filter(cell -> cell.worst().isPresent())
+                .max(Comparator.comparing(cell -> cell.worst().orElseThrow(), GoalTrial.BY_IMPACT)).orElse(cells(kind).getFirst());
+    }
+}
