@@ -1,0 +1,92 @@
+package org.quorate.simulate.goal;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Part;
+import org.quorate.analysis.Votes;
+import org.quorate.model.SiteLink;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.text.Count;
+
+/// Provides the texts of the matrix that belong to no service: the column headings, and the rows on quorum and fencing.
+public record ClusterRows(Facts facts) {
+
+    private static final Entry NOTHING = new Entry("–", "");
+
+    /// The two lines of a heading or cell. The second can be empty.
+    public record Entry(String value, String detail) {
+    }
+
+    /// Returns the kind and the number of its failures: `Network`, `9 parts`.
+    public Entry heading(GoalColumn column) {
+        int count = column.failures().size();
+        String extent = switch (column.kind()) {
+            case CRASH -> "VM or process";
+            case HOST, RACK -> String.valueOf(count);
+            case NETWORK, POWER, STORAGE -> Count.of(count, "part");
+            case SITE -> sites(column);
+            case NODES -> "%d at once".formatted(facts.topology().intentions().survive().orElse(1));
+        };
+        return new Entry(column.kind().label(), count == 0 ? "none" : extent);
+    }
+
+    private String sites(GoalColumn column) {
+        long links = column.failures().stream().filter(failure -> failure.parts().stream().anyMatch(this::isSiteLink)).count();
+        return (column.failures().size() - links) + (links == 0 ? "" : ", and " + Count.of(links, "link"));
+    }
+
+    private boolean isSiteLink(Part part) {
+        return facts.topology().find(part.element(), SiteLink.class).isPresent();
+    }
+
+    public Entry quorumHeading() {
+        Votes votes = facts.votes();
+        return new Entry("Quorum", "%s, %d required".formatted(Count.of(votes.expected(), "vote"), votes.quorum()));
+    }
+
+    /// Returns `Kept`, or `Lost` with a failure that causes it.
+    public Entry quorum(GoalColumn column) {
+        List<GoalFailure> lost = column.withoutQuorum();
+        if (lost.isEmpty()) {
+            return column.failures().isEmpty() ? NOTHING : new Entry("Kept", "");
+        }
+        return new Entry("Lost", lost.getFirst().label() + (lost.size() > 1 ? " +" + (lost.size() - 1) : ""));
+    }
+
+    public Entry fencingHeading() {
+        return new Entry("Fencing", "highest level needed");
+    }
+
+    /// Returns the level and its method, or `Fails` with a node that cannot be fenced.
+    public Entry fencing(GoalColumn column) {
+        return column.hardestFencing().map(this::fencing).orElse(NOTHING);
+    }
+
+    private Entry fencing(FencingOutcome outcome) {
+        if (!outcome.possible()) {
+            return new Entry("Fails", outcome.node());
+        }
+        String method = outcome.devices().stream().flatMap(name -> facts.fencing().device(name).stream()).map(ClusterRows::method)
+                .distinct().collect(Collectors.joining(", "));
+        if (method.isEmpty()) {
+            boolean isGuest = facts.nodes().find(outcome.node()).filter(node -> node.kind() == Node.Kind.GUEST).isPresent();
+            method = isGuest ? "VM stop" : "watchdog";
+        }
+        return new Entry(outcome.level().map("Level %d"::formatted).orElse("Works"), method);
+    }
+
+    private static String method(FenceDevice device) {
+        return switch (device.agent()) {
+            case CONTROLLER -> "BMC";
+            case OUTLET -> "PDU";
+            case SBD -> "SBD";
+            case FABRIC -> "storage";
+            case CHASSIS, HYPERVISOR, WATCHDOG, KDUMP -> device.agent().name().toLowerCase(Locale.ROOT);
+            case SOFTWARE, PRETENCE, OTHER -> device.name();
+        };
+    }
+}
