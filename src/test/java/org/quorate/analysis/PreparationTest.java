@@ -3,15 +3,14 @@ package org.quorate.analysis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
-import org.quorate.template.Templates;
+import org.quorate.FixedDesigns;
 
 class PreparationTest {
 
     private static List<Preparation> of(String template) {
-        return Preparation.of(Facts.of(Templates.named(template).orElseThrow().create(Map.of()).topology()));
+        return Preparation.of(Facts.of(FixedDesigns.named(template).topology()));
     }
 
     @Test

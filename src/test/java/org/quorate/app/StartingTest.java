@@ -15,7 +15,7 @@ class StartingTest {
 
     @Test
     void itShowsTheNameThenTheDesignAndNoOtherPage(TestWindow window) throws Exception {
-        Path file = Path.of("samples/two-node-qdevice.yaml");
+        Path file = Path.of("src/test/resources/fixed-designs/two-node-qdevice.yaml");
         Stage stage = WaitForAsyncUtils.waitForAsyncFx(10_000, () -> new Stage());
         DesignerWindow second = WaitForAsyncUtils.waitForAsyncFx(30_000, () -> {
             DesignerWindow started = window.startWith(stage, file);

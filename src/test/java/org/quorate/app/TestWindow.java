@@ -28,6 +28,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.robot.Robot;
 import javafx.stage.Stage;
 import javafx.stage.Window;
+import org.quorate.FixedDesigns;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Keys;
@@ -53,7 +54,6 @@ import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Rules;
-import org.quorate.template.Templates;
 import org.testfx.api.FxRobot;
 import org.testfx.api.FxToolkit;
 import org.testfx.util.WaitForAsyncUtils;
@@ -209,7 +209,7 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
 
     /// The template with remote nodes and guests, which has something of most kinds.
     public static Design threeNodes() {
-        return Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+        return FixedDesigns.named("three-node-remotes-guests");
     }
 
     /// Writes a design to a file and opens that.

@@ -25,21 +25,21 @@ import org.quorate.model.Topology;
 /// What predictions say of the things around a cluster: the time that is asked for, the addresses that it pings, who built its Pacemaker.
 class BeyondTheDesignTest {
 
-    private static final String SITES = "samples/stretched-two-site.yaml";
+    private static final String SITES = "src/test/resources/fixed-designs/stretched-two-site.yaml";
 
     @Test
     @Tag("wording")
     void aRecoveryThatTakesLongerThanAskedForIsSaid() {
-        assertThat(Answer.to("simulate", "samples/scale-out-16-64-64.yaml", "--fail", "rack-a").lines("Goal:"))
+        assertThat(Answer.to("simulate", "src/test/resources/fixed-designs/scale-out-16-64-64.yaml", "--fail", "rack-a").lines("Goal:"))
                 .containsExactly("Failover within 300 s is not met: failover takes about 515 s.");
         assertThat(Answer.to("sweep", SITES).out()).contains("misses the goal of 180 s");
-        assertThat(Answer.to("simulate", "samples/two-node-qdevice.yaml", "--fail", "node1").out()).contains("fenced")
+        assertThat(Answer.to("simulate", "src/test/resources/fixed-designs/two-node-qdevice.yaml", "--fail", "node1").out()).contains("fenced")
                 .doesNotContain("not met");
     }
 
     @Test
     void aFileSystemGoesWithTheStorageOfItsDevice() {
-        assertThat(JsonAnswers.to("sweep", "samples/two-node-qdevice.yaml").path("failures"))
+        assertThat(JsonAnswers.to("sweep", "src/test/resources/fixed-designs/two-node-qdevice.yaml").path("failures"))
                 .filteredOn(failure -> JsonAnswers.texts(failure.path("failed")).equals(List.of("san-1"))).singleElement()
                 .satisfies(failure -> assertThat(JsonAnswers.texts(failure.path("lost"))).contains("shop1"));
     }

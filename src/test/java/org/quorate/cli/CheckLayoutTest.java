@@ -14,7 +14,7 @@ import org.quorate.cli.output.Display;
 class CheckLayoutTest {
 
     private static final String REVIEW = "samples/review-me";
-    private static final String HEALTHY = "samples/three-node-remotes-guests.yaml";
+    private static final String HEALTHY = "src/test/resources/fixed-designs/three-node-remotes-guests.yaml";
 
     private static List<String> check(String... arguments) {
         return Answer.shown(Display.PLAIN, "", arguments).out().lines().toList();

@@ -65,13 +65,13 @@ class CommandsTest {
     void theLaunchersRehearsalRunsEachCommandToItsEnd() throws IOException {
         assertThat(Files.readString(Path.of("packaging/source-tree.bash"))).contains(Rehearsal.class.getName() + " ");
         Streams streams = new Streams(new ByteArrayInputStream(new byte[0]), new PrintStream(new ByteArrayOutputStream()), new PrintStream(new ByteArrayOutputStream()), false);
-        assertThat(Rehearsal.run(new Commands(streams), List.of("samples/three-node-remotes-guests.yaml", "samples/review-me"))).containsExactly(0, 1, 0, 0, 0, 0, 0);
+        assertThat(Rehearsal.run(new Commands(streams), List.of("src/test/resources/fixed-designs/three-node-remotes-guests.yaml", "samples/review-me"))).containsExactly(0, 1, 0, 0, 0, 0, 0);
     }
 
     @Test
     void filesOpenTheWindowAndEverythingElseIsACommand() {
         assertThat(Commands.isCommand(List.of())).isFalse();
-        assertThat(Commands.isCommand(List.of("samples/two-node-qdevice.yaml"))).isFalse();
+        assertThat(Commands.isCommand(List.of("src/test/resources/fixed-designs/two-node-qdevice.yaml"))).isFalse();
         assertThat(Commands.isCommand(List.of("check", "design.yaml"))).isTrue();
         assertThat(Commands.isCommand(List.of("--version"))).isTrue();
     }
@@ -135,7 +135,7 @@ class CommandsTest {
     void theRealToolsAreAskedOnRequest() {
         RealTool.require("crm_verify");
         RealTool.require("corosync");
-        Outcome fine = run("check", "--tools", "samples/two-node-qdevice.yaml");
+        Outcome fine = run("check", "--tools", "src/test/resources/fixed-designs/two-node-qdevice.yaml");
         assertThat(fine.out()).doesNotContain("crm_verify").doesNotContain("corosync");
         assertThat(fine.code()).isZero();
         assertThat(run("check", "--tools", "src/test/resources/cib-examples/fail-dangling-ref.xml").out()).contains("crm_verify");
@@ -262,7 +262,7 @@ class CommandsTest {
 
     @Test
     void objectsAreSelectedByNameOrIdAndBringWhatTheyNeed() {
-        String sample = "samples/three-node-remotes-guests.yaml";
+        String sample = "src/test/resources/fixed-designs/three-node-remotes-guests.yaml";
         assertThat(run("export", sample, "--format", "cib", "--select", "web-1").err()).contains("merges by ID and removes nothing");
         assertThat(run("export", sample, "--format", "cib", "--section", "resources").err()).contains("replaces the whole section");
         assertThat(run("export", sample, "--format", "crmsh").err()).contains("replaces whole objects");
@@ -325,9 +325,9 @@ class CommandsTest {
 
     @Test
     void whatHasTheSameReasonIsSaidTogether() {
-        assertThat(Answer.to("simulate", "samples/three-node-remotes-guests.yaml", "--do", "sw-1", "--then", "sw-2", "--verbose").out())
+        assertThat(Answer.to("simulate", "src/test/resources/fixed-designs/three-node-remotes-guests.yaml", "--do", "sw-1", "--then", "sw-2", "--verbose").out())
                 .containsPattern("\nfence-node1 +node1 +stopped .*SBD has reset node1\n");
-        assertThat(run("simulate", "samples/three-node-remotes-guests.yaml", "--fail", "pdu-b1,pdu-b2", "--verbose").out())
+        assertThat(run("simulate", "src/test/resources/fixed-designs/three-node-remotes-guests.yaml", "--fail", "pdu-b1,pdu-b2", "--verbose").out())
                 .containsPattern("\nhost:node2/psu2 +host:node2, host:node2/bmc\n");
     }
 
@@ -375,7 +375,7 @@ class CommandsTest {
         assertThat(outcome.out()).startsWith("Without any event, apache stays stopped.\n").contains("QUO-22", "\nQuorum: held by shop1, shop2, shop3 and shop4")
                 .containsPattern("\nshop2 +vm-web, db\n").containsPattern("\ndb +postgres\n")
                 .containsPattern("\napache +Colocation constraints leave no eligible node\n");
-        assertThat(run("simulate", "samples/two-node-qdevice.yaml", "--format", "json").out()).contains("\"placement\" : {");
+        assertThat(run("simulate", "src/test/resources/fixed-designs/two-node-qdevice.yaml", "--format", "json").out()).contains("\"placement\" : {");
     }
 
     @Test
@@ -388,10 +388,10 @@ class CommandsTest {
 
     @Test
     void guestsAreFencedWithTheirHosts() throws IOException {
-        assertThat(run("sweep", "samples/three-node-remotes-guests.yaml", "--verbose").out())
+        assertThat(run("sweep", "src/test/resources/fixed-designs/three-node-remotes-guests.yaml", "--verbose").out())
                 .containsPattern("\nremote2 +1 +fence-remote2 +works\n +2 +fence-pdu-b1 \\+ fence-pdu-b2 +works\n +3 +watchdog +only if")
                 .containsPattern("\nguest1.*guest4 +- +recovery of the VM +works\n").containsPattern("\n0 +LOST +site hall-1\n");
-        assertThat(new ObjectMapper().readTree(run("sweep", "samples/three-node-remotes-guests.yaml", "--format", "json").out()).get("fencing").get(5).toString())
+        assertThat(new ObjectMapper().readTree(run("sweep", "src/test/resources/fixed-designs/three-node-remotes-guests.yaml", "--format", "json").out()).get("fencing").get(5).toString())
                 .isEqualTo("{\"node\":\"guest1\",\"kind\":\"guest node\",\"verdict\":\"works\",\"reasons\":[],\"causes\":[],\"vm\":\"vm-guest1\",\"hosts\":[\"node1\",\"node2\",\"node3\"]}");
     }
 
@@ -424,10 +424,10 @@ class CommandsTest {
 
     @Test
     void sweepsSayTogetherWhatIsAlike() {
-        String out = run("sweep", "samples/scale-out-16-64-64.yaml").out();
+        String out = run("sweep", "src/test/resources/fixed-designs/scale-out-16-64-64.yaml").out();
         assertThat(out).containsPattern("\nguest33 +kept +vm-guest33, db33\n31 similar failures +kept +2 resources each");
         assertThat(out.lines().takeWhile(line -> !line.startsWith("Quorum:"))).hasSizeLessThan(17);
-        assertThat(Answer.to("sweep", "samples/scale-out-16-64-64.yaml", "--verbose").out()).contains("\nguest64 ", " san-1; individually: guest01, ");
+        assertThat(Answer.to("sweep", "src/test/resources/fixed-designs/scale-out-16-64-64.yaml", "--verbose").out()).contains("\nguest64 ", " san-1; individually: guest01, ");
     }
 
     @Test

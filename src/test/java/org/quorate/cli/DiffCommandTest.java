@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// `quorate diff`: how it ends, and what it says.
 class DiffCommandTest {
 
-    private static final String SAMPLE = "samples/three-node-remotes-guests.yaml";
+    private static final String SAMPLE = "src/test/resources/fixed-designs/three-node-remotes-guests.yaml";
 
     @TempDir
     private Path folder;

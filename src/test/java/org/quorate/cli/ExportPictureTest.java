@@ -9,7 +9,7 @@ import org.quorate.drawing.Token;
 /// How `export` passes on what a picture is to look like.
 class ExportPictureTest {
 
-    private static final String SAMPLE = "samples/three-node-remotes-guests.yaml";
+    private static final String SAMPLE = "src/test/resources/fixed-designs/three-node-remotes-guests.yaml";
 
     @Test
     void aLegendIsThereWhenItIsAskedFor() {

@@ -109,11 +109,11 @@ class LearnCommandTest {
         assertThat(other.code()).isEqualTo(2);
         assertThat(other.out()).isEmpty();
         assertThat(other.err()).contains("anna.yaml is the design of lesson 01-read-a-cluster, so it gets no points");
-        assertThat(Answer.to("learn", "06", "samples/two-node-qdevice.yaml").out()).as("has its title by chance")
+        assertThat(Answer.to("learn", "06", "src/test/resources/fixed-designs/two-node-qdevice.yaml").out()).as("has its title by chance")
                 .doesNotContain("Not solved");
         Path retitled = Files.writeString(folder.resolve("ben.yaml"),
                 Files.readString(LESSON.resolve("trap-another-wall.yaml")).replaceFirst("title: .*", "title: Ben's"));
-        Answer table = Answer.to("learn", "01", retitled.toString(), "samples/three-node-remotes-guests.yaml");
+        Answer table = Answer.to("learn", "01", retitled.toString(), "src/test/resources/fixed-designs/three-node-remotes-guests.yaml");
         assertThat(table.out()).containsPattern("ben.yaml +not solved").containsPattern("guests.yaml +wrong file\n");
     }
 

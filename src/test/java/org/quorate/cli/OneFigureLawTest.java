@@ -97,7 +97,7 @@ class OneFigureLawTest {
 
     @Test
     void aFailureThatStopsOneServiceCanBeTheSlowestFailoverOfAnother() {
-        assertSummaries("samples/three-node-remotes-guests.yaml", 171);
+        assertSummaries("src/test/resources/fixed-designs/three-node-remotes-guests.yaml", 171);
     }
 
     @Test

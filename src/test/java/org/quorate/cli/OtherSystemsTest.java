@@ -22,7 +22,7 @@ import org.quorate.platform.OperatingSystem;
 @Tag("slow")
 class OtherSystemsTest {
 
-    private static final String DESIGN = "samples/two-node-qdevice.yaml";
+    private static final String DESIGN = "src/test/resources/fixed-designs/two-node-qdevice.yaml";
     private static final String CLASSES = System.getProperty("java.class.path");
 
     @TempDir

@@ -21,7 +21,7 @@ import org.quorate.cli.output.Streams;
 /// What becomes of the output, and of files that are there.
 class OutletTest {
 
-    private static final String SAMPLE = "samples/two-node-qdevice.yaml";
+    private static final String SAMPLE = "src/test/resources/fixed-designs/two-node-qdevice.yaml";
 
     @ParameterizedTest
     @CsvSource({"No space left on device, 2", "Broken pipe, 0"})

@@ -8,7 +8,7 @@ import org.quorate.cli.output.Display;
 /// Tests the terminal layout of `simulate` and `sweep`.
 class PredictionLayoutTest {
 
-    private static final String SAMPLE = "samples/three-node-remotes-guests.yaml";
+    private static final String SAMPLE = "src/test/resources/fixed-designs/three-node-remotes-guests.yaml";
 
     private static final String REPORTS = "src/test/resources/cases/reports/";
 

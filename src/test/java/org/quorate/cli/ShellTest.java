@@ -17,7 +17,7 @@ import org.quorate.cli.CommandsTest.Outcome;
 /// What the command does for somebody at a shell: examples, completion, words for what was mistyped, silence.
 class ShellTest {
 
-    private static final Path SAMPLE = Path.of("samples/two-node-qdevice.yaml");
+    private static final Path SAMPLE = Path.of("src/test/resources/fixed-designs/two-node-qdevice.yaml");
 
     @TempDir
     private Path folder;

@@ -11,7 +11,7 @@ import org.quorate.cli.output.Display;
 
 class SweepHeadroomTest {
 
-    private static final String SAMPLE = "samples/three-node-remotes-guests.yaml";
+    private static final String SAMPLE = "src/test/resources/fixed-designs/three-node-remotes-guests.yaml";
 
     private static JsonNode headroom(String... arguments) throws IOException {
         String[] all = Stream.concat(Stream.of("sweep", "--format", "json"), Stream.of(arguments)).toArray(String[]::new);
@@ -28,8 +28,8 @@ class SweepHeadroomTest {
 
     @Test
     void aDesignWithoutGuestsNeedsASize() throws IOException {
-        assertThat(headroom("samples/two-node-qdevice.yaml").isNull()).isTrue();
-        assertThat(headroom("samples/two-node-qdevice.yaml", "--guest-memory", "32G").findValuesAsText("room")).startsWith("4", "2");
+        assertThat(headroom("src/test/resources/fixed-designs/two-node-qdevice.yaml").isNull()).isTrue();
+        assertThat(headroom("src/test/resources/fixed-designs/two-node-qdevice.yaml", "--guest-memory", "32G").findValuesAsText("room")).startsWith("4", "2");
     }
 
     @Test

@@ -10,7 +10,7 @@ import org.quorate.cli.output.Display;
 
 class SweepSizingTest {
 
-    private static final String SAMPLE = "samples/three-node-remotes-guests.yaml";
+    private static final String SAMPLE = "src/test/resources/fixed-designs/three-node-remotes-guests.yaml";
 
     private static String run(String... arguments) {
         return Answer.shown(Display.PLAIN, "", arguments).out();

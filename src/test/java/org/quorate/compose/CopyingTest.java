@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.FixedDesigns;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
@@ -41,13 +42,12 @@ import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
-import org.quorate.template.Templates;
 
 class CopyingTest {
 
     @Test
     void copiesOfEverythingAreOnTheNetworksOfTheCluster() {
-        Design design = Templates.named("two-node-qdevice").orElseThrow().create(Map.of());
+        Design design = FixedDesigns.named("two-node-qdevice");
         Design twice = Copying.duplicate(design, design.topology().elements().ids(), Design.EMPTY).orElseThrow().edit().apply(design);
         assertThat(twice.topology().all(Network.class).toList()).isEqualTo(design.topology().all(Network.class).toList());
         assertThat(twice.topology().named(Host.class, "node3").orElseThrow().ports()).extracting(Port::network)
@@ -94,7 +94,7 @@ class CopyingTest {
 
     @Test
     void whatIsPastedElsewhereKeepsNoReferenceToWhatIsNotThere() throws Exception {
-        Design source = Templates.named("two-node-qdevice").orElseThrow().create(Map.of());
+        Design source = FixedDesigns.named("two-node-qdevice");
         Host host = get(source, Host.class, "node1");
         Design clip = DesignText.parsePart("clip", DesignText.print(Copying.clip(source, List.of(host.id())), Comments.NONE)).design();
 
@@ -169,7 +169,7 @@ class CopyingTest {
     }
 
     private static Design threeRacks() {
-        return Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+        return FixedDesigns.named("three-node-remotes-guests");
     }
 
     @Test
@@ -227,14 +227,14 @@ class CopyingTest {
 
     @Test
     void aClusterKeepsItsOneDeviceForWatchdogs() {
-        Design design = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+        Design design = FixedDesigns.named("three-node-remotes-guests");
         Design twice = Copying.duplicate(design, design.topology().elements().ids(), Design.EMPTY).orElseThrow().edit().apply(design);
         assertThat(twice.topology().fenceDevices()).filteredOn(device -> device.agent().type().equals("fence_watchdog")).hasSize(1);
     }
 
     @Test
     void nodesOfAnotherDesignAreListedForTheirWatchdogs() {
-        Design from = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+        Design from = FixedDesigns.named("three-node-remotes-guests");
         Design into = Designs.cluster().nodes(1).fence("watchdog", "fence_watchdog", "node1").design();
         Design after = Copying.paste(into, Copying.clip(from, List.of(id("rack-b")))).orElseThrow().edit().apply(into);
         assertThat(get(after, Primitive.class, "watchdog").parameter("pcmk_host_list")).contains("node1,node2,remote2");
@@ -242,7 +242,7 @@ class CopyingTest {
 
     @Test
     void aCopyOfAFaultlessRackIsFencedByItsWatchdogsToo() {
-        Design design = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+        Design design = FixedDesigns.named("three-node-remotes-guests");
         Design after = Copying.duplicate(design, List.of(id("rack-a")), Design.EMPTY).orElseThrow().edit().apply(design);
         assertThat(Room.facts(after).fencing().levels("node4")).extracting(FencingLevel::index).containsExactly("1", "2", "3");
         assertThat(new Checker(Rules.standard()).check(after).findings()).filteredOn(finding -> finding.severity() == Severity.ERROR)
@@ -252,7 +252,7 @@ class CopyingTest {
 
     @Test
     void aRackBringsItsFeedsIntoADesignThatHasNoneAndNoLevelWithoutItsDevice() {
-        Design from = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+        Design from = FixedDesigns.named("three-node-remotes-guests");
         Design clip = Copying.clip(from, List.of(id("rack-b")));
         Offer offer = Copying.paste(Design.EMPTY, clip).orElseThrow();
         Design once = offer.edit().apply(Design.EMPTY);
@@ -265,7 +265,7 @@ class CopyingTest {
 
     @Test
     void theDevicesOfPdusAreNotCopiedWithTheOnlyHostThatTheyFence() {
-        Design design = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+        Design design = FixedDesigns.named("three-node-remotes-guests");
         Offer offer = Copying.duplicate(design, List.of(id("node3")), Design.EMPTY).orElseThrow();
         assertThat(offer.edit().label()).isEqualTo("Duplicate node3");
         assertThat(Room.facts(offer.edit().apply(design)).fencing().covering("node4").map(FenceDevice::name))
@@ -274,7 +274,7 @@ class CopyingTest {
 
     @Test
     void aCopiedPduFencesTheCopiesThoughItsOriginalFeedsAnotherRackToo() {
-        Design sample = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+        Design sample = FixedDesigns.named("three-node-remotes-guests");
         Design design = Room.best(sample, Relocation.of(sample, Room.facts(sample), List.of(id("remote1")), Optional.of(id("rack-b"))));
         Design after = Copying.duplicate(design, List.of(id("rack-a")), Design.EMPTY).orElseThrow().edit().apply(design);
         List<String> devices = Room.facts(after).fencing().levels("node4").get(1).devices();
@@ -283,7 +283,7 @@ class CopyingTest {
 
     @Test
     void aCopyMountsNothingThatItsOriginalMounts() {
-        Design design = Templates.named("two-node-qdevice").orElseThrow().create(Map.of());
+        Design design = FixedDesigns.named("two-node-qdevice");
         Primitive db = get(design, Primitive.class, "db1");
         Design logged = Edit.put("", db.withInstanceAttributes(NvSet.with(db.instanceAttributes(), "logfile",
                 Optional.of(Value.of("/srv/db1/log"))))).apply(design);
@@ -298,7 +298,7 @@ class CopyingTest {
 
     @Test
     void aCloneComesWithItsContent() {
-        Design design = Templates.named("stretched-two-site").orElseThrow().create(Map.of());
+        Design design = FixedDesigns.named("stretched-two-site");
         Design clip = Copying.clip(design, List.of(get(design, Primitive.class, "ping").id()));
         Design pasted = Copying.paste(Design.EMPTY, clip).orElseThrow().edit().apply(Design.EMPTY);
         assertThat(get(pasted, Clone.class, "ping-clone").child()).isEqualTo("ping");

@@ -3,19 +3,18 @@ package org.quorate.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.quorate.FixedDesigns;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Pdu;
 import org.quorate.model.PowerFeed;
-import org.quorate.template.Templates;
 
 class NewFeedTest {
 
-    private final Design design = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+    private final Design design = FixedDesigns.named("three-node-remotes-guests");
 
     private ElementId unit(String name) {
         return design.topology().named(Pdu.class, name).orElseThrow().id();

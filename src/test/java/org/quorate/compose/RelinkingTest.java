@@ -5,8 +5,8 @@ import static org.quorate.compose.Room.best;
 import static org.quorate.compose.Room.get;
 import static org.quorate.compose.Room.id;
 
-import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.quorate.FixedDesigns;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -16,11 +16,10 @@ import org.quorate.model.Network;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.Pdu;
 import org.quorate.model.Primitive;
-import org.quorate.template.Templates;
 
 class RelinkingTest {
 
-    private final Design design = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+    private final Design design = FixedDesigns.named("three-node-remotes-guests");
 
     private <E extends Element> ElementId of(Class<E> type, String name) {
         return id(design, type, name);

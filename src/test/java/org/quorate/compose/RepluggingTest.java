@@ -3,9 +3,9 @@ package org.quorate.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.quorate.FixedDesigns;
 import org.quorate.analysis.Node;
 import org.quorate.compose.fencing.FencingSetup;
 import org.quorate.compose.fencing.FencingTable;
@@ -18,11 +18,10 @@ import org.quorate.model.Host;
 import org.quorate.model.PowerSupply;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
-import org.quorate.template.Templates;
 
 class RepluggingTest {
 
-    private final Design design = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+    private final Design design = FixedDesigns.named("three-node-remotes-guests");
 
     private static Design moved(Design design, String host, String place) {
         return Room.best(design, Relocation.of(design, Room.facts(design), List.of(Room.id(host)), Optional.of(Room.id(place))));

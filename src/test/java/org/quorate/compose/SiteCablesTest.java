@@ -5,19 +5,18 @@ import static org.quorate.compose.Room.get;
 import static org.quorate.compose.Room.id;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.quorate.FixedDesigns;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Pdu;
 import org.quorate.model.PowerFeed;
-import org.quorate.template.Templates;
 
 class SiteCablesTest {
 
-    private final Design design = Templates.named("stretched-two-site").orElseThrow().create(Map.of());
+    private final Design design = FixedDesigns.named("stretched-two-site");
 
     private static Design moved(Design design, ElementId what, String place) {
         return Room.best(design, Relocation.of(design, Room.facts(design), List.of(what), Optional.of(id(place))));
@@ -59,7 +58,7 @@ class SiteCablesTest {
 
     @Test
     void soDoesARackOfAnotherDesignAndTheGuessIsSaid() {
-        Design clip = Copying.clip(Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of()), List.of(id("rack-c")));
+        Design clip = Copying.clip(FixedDesigns.named("three-node-remotes-guests"), List.of(id("rack-c")));
         assertThat(Copying.guessedFeeds(design, clip)).containsExactly("feed-a-n for feed-a", "feed-b-n for feed-b");
         Offer paste = Copying.paste(design, clip).orElseThrow();
         Design plugged = plugged(moved(paste.edit().apply(design), paste.shows().getFirst(), "south"));

@@ -18,7 +18,7 @@ import org.quorate.model.edit.Edit;
 /// Comments stay with what they speak of.
 class CommentsTest {
 
-    private static final Path SAMPLE = Path.of("samples/three-node-remotes-guests.yaml");
+    private static final Path SAMPLE = Path.of("src/test/resources/fixed-designs/three-node-remotes-guests.yaml");
 
     @Test
     void above_every_line_are_kept() throws IOException, UnusableFileException {

@@ -3,25 +3,24 @@ package org.quorate.drawing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.FixedDesigns;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
 import org.quorate.model.Diagram.Point;
 import org.quorate.model.ElementId;
-import org.quorate.template.Templates;
 
 /// Checks the overlays of the 16/64/64 sample at the zooms that fit it into a large and a small window.
 class CableOverlaysTest {
 
     private static final Drawing DRAWING =
-            new Drawing(Scene.of(Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of())), new BundledFonts());
+            new Drawing(Scene.of(FixedDesigns.named("scale-out-16-64-64")), new BundledFonts());
 
     private static List<Link> lines(Overlay overlay, double zoom, String... selected) {
         return DRAWING.lines(View.at(zoom),

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.quorate.FixedDesigns;
 import org.quorate.RandomShop;
 import org.quorate.export.change.Differences;
 import org.quorate.layout.Placed;
@@ -28,7 +29,7 @@ class DiffDrawingsTest {
     private static final ElementId NODE = ElementId.of("node3");
 
     private static Design before() {
-        return Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+        return FixedDesigns.named("three-node-remotes-guests");
     }
 
     private static DiffDrawings drawn(Design before, Design after) {

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Designs;
+import org.quorate.FixedDesigns;
 import org.quorate.analysis.Facts;
 import org.quorate.compose.Copying;
 import org.quorate.finding.Finding;
@@ -34,7 +35,6 @@ import org.quorate.model.Rack;
 import org.quorate.model.Site;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.Placement;
-import org.quorate.template.Templates;
 
 class DrawingTest {
 
@@ -47,7 +47,7 @@ class DrawingTest {
     }
 
     private static Design sample() {
-        return Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+        return FixedDesigns.named("three-node-remotes-guests");
     }
 
     private static Stream<Shape.Text> texts(DisplayList list) {
@@ -86,7 +86,7 @@ class DrawingTest {
 
     @Test
     void guestsAreNamedFromThirtyPercentOn() {
-        Drawing drawing = drawing(Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of()));
+        Drawing drawing = drawing(FixedDesigns.named("scale-out-16-64-64"));
         assertThat(texts(drawing.list(View.at(0.39), LinkSet.NONE)).map(Shape.Text::text)).contains("node16", "guest64", "web01", "pdu-a1");
         assertThat(texts(drawing.list(View.at(0.3), LinkSet.NONE)).map(Shape.Text::text)).contains("node16", "guest64").doesNotContain("web01");
         assertThat(texts(drawing.list(View.at(0.2), LinkSet.NONE)).map(Shape.Text::text)).contains("node16", "25 fence devices").doesNotContain("guest64");
@@ -181,7 +181,7 @@ class DrawingTest {
 
     @Test
     void anOutletStandsClearOfFramesAndOfItsPdu() {
-        Design design = Templates.named("two-node-qdevice").orElseThrow().create(Map.of());
+        Design design = FixedDesigns.named("two-node-qdevice");
         Drawing drawing = drawing(design);
         List<Group> outlets = drawing.links(View.at(1), new LinkSet(Set.of(design.topology().named(Host.class, "node1").orElseThrow().id()),
                 Overlay.POWER.kinds())).stream().filter(group -> group.id().part().matches("power . label")).toList();
@@ -311,7 +311,7 @@ class DrawingTest {
 
     @Test
     void fencingLinksOfARackDoNotCross() {
-        Design design = Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of());
+        Design design = FixedDesigns.named("scale-out-16-64-64");
         Set<ElementId> hosts = design.topology().all(Host.class).map(Host::id).collect(Collectors.toSet());
         List<Link> links = drawing(design).lines(View.at(1), new LinkSet(hosts, Set.of(LinkKind.FENCING))).stream().filter(link -> link.kind() == LinkKind.FENCING).toList();
         assertThat(links).hasSize(32).allSatisfy(one -> assertThat(links).filteredOn(other -> other != one && cross(one, other)).isEmpty());

@@ -3,7 +3,6 @@ package org.quorate.drawing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -11,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.Designs;
+import org.quorate.FixedDesigns;
 import org.quorate.layout.Arrangement;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.BoxId;
@@ -23,7 +23,6 @@ import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.UnclearEventException;
 import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.playback.Snapshot;
-import org.quorate.template.Templates;
 
 /// Checks where a what-if draws resources.
 class InstanceBoxesTest {
@@ -32,7 +31,7 @@ class InstanceBoxesTest {
     private static final long SETTLED = 10_000_000;
 
     private static Scene sample(String name) {
-        return Scene.of(Templates.named(name).orElseThrow().create(Map.of()));
+        return Scene.of(FixedDesigns.named(name));
     }
 
     private static Snapshot step(Scene scene, long millis, String... events) throws UnclearEventException {

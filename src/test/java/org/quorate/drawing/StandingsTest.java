@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.FixedDesigns;
 import org.quorate.analysis.Facts;
 import org.quorate.compose.Assumption;
 import org.quorate.layout.Arrangement;
@@ -37,7 +38,6 @@ import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.playback.Snapshot;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
-import org.quorate.template.Templates;
 
 class StandingsTest {
 
@@ -50,7 +50,7 @@ class StandingsTest {
     @BeforeAll
     static void prepare() {
         // with a disk sbd leaves nodes without quorum alone
-        design = Assumption.SBD_DEVICE.of("/dev/sdb").apply(Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of()));
+        design = Assumption.SBD_DEVICE.of("/dev/sdb").apply(FixedDesigns.named("three-node-remotes-guests"));
         facts = Facts.of(design.topology());
         arrangement = Packing.arrange(Containment.of(design, facts, Placement.estimate(facts)), design.diagram());
         whatIf = WhatIf.of(facts);
@@ -290,7 +290,7 @@ class StandingsTest {
 
     @Test
     void powerUnitsCanBeHitAsLongAsHostsHaveNames() {
-        Design large = Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of());
+        Design large = FixedDesigns.named("scale-out-16-64-64");
         Facts known = Facts.of(large.topology());
         ZoomedArrangement all = ZoomedArrangement.of(Packing.arrange(Containment.of(large, known, Placement.estimate(known)), large.diagram()));
         for (double zoom : new double[] {0.30, 0.31, 0.32, 0.33}) {

@@ -58,7 +58,7 @@ class LabPlanTest {
 
     @Test
     void aLargeDesignIsRefusedWithItsCost() {
-        LabPlan large = plan("samples/scale-out-16-64-64.yaml");
+        LabPlan large = plan("src/test/resources/fixed-designs/scale-out-16-64-64.yaml");
 
         assertThatThrownBy(() -> Lab.start(large, LabPlan.Size.LIMIT, _ -> {}).close()).hasMessageContaining(large.cost().text());
         assertThat(large.refusal(new LabPlan.Size(16, 63))).isPresent();
@@ -77,7 +77,7 @@ class LabPlanTest {
 
     @Test
     void heuristicsAreRemoved() throws Exception {
-        LabPlan plan = LabPlan.of(DesignText.parse("design", Files.readString(Path.of("samples/two-node-qdevice.yaml"))
+        LabPlan plan = LabPlan.of(DesignText.parse("design", Files.readString(Path.of("src/test/resources/fixed-designs/two-node-qdevice.yaml"))
                 .replace("options: {votes: 1}", "heuristics: {mode: sync, exec_check: /tmp/named}")).design());
 
         assertThat(plan.omissions()).containsExactly(Omission.HEURISTICS);

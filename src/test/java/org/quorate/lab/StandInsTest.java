@@ -17,7 +17,7 @@ import org.quorate.simulate.whatif.event.UnclearEventException;
 class StandInsTest {
 
     private long now;
-    private final Facts facts = LabPlanTest.plan("samples/three-node-remotes-guests.yaml").facts();
+    private final Facts facts = LabPlanTest.plan("src/test/resources/fixed-designs/three-node-remotes-guests.yaml").facts();
     private final Journal journal = new Journal(() -> now);
     private final Hardware hardware = new Hardware(facts);
     private final ResourceStandIns resources = new ResourceStandIns(facts, hardware, journal);

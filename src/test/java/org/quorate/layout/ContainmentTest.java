@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.FixedDesigns;
 import org.quorate.analysis.Facts;
 import org.quorate.layout.Box.Kind;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.Placement;
-import org.quorate.template.Templates;
 
 class ContainmentTest {
 
@@ -82,7 +82,7 @@ class ContainmentTest {
 
     @Test
     void devicesThatMustAllSucceedStandInOneFrame() {
-        Design design = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+        Design design = FixedDesigns.named("three-node-remotes-guests");
         Arrangement arrangement = arrange(design, Map.of());
         BoxId frame = show(arrangement, design, "fence-pdu-a1").parent();
         assertThat(arrangement.children(frame)).containsExactly(show(arrangement, design, "fence-pdu-a1"), show(arrangement, design, "fence-pdu-a2"));

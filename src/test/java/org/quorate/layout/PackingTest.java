@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Designs;
+import org.quorate.FixedDesigns;
 import org.quorate.layout.Box.Kind;
 import org.quorate.model.Design;
 import org.quorate.model.Diagram;
@@ -25,7 +26,6 @@ import org.quorate.model.Diagram.Point;
 import org.quorate.model.Diagram.Spot;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
-import org.quorate.template.Templates;
 
 class PackingTest {
 
@@ -101,13 +101,13 @@ class PackingTest {
 
     @Test
     void theReferenceDeploymentHasTheShapeOfAScreen() {
-        Rect bounds = Layouts.pack(Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of())).bounds();
+        Rect bounds = Layouts.pack(FixedDesigns.named("scale-out-16-64-64")).bounds();
         assertThat(bounds.width() / bounds.height()).isBetween(1.2, 2.0);
     }
 
     @Test
     void storedPositionsReproduceTheArrangement() {
-        Design design = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+        Design design = FixedDesigns.named("three-node-remotes-guests");
         Arrangement packed = Layouts.pack(design);
         Arrangement again = Layouts.pack(design.withDiagram(positions(packed, design.diagram())));
         assertThat(again.boxes()).filteredOn(placed -> placed.kind() == Kind.HOST).allSatisfy(placed ->
@@ -125,7 +125,7 @@ class PackingTest {
 
     @Test
     void layersGiveEveryHostAPlaceOfItsOwn() {
-        Design design = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+        Design design = FixedDesigns.named("three-node-remotes-guests");
         Diagram diagram = LayeredLayout.arrange(design.topology(), Layouts.pack(design), design.diagram(), _ -> true).orElseThrow();
         Arrangement arrangement = Layouts.pack(design.withDiagram(diagram));
         assertThat(diagram.spots().keySet()).containsAll(design.topology().all(Host.class).map(Host::id).toList());
@@ -137,14 +137,14 @@ class PackingTest {
 
     @Test
     void layersCanBeGivenUp() {
-        Design design = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+        Design design = FixedDesigns.named("three-node-remotes-guests");
         assertThat(LayeredLayout.arrange(design.topology(), Layouts.pack(design), design.diagram(), _ -> false)).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"two-node-qdevice", "stretched-two-site", "three-node-remotes-guests"})
     void layersPutNoPlaceOverAnother(String template) {
-        Design design = Templates.named(template).orElseThrow().create(Map.of());
+        Design design = FixedDesigns.named(template);
         Diagram diagram = LayeredLayout.arrange(design.topology(), Layouts.pack(design), design.diagram(), _ -> true).orElseThrow();
         Arrangement arrangement = Layouts.pack(design.withDiagram(diagram));
         List<Placed> places = arrangement.boxes().stream().filter(placed -> placed.kind() == Kind.SITE).toList();

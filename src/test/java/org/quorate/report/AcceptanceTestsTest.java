@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.FixedDesigns;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.model.Corosync;
@@ -17,7 +18,6 @@ import org.quorate.report.AcceptanceTest.Line;
 import org.quorate.report.AcceptanceTest.Stage;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
-import org.quorate.template.Templates;
 
 class AcceptanceTestsTest {
 
@@ -41,7 +41,7 @@ class AcceptanceTestsTest {
 
     @Test
     void eachStepOfAScenarioIsPlayed() {
-        AcceptanceTest test = test(tests(Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of())),
+        AcceptanceTest test = test(tests(FixedDesigns.named("three-node-remotes-guests")),
                 "A node fails while another is in standby");
         assertThat(deeds(test)).containsExactly("pcs node standby node2", "node1# echo c > /proc/sysrq-trigger");
         assertThat(lines(test.stages().getFirst())).containsExactly("guest3 migrates live to node1.");
@@ -59,7 +59,7 @@ class AcceptanceTestsTest {
 
     @Test
     void harmlessOnesComeFirstAndNothingIsTestedTwice() {
-        List<String> titles = tests(Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of())).stream()
+        List<String> titles = tests(FixedDesigns.named("three-node-remotes-guests")).stream()
                 .map(AcceptanceTest::title).toList();
         assertThat(titles).startsWith("The cluster is stable", "Every node can be fenced", "A power feed fails")
                 .endsWith("A cluster switch fails, then the other")
@@ -70,7 +70,7 @@ class AcceptanceTestsTest {
 
     @Test
     void aFailureThatHitsManyIsToldInAFewLines() {
-        List<AcceptanceTest> tests = tests(Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of()));
+        List<AcceptanceTest> tests = tests(FixedDesigns.named("scale-out-16-64-64"));
         assertThat(tests).flatExtracting(AcceptanceTest::stages).allSatisfy(stage -> assertThat(stage.lines()).hasSizeBetween(1, 6));
         assertThat(lines(test(tests, "A cluster switch fails, then the other").stages().getLast()))
                 .contains("node01 to node16 are fenced.");

@@ -2,19 +2,18 @@ package org.quorate.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.quorate.FixedDesigns;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
-import org.quorate.template.Templates;
 
 class CapacitySectionTest {
 
     private static String section(String sample) {
         StringBuilder html = new StringBuilder();
         CapacitySection
-                .of(Review.of(Templates.named(sample).orElseThrow().create(Map.of()), "", Optional.empty(), new Checker(Rules.standard())))
+                .of(Review.of(FixedDesigns.named(sample), "", Optional.empty(), new Checker(Rules.standard())))
                 .forEach(part -> part.write(html));
         return html.toString();
     }

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Designs;
+import org.quorate.FixedDesigns;
 import org.quorate.analysis.Observed;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
@@ -41,7 +42,6 @@ import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.Status;
-import org.quorate.template.Templates;
 import org.w3c.dom.Document;
 import org.xml.sax.InputSource;
 import org.xml.sax.SAXException;
@@ -58,7 +58,7 @@ class ReportTextTest {
     }
 
     private static Design template(String name) {
-        return Templates.named(name).orElseThrow().create(Map.of());
+        return FixedDesigns.named(name);
     }
 
     private static Document parsed(String html) throws IOException, SAXException, ParserConfigurationException {

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.Designs;
+import org.quorate.FixedDesigns;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;
@@ -87,14 +88,14 @@ class RemedyLawTest {
 
     @Test
     void outletsOfOneHostBecomeOneLevel() {
-        Design sample = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+        Design sample = FixedDesigns.named("three-node-remotes-guests");
         Design without = Remedy.remove(sample.topology().named(FencingLevel.class, "fl-node3-2").orElseThrow()).apply(sample);
         assertThat(RemedyLaw.broken(without, CrmSimulate.find(60))).isEmpty();
     }
 
     @Test
     void aNewLevelGetsANameOfItsOwn() {
-        Design sample = Templates.named("stretched-two-site").orElseThrow().create(Map.of("nodes", 1, "services", 4));
+        Design sample = FixedDesigns.named("stretched-pair-4");
         Design moved = Remedy.change("", sample.topology().named(FencingLevel.class, "fl-node2-3").orElseThrow().id(), FencingLevel.class,
                 level -> level.withIndex("10")).apply(sample);
         assertThat(RemedyLaw.broken(moved, CrmSimulate.find(60))).isEmpty();
@@ -102,7 +103,7 @@ class RemedyLawTest {
 
     @Test
     void aControllerGetsNoAddressOutsideItsNetwork() {
-        Design sample = Templates.named("stretched-two-site").orElseThrow().create(Map.of("nodes", 1, "services", 1));
+        Design sample = FixedDesigns.named("stretched-pair-1");
         Primitive device = sample.topology().named(Primitive.class, "fence-node2").orElseThrow();
         assertThat(RemedyLaw.broken(ResourceRemedy.setParameter(device, "ip", "192.0.2.99").apply(sample), Optional.empty())).isEmpty();
     }

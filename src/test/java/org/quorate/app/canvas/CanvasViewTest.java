@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.time.InstantSource;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import javafx.application.Platform;
 import javafx.geometry.Bounds;
@@ -23,6 +22,7 @@ import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.FixedDesigns;
 import org.quorate.app.Frames;
 import org.quorate.app.Stages;
 import org.quorate.app.action.Actions;
@@ -46,7 +46,6 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Rack;
 import org.quorate.model.Site;
 import org.quorate.model.VirtualMachine;
-import org.quorate.template.Templates;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
@@ -56,7 +55,7 @@ import org.testfx.util.WaitForAsyncUtils;
 @ExtendWith(ApplicationExtension.class)
 class CanvasViewTest {
 
-    private final Design opened = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+    private final Design opened = FixedDesigns.named("three-node-remotes-guests");
     private final DesignSession session = new DesignSession(opened, InstantSource.system());
     private final Selection selection = new Selection(session);
     private final Actions actions = new Actions();

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import javafx.scene.Group;
@@ -12,6 +11,7 @@ import javafx.scene.image.WritableImage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.FixedDesigns;
 import org.quorate.analysis.Facts;
 import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
@@ -25,7 +25,6 @@ import org.quorate.drawing.Scene;
 import org.quorate.drawing.Shape;
 import org.quorate.drawing.TitleBlock;
 import org.quorate.model.Design;
-import org.quorate.template.Templates;
 
 /// The drawing on paper.
 @ExtendWith(WindowExtension.class)
@@ -37,7 +36,7 @@ class PrintingTest {
 
     @Test
     void thePageHasTheWholeDrawingOnWhite(TestWindow window) {
-        Design design = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+        Design design = FixedDesigns.named("three-node-remotes-guests");
         Picture picture = Picture.of(design, Facts.of(design.topology()));
         Drawing drawing = new Drawing(new Scene(design, picture.facts(), picture.arrangement(), List.of()), new BundledFonts());
         AtomicReference<WritableImage> image = new AtomicReference<>();

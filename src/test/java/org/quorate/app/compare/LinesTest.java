@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.Designs;
+import org.quorate.FixedDesigns;
 import org.quorate.app.files.Opened;
 import org.quorate.diff.Consequence;
 import org.quorate.diff.Reasons;
@@ -24,14 +25,13 @@ import org.quorate.model.Rack;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
-import org.quorate.template.Templates;
 
 /// No change of an object hides another one: each list has every value that differs, wherever it puts the object.
 class LinesTest {
 
     @Test
     void aHostThatMovesAndChanges() {
-        Design before = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+        Design before = FixedDesigns.named("three-node-remotes-guests");
         Host host = before.topology().named(Host.class, "node3").orElseThrow();
         Host moved = host.withPlace(before.topology().named(Rack.class, "rack-b").map(Rack::id))
                 .withController(host.controller().map(controller -> controller.withAddress(Optional.of("10.0.9.99"))));
@@ -50,7 +50,7 @@ class LinesTest {
 
     @Test
     void aCommentThatOnlyOneFileHas(@TempDir Path folder) throws Exception {
-        String text = Files.readString(Path.of("samples/two-node-qdevice.yaml"));
+        String text = Files.readString(Path.of("src/test/resources/fixed-designs/two-node-qdevice.yaml"));
         Opened theirs = Opened.read(Files.writeString(folder.resolve("theirs.yaml"), text + "# not before Monday\n"));
         Opened mine = Opened.read(Files.writeString(folder.resolve("mine.yaml"), text));
 

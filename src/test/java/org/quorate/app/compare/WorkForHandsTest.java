@@ -2,9 +2,9 @@ package org.quorate.app.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.quorate.FixedDesigns;
 import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.model.Components;
@@ -12,11 +12,10 @@ import org.quorate.model.Design;
 import org.quorate.model.Host;
 import org.quorate.model.Rack;
 import org.quorate.model.edit.Edit;
-import org.quorate.template.Templates;
 
 class WorkForHandsTest {
 
-    private final Design before = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+    private final Design before = FixedDesigns.named("three-node-remotes-guests");
     private final Rack rack = before.topology().named(Rack.class, "rack-b").orElseThrow();
     private final Design renamed = Edit.put("", Components.with(rack, "name", "row-7")).apply(before);
     private final Host moved = before.topology().named(Host.class, "node3").orElseThrow().withPlace(Optional.of(rack.id()));

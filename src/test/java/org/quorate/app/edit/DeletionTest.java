@@ -3,20 +3,19 @@ package org.quorate.app.edit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.FixedDesigns;
 import org.quorate.compose.Contents;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Names;
-import org.quorate.template.Templates;
 
 class DeletionTest {
 
-    private final Design design = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+    private final Design design = FixedDesigns.named("three-node-remotes-guests");
 
     @Test
     void aMachineTakesItsResourceAndTheirConstraintsAlong() {

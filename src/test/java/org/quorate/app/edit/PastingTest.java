@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.geometry.Point2D;
@@ -14,6 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.Designs;
+import org.quorate.FixedDesigns;
 import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
@@ -35,7 +35,6 @@ import org.quorate.model.Rack;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;
-import org.quorate.template.Templates;
 
 /// What a paste says of that which does not come along.
 @ExtendWith(WindowExtension.class)
@@ -90,7 +89,7 @@ class PastingTest {
 
     @Test
     void aNetworkThatWentWhileAHostWasCutIsNamed(TestWindow window) throws Exception {
-        Path file = Files.copy(Path.of("samples/two-node-qdevice.yaml"), window.home().resolve("pair.yaml"));
+        Path file = Files.copy(Path.of("src/test/resources/fixed-designs/two-node-qdevice.yaml"), window.home().resolve("pair.yaml"));
         window.open(file);
         Frames.until(() -> window.design().topology().named(Host.class, "node2").isPresent());
         window.select(window.design().topology().named(Host.class, "node2").orElseThrow().id());
@@ -130,7 +129,7 @@ class PastingTest {
 
     @Test
     void whatIsMadeWhileANodeIsCutLeavesItsNameAddressesAndListsToIt(TestWindow window) throws Exception {
-        window.open(Templates.named("two-node-qdevice").orElseThrow().create(Map.of()));
+        window.open(FixedDesigns.named("two-node-qdevice"));
         Design before = window.design();
         window.select(ElementId.of("node2"));
         window.run(Command.CUT);
@@ -183,7 +182,7 @@ class PastingTest {
     }
 
     private static void cutAndPaste(TestWindow window, String into, String... names) throws Exception {
-        window.open(TestWindow.read(Path.of("samples/stretched-two-site.yaml")));
+        window.open(TestWindow.read(Path.of("src/test/resources/fixed-designs/stretched-two-site.yaml")));
         window.commit(Edit.put("Add", List.of(VirtualMachine.named(ElementId.of("vm"), "vm").withHost(Optional.of(id(window, "node1"))),
                 new SharedStorage(ElementId.of("san-1"), "san-1", Optional.empty(), Optional.empty(), List.of(), List.of(), List.of()))));
         window.moveTo(new Point2D(300, 985));
@@ -262,7 +261,7 @@ class PastingTest {
     @ParameterizedTest
     @CsvSource({"east", "memo"})
     void aSiteOrNoteComesToThePointer(String name, TestWindow window) throws Exception {
-        window.open(TestWindow.read(Path.of("samples/stretched-two-site.yaml")));
+        window.open(TestWindow.read(Path.of("src/test/resources/fixed-designs/stretched-two-site.yaml")));
         window.commit(Edit.put("Add", new Note(ElementId.of("memo"), "memo", "Mind the gap")));
         window.settle();
         ElementId id = id(window, name);

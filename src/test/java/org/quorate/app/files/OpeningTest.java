@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import javafx.scene.control.Button;
 import javafx.scene.control.TreeView;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.FixedDesigns;
 import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
@@ -16,7 +16,6 @@ import org.quorate.app.action.Command;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.model.Design;
-import org.quorate.template.Templates;
 
 /// Designs that are opened, and files that change under the window.
 @ExtendWith(WindowExtension.class)
@@ -44,7 +43,7 @@ class OpeningTest {
     @Test
     void aFileThatChangedOnDiskIsNoticed(TestWindow window) throws Exception {
         Path file = window.open(TestWindow.threeNodes());
-        DesignFile.write(file, Templates.named("two-node-qdevice").orElseThrow().create(Map.of()), Comments.NONE);
+        DesignFile.write(file, FixedDesigns.named("two-node-qdevice"), Comments.NONE);
         Frames.until(() -> window.lookup("#changed-on-disk").tryQuery().isPresent());
         assertThat(window.labels("#changed-on-disk .label")).first().asString()
                 .matches("three-node.yaml has changed on disk in \\d+ objects, its title, .*");

@@ -8,7 +8,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import javafx.scene.control.Button;
 import javafx.scene.control.TextInputControl;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.FixedDesigns;
 import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
@@ -31,7 +31,6 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Rack;
 import org.quorate.model.edit.Edit;
-import org.quorate.template.Templates;
 
 /// What becomes of edits when the design is saved, or the window closed.
 @ExtendWith(WindowExtension.class)
@@ -143,7 +142,7 @@ class SavingTest {
     void aFileThatSomebodyElseSavedIsNotOverwrittenWithoutAQuestion(TestWindow window) throws Exception {
         Path file = window.open(TestWindow.threeNodes());
         window.commit(Edit.put("Add", Host.named(SPARE, "spare")));
-        DesignFile.write(file, Templates.named("two-node-qdevice").orElseThrow().create(Map.of()), Comments.NONE);
+        DesignFile.write(file, FixedDesigns.named("two-node-qdevice"), Comments.NONE);
         String theirs = Files.readString(file);
 
         window.run(Command.SAVE);
@@ -163,7 +162,7 @@ class SavingTest {
     void whoKeepsTheOwnVersionFindsTheOtherBesideIt(TestWindow window) throws Exception {
         Path file = window.open(TestWindow.threeNodes());
         window.commit(Edit.put("Add", Host.named(SPARE, "spare")));
-        DesignFile.write(file, Templates.named("two-node-qdevice").orElseThrow().create(Map.of()), Comments.NONE);
+        DesignFile.write(file, FixedDesigns.named("two-node-qdevice"), Comments.NONE);
         String theirs = Files.readString(file);
         window.dialogs().willAnswer("Keep my version");
         window.run(Command.SAVE);
@@ -178,7 +177,7 @@ class SavingTest {
     void whoReloadsSeesTheOtherVersion(TestWindow window) throws Exception {
         Path file = window.open(TestWindow.threeNodes());
         window.commit(Edit.put("Add", Host.named(SPARE, "spare")));
-        DesignFile.write(file, Templates.named("two-node-qdevice").orElseThrow().create(Map.of()), Comments.NONE);
+        DesignFile.write(file, FixedDesigns.named("two-node-qdevice"), Comments.NONE);
         window.dialogs().willAnswer("Reload");
         window.run(Command.SAVE);
         Frames.until(() -> window.design().equals(TestWindow.read(file)));

@@ -125,7 +125,7 @@ class SideFilesTest {
 
     @Test
     void commentsAndShortFormsComeBackThoughTheFileIsGone(TestWindow window) throws Exception {
-        Path file = Files.copy(Path.of("samples/three-nodes-by-hand.yaml"), window.home().resolve("by-hand.yaml"));
+        Path file = Files.copy(Path.of("src/test/resources/fixed-designs/three-nodes-by-hand.yaml"), window.home().resolve("by-hand.yaml"));
         window.open(file);
         Frames.until(() -> window.design().topology().named(Host.class, "backup").isPresent());
         window.commit(Edit.put("Add spare", Host.named(SPARE, "spare")));

@@ -3,21 +3,20 @@ package org.quorate.app.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Designs;
+import org.quorate.FixedDesigns;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.simulate.Placement;
-import org.quorate.template.Templates;
 
 class StackViewTest {
 
-    private final Facts facts = Facts.of(Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of()).topology());
+    private final Facts facts = Facts.of(FixedDesigns.named("three-node-remotes-guests").topology());
     private final Placement placement = Placement.estimate(facts);
 
     private List<String> names(String selected, boolean wide) {
@@ -40,7 +39,7 @@ class StackViewTest {
     @ParameterizedTest
     @ValueSource(strings = {"three-node-remotes-guests", "stretched-two-site", "two-node-qdevice", "scale-out-16-64-64"})
     void everyNodeHasAView(String template) {
-        Facts all = Facts.of(Templates.named(template).orElseThrow().create(Map.of()).topology());
+        Facts all = Facts.of(FixedDesigns.named(template).topology());
         Placement places = Placement.estimate(all);
         for (Node node : all.nodes().all()) {
             List<StackColumn> columns = StackView.of(all, places, Optional.of(node), true).orElseThrow().columns();

@@ -24,7 +24,7 @@ class CapacityTabTest {
 
     @BeforeEach
     void openWithThreeActions(TestWindow window) throws TimeoutException {
-        window.open(TestWindow.read(Path.of("samples/three-node-remotes-guests.yaml")));
+        window.open(TestWindow.read(Path.of("src/test/resources/fixed-designs/three-node-remotes-guests.yaml")));
         window.run(Command.COMMAND_PALETTE);
         Frames.after(() -> window.lookup("#finder-field").queryAs(TextField.class).setText("headroom"));
         window.push(KeyCode.ENTER);

@@ -35,7 +35,7 @@ import org.quorate.model.Primitive;
 @ExtendWith(WindowExtension.class)
 class TablesViewTest {
 
-    private static final Design SAMPLE = TestWindow.read(Path.of("samples/three-node-remotes-guests.yaml"));
+    private static final Design SAMPLE = TestWindow.read(Path.of("src/test/resources/fixed-designs/three-node-remotes-guests.yaml"));
 
     @BeforeEach
     void open(TestWindow window) throws TimeoutException {

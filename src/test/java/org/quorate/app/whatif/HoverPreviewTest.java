@@ -6,7 +6,6 @@ import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import javafx.application.Platform;
 import javafx.geometry.Bounds;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.FixedDesigns;
 import org.quorate.app.Frames;
 import org.quorate.app.ScriptedDialogs;
 import org.quorate.app.Stages;
@@ -35,7 +35,6 @@ import org.quorate.layout.BoxId;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Rack;
-import org.quorate.template.Templates;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
@@ -44,7 +43,7 @@ import org.testfx.framework.junit5.Start;
 @ExtendWith(ApplicationExtension.class)
 class HoverPreviewTest {
 
-    private final DesignSession session = new DesignSession(Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of()), InstantSource.system());
+    private final DesignSession session = new DesignSession(FixedDesigns.named("three-node-remotes-guests"), InstantSource.system());
     private final Selection selection = new Selection(session);
     private final ElementId rack = session.design().topology().named(Rack.class, "rack-b").orElseThrow().id();
     private final ElementId node = session.design().topology().named(Host.class, "node2").orElseThrow().id();

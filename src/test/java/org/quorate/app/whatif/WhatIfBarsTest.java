@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import javafx.application.Platform;
 import javafx.css.PseudoClass;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.FixedDesigns;
 import org.quorate.app.Frames;
 import org.quorate.app.Stages;
 import org.quorate.app.document.DesignSession;
@@ -35,7 +35,6 @@ import org.quorate.app.whatif.timeline.TimelineBar;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.UnclearEventException;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
-import org.quorate.template.Templates;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
@@ -51,7 +50,7 @@ class WhatIfBarsTest {
     @Start
     private void start(Stage shown) {
         stage = shown;
-        playthrough = new Playthrough(new DesignSession(Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of()), InstantSource.system()),
+        playthrough = new Playthrough(new DesignSession(FixedDesigns.named("three-node-remotes-guests"), InstantSource.system()),
                 new Tasks(Runnable::run, Platform::runLater));
         TimelineBar timeline = new TimelineBar(playthrough);
         VBox root = new VBox(new WhatIfBar(playthrough, () -> left++, new Button("Add event…")), timeline);

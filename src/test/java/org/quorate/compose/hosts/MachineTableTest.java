@@ -42,7 +42,7 @@ class MachineTableTest {
 
     private static Design sample(String name) {
         try {
-            return DesignText.parse(name, Files.readString(Path.of("samples", name + ".yaml"))).design();
+            return DesignText.parse(name, Files.readString(Path.of("src/test/resources/fixed-designs", name + ".yaml"))).design();
         } catch (IOException | UnusableFileException unusable) {
             throw new AssertionError(unusable);
         }

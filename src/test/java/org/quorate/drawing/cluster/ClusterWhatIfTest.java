@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.drawing.cluster.ClusterDiagramTest.node;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.quorate.FixedDesigns;
 import org.quorate.analysis.CabledDesigns;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
@@ -25,11 +25,10 @@ import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.playback.Snapshot;
-import org.quorate.template.Templates;
 
 class ClusterWhatIfTest {
 
-    private final Facts facts = Facts.of(Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of()).topology());
+    private final Facts facts = Facts.of(FixedDesigns.named("three-node-remotes-guests").topology());
 
     /// Returns the diagram for each second until the cluster is stable.
     private List<ClusterDiagram> after(Event event) {

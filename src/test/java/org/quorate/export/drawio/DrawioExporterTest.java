@@ -9,9 +9,9 @@ import java.util.stream.IntStream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.FixedDesigns;
 import org.quorate.export.ExportOptions;
 import org.quorate.model.Design;
-import org.quorate.template.Templates;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
@@ -21,7 +21,7 @@ class DrawioExporterTest {
     @ParameterizedTest
     @ValueSource(strings = {"three-node-remotes-guests", "stretched-two-site"})
     void containersHoldWhatIsInThemAndLinksHoldOnToTheirEnds(String template) throws Exception {
-        Design design = Templates.named(template).orElseThrow().create(Map.of());
+        Design design = FixedDesigns.named(template);
         String text = new DrawioExporter().export(design, ExportOptions.DEFAULT).text();
         NodeList cells = DocumentBuilderFactory.newDefaultInstance().newDocumentBuilder().parse(new InputSource(new StringReader(text)))
                 .getElementsByTagName("mxCell");

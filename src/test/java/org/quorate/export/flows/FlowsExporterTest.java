@@ -80,7 +80,7 @@ class FlowsExporterTest {
 
     @Test
     void storageHasThePortsOfItsProtocol() {
-        assertThat(Answer.to("export", "samples/three-node-remotes-guests.yaml", "--format", "flows").out())
+        assertThat(Answer.to("export", "src/test/resources/fixed-designs/three-node-remotes-guests.yaml", "--format", "flows").out())
                 .containsPattern("Storage,node1,.*,san-1,.*,tcp,3260,");
     }
 

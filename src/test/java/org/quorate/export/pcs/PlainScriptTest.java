@@ -64,13 +64,13 @@ class PlainScriptTest {
     @ParameterizedTest
     @CsvSource({"two-node-qdevice, 82", "three-node-remotes-guests, 130"})
     void isShort(String sample, int lines) throws IOException, UnusableFileException {
-        assertThat(export(DesignFile.read(Path.of("samples", sample + ".yaml")).design()).lines()
+        assertThat(export(DesignFile.read(Path.of("src/test/resources/fixed-designs", sample + ".yaml")).design()).lines()
                 .takeWhile(line -> !line.startsWith("# require_")).count()).as("lines before the shared checks").isLessThanOrEqualTo(lines);
     }
 
     @Test
     void everyHeadSaysWhereSbdIsSetUpByHand() throws IOException, UnusableFileException {
-        Design design = DesignFile.read(Path.of("samples/three-node-remotes-guests.yaml")).design();
+        Design design = DesignFile.read(Path.of("src/test/resources/fixed-designs/three-node-remotes-guests.yaml")).design();
 
         assertThat(List.of(export(design), new PcsExporter().export(design, ExportOptions.DEFAULT).text(),
                 new AnsibleExporter().export(design, ExportOptions.DEFAULT).text()))

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.cos.COSName;
 import org.apache.pdfbox.pdmodel.PDDocument;
@@ -18,9 +17,9 @@ import org.apache.pdfbox.pdmodel.font.PDFont;
 import org.apache.pdfbox.pdmodel.graphics.form.PDFormXObject;
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.junit.jupiter.api.Test;
+import org.quorate.FixedDesigns;
 import org.quorate.export.ExportOptions;
 import org.quorate.model.Design;
-import org.quorate.template.Templates;
 
 class PdfWriterTest {
 
@@ -71,7 +70,7 @@ class PdfWriterTest {
 
     @Test
     void aDrawingIsOnePageOfTextInEmbeddedFonts() throws IOException {
-        Design design = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+        Design design = FixedDesigns.named("three-node-remotes-guests");
         try (PDDocument pdf = Loader.loadPDF(Picture.pdf(design, ExportOptions.DEFAULT))) {
             assertThat(pdf.getNumberOfPages()).isOne();
             PDPage page = pdf.getPage(0);
@@ -84,7 +83,7 @@ class PdfWriterTest {
 
     @Test
     void aDrawingIsTheSameWhereNumbersHaveACommaToo() {
-        Design design = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+        Design design = FixedDesigns.named("three-node-remotes-guests");
         byte[] usual = Picture.pdf(design, ExportOptions.DEFAULT);
         Locale before = Locale.getDefault();
         Locale.setDefault(Locale.GERMANY);

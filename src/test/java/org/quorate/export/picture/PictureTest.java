@@ -9,11 +9,11 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Test;
+import org.quorate.FixedDesigns;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.drawing.Overlay;
@@ -28,11 +28,10 @@ import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
-import org.quorate.template.Templates;
 
 class PictureTest {
 
-    private final Design design = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+    private final Design design = FixedDesigns.named("three-node-remotes-guests");
 
     private static BufferedImage read(byte[] png) throws IOException {
         return ImageIO.read(new ByteArrayInputStream(png));

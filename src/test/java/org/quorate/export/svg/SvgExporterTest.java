@@ -7,14 +7,13 @@ import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.FixedDesigns;
 import org.quorate.export.ExportOptions;
 import org.quorate.model.Design;
 import org.quorate.model.Site;
-import org.quorate.template.Templates;
 import org.w3c.dom.Document;
 import org.xml.sax.InputSource;
 
@@ -41,7 +40,7 @@ class SvgExporterTest {
 
     @Test
     void theSameDesignGivesTheSameText() {
-        Design design = Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of());
+        Design design = FixedDesigns.named("scale-out-16-64-64");
         assertThat(svg(design)).isEqualTo(svg(design));
     }
 
@@ -58,7 +57,7 @@ class SvgExporterTest {
 
     @Test
     void everyThingHasATitleAndAnIdOfItsOwn() throws Exception {
-        Document document = parsed(svg(Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of())));
+        Document document = parsed(svg(FixedDesigns.named("three-node-remotes-guests")));
         List<String> ids = new java.util.ArrayList<>();
         var groups = document.getElementsByTagName("g");
         for (int i = 0; i < groups.getLength(); i++) {

@@ -15,7 +15,7 @@ import org.quorate.model.Rack;
 /// recovers.
 public record RecordedStates(Facts facts) {
 
-    public static final Path DESIGN = Path.of("samples/two-node-qdevice.yaml");
+    public static final Path DESIGN = Path.of("src/test/resources/fixed-designs/two-node-qdevice.yaml");
 
     private static final List<Observation> JOURNAL = List.of(new Observation(0, Observation.Kind.POWERED_OFF, "node2", ""),
             new Observation(0, Observation.Kind.CRASHED, "node2", "db1"), new Observation(8_000, Observation.Kind.LEFT, "node2", ""),

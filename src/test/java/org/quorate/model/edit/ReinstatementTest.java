@@ -9,17 +9,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.Designs;
+import org.quorate.FixedDesigns;
 import org.quorate.model.Design;
 import org.quorate.model.Diagram;
 import org.quorate.model.ElementId;
 import org.quorate.model.Group;
 import org.quorate.model.Host;
 import org.quorate.model.Primitive;
-import org.quorate.template.Templates;
 
 class ReinstatementTest {
 
-    private static final Design BEFORE = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+    private static final Design BEFORE = FixedDesigns.named("three-node-remotes-guests");
     private static final Design AFTER = Edit.remove("Cut", List.of(ElementId.of("remote2"))).apply(BEFORE);
 
     private static ElementId resource(String name) {

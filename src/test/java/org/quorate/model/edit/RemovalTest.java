@@ -3,7 +3,6 @@ package org.quorate.model.edit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -12,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.Designs;
+import org.quorate.FixedDesigns;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
@@ -19,7 +19,6 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Group;
 import org.quorate.model.Primitive;
 import org.quorate.model.Scenario;
-import org.quorate.template.Templates;
 
 class RemovalTest {
 
@@ -72,7 +71,7 @@ class RemovalTest {
     }
 
     private static Design threeNodes() {
-        return Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+        return FixedDesigns.named("three-node-remotes-guests");
     }
 
     private static Optional<String> parameter(Design design, String device, String name) {

@@ -3,9 +3,9 @@ package org.quorate.simulate.maintenance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.FixedDesigns;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
 import org.quorate.simulate.maintenance.RollingUpdate.Step;
@@ -13,11 +13,10 @@ import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.placement.Engine;
 import org.quorate.simulate.whatif.placement.Fate;
-import org.quorate.template.Templates;
 
 class RollingUpdateTest {
 
-    private final Design design = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+    private final Design design = FixedDesigns.named("three-node-remotes-guests");
     private final Facts facts = Facts.of(design.topology());
     private final WhatIf whatIf = WhatIf.of(facts, Engine.BUILT_IN);
 

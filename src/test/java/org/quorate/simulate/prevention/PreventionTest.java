@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -13,6 +12,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.Designs;
+import org.quorate.FixedDesigns;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.OwnerConflicts;
 import org.quorate.model.Components;
@@ -27,7 +27,6 @@ import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.UnclearEventException;
 import org.quorate.simulate.whatif.placement.Engine;
-import org.quorate.template.Templates;
 
 /// Each remedy on a design in which it helps, and on one in which it must not be offered.
 class PreventionTest {
@@ -255,7 +254,7 @@ class PreventionTest {
     @ParameterizedTest
     @CsvSource({"rack-a", "sw-1"})
     void noSuggestionLetsTwoResourcesManageOneUnit(String failed) throws UnclearEventException {
-        Design design = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+        Design design = FixedDesigns.named("three-node-remotes-guests");
 
         assertThat(advice(design, failed).suggestions()).isNotEmpty()
                 .allSatisfy(each -> assertThat(OwnerConflicts.of(Facts.of(each.edit().apply(design).topology())).count()).isZero());
@@ -292,7 +291,7 @@ class PreventionTest {
 
     @Test
     void anExistingQuorumDeviceIsOnlyMovedAndOnlyIfItsLocationFails() throws UnclearEventException {
-        Design design = Templates.named("two-node-qdevice").orElseThrow().create(Map.of());
+        Design design = FixedDesigns.named("two-node-qdevice");
         String adding = new AddQuorumDevice().kind();
         String moving = new MoveQuorumDevice().kind();
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.Designs;
+import org.quorate.FixedDesigns;
 import org.quorate.RealTool;
 import org.quorate.analysis.Facts;
 import org.quorate.cib.XmlText;
@@ -21,7 +22,6 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
 import org.quorate.model.Design;
-import org.quorate.template.Templates;
 
 /// The predicted status, held against what `crm_mon` prints of the same cluster.
 class CrmMonTest {
@@ -49,11 +49,11 @@ class CrmMonTest {
     }
 
     static Stream<Case> cases() throws IOException, UnusableFileException {
-        Case three = Case.of("remote and guest nodes", Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of()));
+        Case three = Case.of("remote and guest nodes", FixedDesigns.named("three-node-remotes-guests"));
         return Stream.of(three, three.with("a node is lost", three.state().losing(Set.of("node2"))),
                 three.with("a node is off", three.state().without(Set.of("node2")).settled()),
                 three.with("a node is in standby", three.state().with(Map.of("node1", now -> now.resting(true, false)))),
-                Case.of("two sites", Templates.named("stretched-two-site").orElseThrow().create(Map.of())),
+                Case.of("two sites", FixedDesigns.named("stretched-two-site")),
                 Case.of("groups and clones", example("03-groups-clones")), Case.of("bundles", example("04-bundles")),
                 Case.of("switched off",
                         Designs.cluster().hosts(3).resource("a").meta("a", "target-role", "Stopped").resource("b")

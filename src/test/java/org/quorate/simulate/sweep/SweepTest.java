@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.FixedDesigns;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.simulate.whatif.WhatIf;
-import org.quorate.template.Templates;
 
 class SweepTest {
 
@@ -63,7 +63,7 @@ class SweepTest {
 
     @Test
     void whatIsLeftOfCapacityIsKnownForEachFailureThatSomebodySurvives() {
-        Facts facts = Facts.of(Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of()).topology());
+        Facts facts = Facts.of(FixedDesigns.named("three-node-remotes-guests").topology());
         SweepResult result = Sweep.of(facts, WhatIf.of(facts), false).run(1, (_, _) -> { }, () -> false);
 
         assertThat(spare(result, "hall-1")).isEmpty();

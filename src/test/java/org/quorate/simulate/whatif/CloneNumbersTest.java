@@ -10,17 +10,17 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.FixedDesigns;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.whatif.event.UnclearEventException;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
-import org.quorate.template.Templates;
 
 class CloneNumbersTest {
 
-    private final WhatIf whatIf = WhatIf.of(Facts.of(Templates.named("stretched-two-site").orElseThrow().create(Map.of()).topology()));
+    private final WhatIf whatIf = WhatIf.of(Facts.of(FixedDesigns.named("stretched-two-site").topology()));
 
     private List<Outcome> play(String... steps) throws UnclearEventException {
         return ScenarioRun.play(whatIf, Stream.of(steps).map(List::of).toList());

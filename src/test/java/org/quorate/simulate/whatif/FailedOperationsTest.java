@@ -91,7 +91,7 @@ class FailedOperationsTest {
 
     @Test
     void onARemoteOrGuestNodeItIsThatNodeThatStartsAnew() {
-        String sample = "samples/three-node-remotes-guests.yaml";
+        String sample = "src/test/resources/fixed-designs/three-node-remotes-guests.yaml";
         SimulateAnswer remote = simulate(sample, "--do", "stop-fails:backup-1");
         SimulateAnswer guest = simulate(sample, "--do", "stop-fails:web-2");
 

@@ -2,13 +2,12 @@ package org.quorate.simulate.whatif;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.FixedDesigns;
 import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
 import org.quorate.simulate.whatif.timeline.TimelineStep.Kind;
-import org.quorate.template.Templates;
 
 /// Nodes without votes: remote nodes keep what they run while somebody can connect to them, guests live and die with their machines.
 class RemoteAndGuestLossesTest {
@@ -24,7 +23,7 @@ class RemoteAndGuestLossesTest {
 
     @Test
     void theGuestsOfADeadHostAreBackInAMinuteAndAHalf() {
-        Outcome outcome = Play.on(Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of())).then("host:node05");
+        Outcome outcome = Play.on(FixedDesigns.named("scale-out-16-64-64")).then("host:node05");
 
         assertThat(outcome.partitions()).singleElement().satisfies(partition -> {
             assertThat(partition.nodes()).hasSize(15);

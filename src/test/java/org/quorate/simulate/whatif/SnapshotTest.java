@@ -3,11 +3,11 @@ package org.quorate.simulate.whatif;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.quorate.FixedDesigns;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Elements;
 import org.quorate.model.NvSet;
@@ -21,7 +21,6 @@ import org.quorate.simulate.whatif.playback.Snapshot.Progress;
 import org.quorate.simulate.whatif.playback.Snapshot.Run;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
 import org.quorate.simulate.whatif.timeline.TimelineStep.Kind;
-import org.quorate.template.Templates;
 
 class SnapshotTest {
 
@@ -30,7 +29,7 @@ class SnapshotTest {
 
     @BeforeAll
     static void prepare() {
-        facts = Facts.of(Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of()).topology());
+        facts = Facts.of(FixedDesigns.named("three-node-remotes-guests").topology());
         whatIf = WhatIf.of(facts);
     }
 
@@ -132,7 +131,7 @@ class SnapshotTest {
 
     @Test
     void whatMovesAwayFromALivingNodeRunsThereUntilThen() throws UnclearEventException {
-        Topology plain = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of()).topology();
+        Topology plain = FixedDesigns.named("three-node-remotes-guests").topology();
         Facts stopping = Facts.of(plain.withElements(Elements.of(plain.elements().stream().map(element -> element instanceof Primitive primitive
                 ? primitive.withMetaAttributes(NvSet.with(primitive.metaAttributes(), "allow-migrate", Optional.empty())) : element).toList())));
         List<Outcome> outcomes = ScenarioRun.play(WhatIf.of(stopping), List.of(List.of("standby:node3")));
@@ -163,7 +162,7 @@ class SnapshotTest {
 
     @Test
     void whatStartsAfterAllFencingWaitsForAllOfIt() throws UnclearEventException {
-        Facts large = Facts.of(Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of()).topology());
+        Facts large = Facts.of(FixedDesigns.named("scale-out-16-64-64").topology());
         List<Outcome> outcomes = ScenarioRun.play(WhatIf.of(large), List.of(List.of("rack-a")));
         assertThat(run(Snapshot.of(large, outcomes, time(outcomes, Kind.PLAN)), "web02").waits())
                 .containsExactly("node01", "node02", "node03", "node04");

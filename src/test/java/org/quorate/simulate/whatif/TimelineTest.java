@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -12,13 +11,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.Designs;
+import org.quorate.FixedDesigns;
 import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.Foreign;
 import org.quorate.model.TicketConstraint;
 import org.quorate.simulate.whatif.timeline.Lane;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
-import org.quorate.template.Templates;
 
 /// What is told of each step, and when it begins and ends.
 class TimelineTest {
@@ -50,7 +49,7 @@ class TimelineTest {
     }
 
     private static List<String> remotes(String... events) {
-        return Play.on(Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of())).then(events).timeline().stream()
+        return Play.on(FixedDesigns.named("three-node-remotes-guests")).then(events).timeline().stream()
                 .filter(step -> step.kind() == TimelineStep.Kind.DETECTION || step.kind() == TimelineStep.Kind.FENCING || step.kind() == TimelineStep.Kind.MACHINES).map(TimelineTest::bar).toList();
     }
 

@@ -3,10 +3,10 @@ package org.quorate.simulate.whatif;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.FixedDesigns;
 import org.quorate.analysis.Gap;
 import org.quorate.designfile.DesignText;
 import org.quorate.model.Design;
@@ -16,12 +16,11 @@ import org.quorate.simulate.whatif.placement.FateReason;
 import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
 import org.quorate.simulate.whatif.timeline.TimelineStep.Kind;
-import org.quorate.template.Templates;
 
 class TransitionsTest {
 
     private static Play sample() {
-        return Play.on(Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of()));
+        return Play.on(FixedDesigns.named("three-node-remotes-guests"));
     }
 
     private static List<Long> begins(Outcome outcome, Kind kind, String name) {
@@ -112,7 +111,7 @@ class TransitionsTest {
 
     @Test
     void aLostRemoteNodeCanInterruptTheMigrationOfGuests() {
-        WhatIf engine = Play.engine(Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of()));
+        WhatIf engine = Play.engine(FixedDesigns.named("three-node-remotes-guests"));
         Play play = sample();
         play.then("rack-a");
         assertThat(engine.gaps(List.of(play.then("standby:node3")))).extracting(Gap::option).contains(RecoveryCaveats.MIGRATION);

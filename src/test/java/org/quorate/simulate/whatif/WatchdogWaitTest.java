@@ -3,11 +3,11 @@ package org.quorate.simulate.whatif;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.FixedDesigns;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceFailure;
 import org.quorate.analysis.WatchdogWait;
@@ -21,12 +21,11 @@ import org.quorate.rules.RuleVerdict;
 import org.quorate.simulate.prevention.Advice;
 import org.quorate.simulate.prevention.Prevention;
 import org.quorate.simulate.whatif.timeline.Downtime;
-import org.quorate.template.Templates;
 
 class WatchdogWaitTest {
 
     private static Design design(String timeout, String version) {
-        Design design = Templates.named("two-node-qdevice").orElseThrow().create(Map.of());
+        Design design = FixedDesigns.named("two-node-qdevice");
         return Changes.property(Changes.property(design, "stonith-timeout", Optional.of(timeout)), "dc-version", Optional.of(version));
     }
 

@@ -3,9 +3,9 @@ package org.quorate.app.canvas.gesture;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.quorate.FixedDesigns;
 import org.quorate.app.canvas.state.CanvasModel;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
@@ -15,7 +15,6 @@ import org.quorate.layout.Rect;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
-import org.quorate.template.Templates;
 
 /// A canvas without a window, at 100 %, on which gestures are played.
 final class Bench implements Chooser {
@@ -38,7 +37,7 @@ final class Bench implements Chooser {
 
     /// Three cluster nodes in three racks, two remote nodes, four guests with a service in each.
     static Bench ofThreeNodes() {
-        return new Bench(Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of()));
+        return new Bench(FixedDesigns.named("three-node-remotes-guests"));
     }
 
     Design design() {

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.quorate.FixedDesigns;
 import org.quorate.app.canvas.state.Handles;
 import org.quorate.app.canvas.state.Viewport;
 import org.quorate.drawing.Level;
@@ -16,7 +16,6 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Rack;
 import org.quorate.model.edit.Edit;
-import org.quorate.template.Templates;
 
 class ViewGesturesTest {
 
@@ -95,7 +94,7 @@ class ViewGesturesTest {
 
     @Test
     void a_legend_covers_nothing_of_what_is_fitted_or_of_what_is_revealed() {
-        Bench large = Bench.of(Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of()));
+        Bench large = Bench.of(FixedDesigns.named("scale-out-16-64-64"));
         large.model.resize(790, 583);
         large.model.fit();
         assertThat(large.model.view().level()).as("in a window of 1280x720").isEqualTo(Level.NAMES);

@@ -6,6 +6,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.quorate.FixedDesigns;
 import org.quorate.analysis.Facts;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
@@ -20,11 +21,10 @@ import org.quorate.model.Host;
 import org.quorate.model.Primitive;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;
-import org.quorate.template.Templates;
 
 class PictureTest {
 
-    private final Design design = Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of());
+    private final Design design = FixedDesigns.named("three-node-remotes-guests");
     private final Picture picture = Picture.of(design, Facts.of(design.topology()));
 
     @Test

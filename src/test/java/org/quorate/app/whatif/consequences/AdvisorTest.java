@@ -6,19 +6,18 @@ import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.quorate.FixedDesigns;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.UnclearEventException;
-import org.quorate.template.Templates;
 
 class AdvisorTest {
 
     private final Deque<Runnable> background = new ArrayDeque<>();
-    private final DesignSession session = new DesignSession(Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of()), InstantSource.system());
+    private final DesignSession session = new DesignSession(FixedDesigns.named("three-node-remotes-guests"), InstantSource.system());
     private final Tasks tasks = new Tasks(background::add, Runnable::run);
     private final Playthrough playthrough = new Playthrough(session, tasks);
     private final Advisor advisor = new Advisor(session, tasks, playthrough);

@@ -6,11 +6,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.FixedDesigns;
 import org.quorate.analysis.CabledDesigns;
 import org.quorate.analysis.Facts;
 import org.quorate.app.whatif.consequences.Row.Fold;
@@ -30,14 +30,13 @@ import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.UnclearEventException;
 import org.quorate.simulate.whatif.playback.Snapshot;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
-import org.quorate.template.Templates;
 
 class ConsequencesTest {
 
     private static final long END = 10_000_000;
 
     private static Design template(String name) {
-        return Templates.named(name).orElseThrow().create(Map.of());
+        return FixedDesigns.named(name);
     }
 
     private static List<Outcome> play(Facts facts, String... steps) throws UnclearEventException {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.FixedDesigns;
 import org.quorate.RealTool;
 import org.quorate.analysis.Facts;
 import org.quorate.app.document.DesignSession;
@@ -20,11 +21,10 @@ import org.quorate.simulate.schedule.Action;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
-import org.quorate.template.Templates;
 
 class SecondOpinionTest {
 
-    private final Facts facts = Facts.of(Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of()).topology());
+    private final Facts facts = Facts.of(FixedDesigns.named("three-node-remotes-guests").topology());
     private final WhatIf whatIf = WhatIf.of(facts);
 
     @Test
@@ -60,7 +60,7 @@ class SecondOpinionTest {
     @Test
     void isAskedOnceAtATimeAndOfWhatIsTriedNow() throws Exception {
         Deque<Runnable> background = new ArrayDeque<>();
-        DesignSession session = new DesignSession(Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of()), InstantSource.system());
+        DesignSession session = new DesignSession(FixedDesigns.named("three-node-remotes-guests"), InstantSource.system());
         Tasks tasks = new Tasks(background::add, Runnable::run);
         Playthrough playthrough = new Playthrough(session, tasks);
         SecondOpinion opinion = new SecondOpinion(tasks, playthrough);

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.FixedDesigns;
 import org.quorate.analysis.CabledDesigns;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
@@ -22,11 +22,10 @@ import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.Workloads;
 import org.quorate.simulate.whatif.event.UnclearEventException;
 import org.quorate.simulate.whatif.state.ClusterCondition;
-import org.quorate.template.Templates;
 
 class PlannedEventsTest {
 
-    private final Facts facts = Facts.of(Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of()).topology());
+    private final Facts facts = Facts.of(FixedDesigns.named("three-node-remotes-guests").topology());
     private final WhatIf whatIf = WhatIf.of(facts);
 
     private PlannedEvents after(String... words) throws UnclearEventException {

@@ -3,18 +3,17 @@ package org.quorate.app.whatif.timeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.quorate.FixedDesigns;
 import org.quorate.analysis.Facts;
 import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.simulate.whatif.ScenarioRun;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.UnclearEventException;
-import org.quorate.template.Templates;
 
 class LaneChartTest {
 
-    private static final WhatIf ENGINE = WhatIf.of(Facts.of(Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of()).topology()));
+    private static final WhatIf ENGINE = WhatIf.of(Facts.of(FixedDesigns.named("three-node-remotes-guests").topology()));
 
     private static List<Playthrough.Moment> moments(List<List<String>> instants) throws UnclearEventException {
         return Playthrough.Moment.of(ScenarioRun.play(ENGINE, instants));

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.rules.ExpectedFix.adding;
 import static org.quorate.rules.ExpectedProblem.on;
 
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.FixedDesigns;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
 import org.quorate.model.FencingLevel;
@@ -14,7 +14,6 @@ import org.quorate.model.Primitive;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.RuleVerdict;
-import org.quorate.template.Templates;
 
 class Fen23DevicesOutsideLevelsTest {
 
@@ -29,7 +28,7 @@ class Fen23DevicesOutsideLevelsTest {
 
     @Test
     void outletsThatNameNobodyStayOutOfTheLevel() {
-        Design sample = Templates.named("stretched-two-site").orElseThrow().create(Map.of());
+        Design sample = FixedDesigns.named("stretched-two-site");
         Design design = Remedy.remove(sample.topology().named(FencingLevel.class, "fl-node4-2").orElseThrow())
                 .then(ResourceRemedy.removeParameter(sample.topology().named(Primitive.class, "fence-pdu-n11").orElseThrow(), "pcmk_host_map"))
                 .apply(sample);
