@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
@@ -50,6 +51,14 @@ public final class CutFlows {
         routes.removeIf(
                 route -> route.flow().purpose() == Purpose.REMOTE_CONNECTION && running(Stream.of(route.flow().subject())).isEmpty());
         routes.forEach(route -> add(primitive.name(), route, () -> CutText.of(facts).chain(primitive, route, outage)));
+    }
+
+    /// Adds the flows of a resource on its present nodes, and then on each other node where it may run.
+    public void addEligibleNodes(Primitive primitive) {
+        Stream<String> present =
+                after.running().problem().instances(primitive.name()).stream().map(after.placement()::get).filter(Objects::nonNull);
+        Stream.concat(present, facts.flows().places(primitive).stream().map(Node::name)).distinct()
+                .forEach(node -> addInstance(primitive.name(), List.of(node)));
     }
 
     /// Adds the flows of the devices that failed to fence a node.

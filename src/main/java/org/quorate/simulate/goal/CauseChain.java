@@ -1,0 +1,46 @@
+package org.quorate.simulate.goal;
+
+import java.util.List;
+import java.util.Optional;
+import org.quorate.model.ElementId;
+import org.quorate.simulate.whatif.WhatIf;
+
+/// Explains the result of a trial, from the service to the failed part.
+///
+/// @param links  the service first; never empty
+/// @param root   equal for the misses that have one cause
+/// @param clause the cause without a full stop, for use inside a sentence: `array-a has the only copy of lun-shop`
+/// @param summary the same as one sentence
+public record CauseChain(List<Link> links, Root root, String clause, String summary) {
+
+    /// One object in the chain. Its name and text read as a clause: `shop-fs` `needs lun-shop on array-a`.
+    public record Link(String name, String text, Optional<ElementId> element) {}
+
+    /// Identifies a weakness of the design, whichever failure reveals it.
+    ///
+    /// @param names the values that distinguish it from others of its kind
+    public record Root(Kind kind, List<String> names) {}
+
+    public enum Kind {
+        /// the storage or server with these names is down
+        DEPENDENCY,
+        /// every path uses the named parts
+        PATH,
+        /// a node has only one port on the named network
+        PORT,
+        QUORUM, FENCING,
+        /// the named nodes, which are the only eligible ones, are unavailable
+        NODES,
+        /// the scheduler or the agent does not recover the named resource
+        RESOURCE, INSTANCES, TWO_WRITERS, TIME
+    }
+
+    /// Simulates the trial again. For a miss, prefer [#of(WhatIf, GoalMiss)], which knows whether time or instances are lacking.
+    public static CauseChain of(WhatIf whatIf, GoalTrial trial) {
+        return new CauseTracer(whatIf, trial).trace(trial.effect().downtime().isEmpty());
+    }
+
+    public static CauseChain of(WhatIf whatIf, GoalMiss miss) {
+        return new CauseTracer(whatIf, miss.trial()).trace(miss.trial().effect().instances() < miss.requirement().instances());
+    }
+}

@@ -1,0 +1,301 @@
+package org.quorate.simulate.goal;
+
+import static org.quorate.simulate.goal.ChainBuilder.listed;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceFailure;
+import org.quorate.analysis.Flow;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Outage;
+import org.quorate.analysis.Part;
+import org.quorate.model.Element;
+import org.quorate.model.Primitive;
+import org.quorate.model.QuorumDevice;
+import org.quorate.model.Resource;
+import org.quorate.simulate.explain.RootCause;
+import org.quorate.simulate.explain.RootCauses;
+import org.quorate.simulate.goal.CauseChain.Kind;
+import org.quorate.simulate.schedule.Reason;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.fencing.FencingReason;
+import org.quorate.simulate.whatif.impact.ImpactStage;
+import org.quorate.simulate.whatif.impact.ServiceResult;
+import org.quorate.simulate.whatif.membership.PartitionOutcome;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.placement.FateReason;
+import org.quorate.simulate.whatif.placement.Phrase;
+import org.quorate.simulate.whatif.reach.CutFlow;
+import org.quorate.simulate.whatif.reach.CutFlows;
+import org.quorate.simulate.whatif.reach.Unavailable;
+import org.quorate.simulate.whatif.state.ReplicaRisk;
+import org.quorate.simulate.whatif.state.Warning;
+import org.quorate.simulate.whatif.timeline.Downtime;
+import org.quorate.simulate.whatif.timeline.TimelineStep;
+import org.quorate.text.Count;
+
+/// Follows the reasons in an outcome from a service to their cause.
+final class CauseTracer {
+
+    private final WhatIf whatIf;
+    private final Facts facts;
+    private final GoalTrial trial;
+    private final Outcome outcome;
+    private final Outage outage;
+    private final ChainBuilder chain;
+    private final Set<String> visited = new HashSet<>();
+
+    CauseTracer(WhatIf whatIf, GoalTrial trial) {
+        this.whatIf = whatIf;
+        this.trial = trial;
+        facts = whatIf.facts();
+        outcome = trial.outcome(whatIf);
+        outage = outcome.after().outage(facts);
+        chain = new ChainBuilder(whatIf, outage, trial.failure());
+    }
+
+    /// @param countsInstances whether a service that is up is explained by its lost instances, instead of its downtime
+    CauseChain trace(boolean countsInstances) {
+        Resource service = resource(trial.service());
+        if (trial.effect().state() == ServiceEffect.State.TWO_WRITERS) {
+            return twoWriters(service);
+        }
+        if (!trial.effect().isDown()) {
+            return trial.effect().downtime().filter(_ -> !countsInstances).map(time -> slow(service, time))
+                    .orElseGet(() -> fewerInstances(service));
+        }
+        ServiceResult result =
+                ImpactStage.after(whatIf, outcome).stream().filter(each -> each.name().equals(service.name())).findFirst().orElseThrow();
+        return switch (result.state()) {
+            case UNAVAILABLE -> withoutPath(needing(service, result.cause().map(Unavailable::origin).orElse(service.name())))
+                    .orElseGet(() -> waiting(service));
+            case HANGING, UNPROMOTED -> waiting(service);
+            default -> stopped(service, result.isDown() ? result.down().getFirst() : result.unit().members().getFirst());
+        };
+    }
+
+    private Resource resource(String name) {
+        return facts.resources().find(name).orElseThrow();
+    }
+
+    private String owner(Fate fate) {
+        return outcome.decision().problem().configured(fate.instance());
+    }
+
+    private Stream<Fate> fates(Resource resource) {
+        return outcome.fates().stream().filter(fate -> facts.resources().isIn(owner(fate), resource));
+    }
+
+    /// Links a resource to one that it needs, and returns the latter.
+    private Resource needing(Resource user, String name) {
+        Resource needed = resource(name);
+        if (!needed.equals(user)) {
+            boolean isVm = needed instanceof Primitive primitive && primitive.guestNode().isPresent();
+            chain.add(user, (isVm ? "needs the VM " : "needs ") + name);
+        }
+        return needed;
+    }
+
+    private CauseChain stopped(Resource user, String member) {
+        visited.add(user.name());
+        Optional<RootCause> root = RootCauses.after(facts, outcome).behind(member);
+        Resource origin = root.map(RootCause::resource).orElse(user);
+        Optional<FateReason> own = fates(origin).filter(fate -> fate.to().isEmpty()).flatMap(fate -> fate.reason().stream()).findFirst();
+        FateReason reason = root.map(RootCause::reason).or(() -> own).orElseGet(FateReason.NowhereLeft::new);
+        if (outcome.partitions().stream().noneMatch(PartitionOutcome::acts)) {
+            return withoutQuorum(user);
+        }
+        return switch (reason) {
+            case FateReason.MayStillRun _, FateReason.StartsWait _ when unfenced().isPresent() -> withoutFencing(user);
+            case FateReason.Unplaced(Reason why) when (why == Reason.FENCING || why == Reason.UNFENCED) && unfenced().isPresent() ->
+                withoutFencing(user);
+            default -> unplaced(needing(user, origin.name()), reason);
+        };
+    }
+
+    private CauseChain unplaced(Resource resource, FateReason reason) {
+        boolean isCut = fates(resource).flatMap(fate -> fate.reason().stream()).anyMatch(FateReason.NoPath.class::isInstance);
+        Optional<CauseChain> cut = isCut ? withoutPath(resource).or(() -> withoutPing(resource)) : Optional.empty();
+        return cut.or(() -> withoutNode(resource)).orElseGet(() -> {
+            chain.add(resource, "cannot run: " + reason.text());
+            boolean isShared = reason.equals(new FateReason.Unplaced(Reason.CAPACITY));
+            return chain.end(Kind.RESOURCE, isShared ? List.of(reason.word()) : List.of(resource.name(), reason.word()),
+                    Phrase.of("%s cannot run: %s", resource.name(), reason.text()));
+        });
+    }
+
+    private Optional<CauseChain> withoutPath(Resource resource) {
+        CutFlows flows = new CutFlows(facts, outcome.after());
+        facts.resources().primitives(resource).forEach(flows::addEligibleNodes);
+        return flows.all().stream().min(Comparator.comparing(cut -> cut.route().flow().purpose())).map(first -> {
+            Flow flow = first.route().flow();
+            chain.add(needing(resource, first.user()), need(flow));
+            return chain.endWithCut(flows.all().stream()
+                    .filter(cut -> cut.user().equals(first.user()) && cut.route().flow().purpose() == flow.purpose()).toList());
+        });
+    }
+
+    private Optional<CauseChain> withoutPing(Resource resource) {
+        return cuts(Flow.Purpose.CONNECTIVITY_TEST).stream().findFirst().flatMap(cut -> withoutPath(needing(resource, cut.user())));
+    }
+
+    private static String need(Flow flow) {
+        String destinations = listed(ChainBuilder.destinations(flow));
+        return switch (flow.purpose()) {
+            case STORAGE -> "needs %s on %s".formatted(flow.subject(), destinations);
+            case CLIENTS -> "serves clients at " + flow.destinations().getFirst().address().orElse(destinations);
+            case REMOTE_CONNECTION -> "needs its remote connection";
+            default -> "must reach " + destinations;
+        };
+    }
+
+    private List<CutFlow> cuts(Flow.Purpose purpose) {
+        return outcome.cutFlows(facts).stream().filter(cut -> cut.route().flow().purpose() == purpose).toList();
+    }
+
+    private Optional<CauseChain> withoutNode(Resource resource) {
+        List<Node> eligible = facts.nodes().all().stream().filter(node -> facts.locations().allows(resource, node)).toList();
+        if (eligible.isEmpty() || eligible.stream().anyMatch(this::isOnline)) {
+            return Optional.empty();
+        }
+        List<String> names = eligible.stream().map(Node::name).toList();
+        chain.add(resource, "can run only on " + listed(names));
+        Optional<Primitive> provider = eligible.stream().filter(node -> node.kind() == Node.Kind.GUEST || outage.works(node))
+                .flatMap(node -> facts.topology().find(node.element(), Primitive.class).stream())
+                .filter(each -> !visited.contains(each.name())).findFirst();
+        return provider.map(each -> stopped(each, each.name())).or(() -> Optional.of(chain.end(Kind.NODES, names,
+                Phrase.of("%s can run only on %s", resource.name(), listed(names)), machines(eligible.stream()))));
+    }
+
+    private boolean isOnline(Node node) {
+        return node.isClusterNode() ? outcome.after().up().contains(node.name())
+                : facts.topology().find(node.element()).filter(each -> outcome.after().placement().containsKey(each.name())).isPresent();
+    }
+
+    private static List<Part> machines(Stream<Node> nodes) {
+        return nodes.map(node -> Part.of(node.machine().orElse(node.element()))).toList();
+    }
+
+    private CauseChain withoutQuorum(Resource user) {
+        Optional<PartitionOutcome> largest = outcome.partitions().stream().max(Comparator.comparingInt(PartitionOutcome::votes));
+        chain.add(user, "needs a partition with quorum");
+        List<CutFlow> disks = cuts(Flow.Purpose.SBD);
+        if (!disks.isEmpty() && largest.filter(PartitionOutcome::quorate).isPresent()) {
+            chain.add("SBD", "resets the nodes that lose their disks", Optional.empty());
+            return chain.endWithCut(disks);
+        }
+        String votes = largest.map(each -> each.quorate() ? "the remaining nodes are fenced"
+                : "%s, %d required".formatted(Count.of(each.votes(), "vote"), each.quorum())).orElse("all cluster nodes are down");
+        chain.add("Quorum", "is lost: " + votes, Optional.empty());
+        List<CutFlow> links = cuts(Flow.Purpose.MEMBERSHIP);
+        if (outcome.partitions().size() > 1 && !links.isEmpty()) {
+            return chain.endWithCut(links);
+        }
+        List<Part> voters = new ArrayList<>(machines(facts.nodes().clusterNodes().stream()));
+        Optional<QuorumDevice> device = facts.topology().quorumDevice().filter(_ -> !cuts(Flow.Purpose.QUORUM_DEVICE).isEmpty());
+        device.ifPresent(lost -> {
+            chain.add(lost, outage.works(lost.id()) ? "is unreachable and gives no vote" : "is down and gives no vote");
+            voters.add(Part.of(lost.id()));
+        });
+        String with = device.map(lost -> " together with the vote of " + lost.name()).orElse("");
+        return chain.end(Kind.QUORUM, device.map(Element::name).stream().toList(), Phrase.of("quorum is lost%s (%s)", with, votes), voters);
+    }
+
+    private Optional<FencingOutcome> unfenced() {
+        return outcome.fenced().stream().filter(each -> !each.possible() && !(each.reason() instanceof FencingReason.Behind)).findFirst();
+    }
+
+    /// Nodes whose devices fail in the same way share a root.
+    private CauseChain withoutFencing(Resource user) {
+        FencingOutcome fencing = unfenced().orElseThrow();
+        chain.add(user, "waits until %s is fenced".formatted(fencing.node()));
+        chain.add(fencing.node(), "cannot be fenced: " + fencing.why(), Optional.of(fencing.element()));
+        List<String> ways = fencing.attempts().stream().flatMap(attempt -> attempt.reason() instanceof FenceFailure.Now now
+                ? Stream.concat(Stream.of(now.kind().name()), now.cutBy().stream()) : Stream.of(fencing.node())).toList();
+        return chain.end(Kind.FENCING, ways, Phrase.of("%s cannot be fenced (%s)", fencing.node(), fencing.why()),
+                machines(facts.nodes().find(fencing.node()).stream()));
+    }
+
+    /// Explains a service whose instances run, but hang or are not promoted.
+    private CauseChain waiting(Resource service) {
+        if (!outcome.isQuorate()) {
+            return withoutQuorum(service);
+        }
+        if (unfenced().isPresent()) {
+            return withoutFencing(service);
+        }
+        chain.add(service, trial.effect().state().text(1));
+        List<CutFlow> replication =
+                cuts(Flow.Purpose.REPLICATION).stream().filter(cut -> facts.resources().isIn(cut.user(), service)).toList();
+        if (!replication.isEmpty()) {
+            return chain.endWithCut(replication);
+        }
+        Optional<Warning> replicas = outcome.warnings().stream()
+                .filter(each -> each instanceof Warning.Replicas own && facts.resources().isIn(own.resource(), service)
+                        && (own.danger() == Warning.Danger.NO_PRIMARY || own.risk() == ReplicaRisk.COMMITS_WAIT))
+                .findFirst();
+        Phrase cause = replicas.map(CauseTracer::phrase)
+                .orElseGet(() -> Phrase.of("no remaining instance of %s can take over", service.name()));
+        chain.add("Replicas", cause.clause(), Optional.empty());
+        return chain.end(Kind.RESOURCE, List.of(service.name()), cause);
+    }
+
+    private static Phrase phrase(Warning warning) {
+        return Phrase.of("%s", warning.text().replaceFirst("\\.$", ""));
+    }
+
+    private CauseChain twoWriters(Resource service) {
+        chain.add(service, trial.effect().state().text(1));
+        Optional<Warning> unsafe = outcome.warnings().stream().filter(each -> each.danger() == Warning.Danger.TWICE).findFirst();
+        Phrase cause = unsafe.map(CauseTracer::phrase)
+                .orElseGet(() -> Phrase.of("two nodes can write to the data of %s at the same time", service.name()));
+        unsafe.ifPresent(_ -> chain.add("Fencing", "does not stop the first writer", Optional.empty()));
+        return chain.end(Kind.TWO_WRITERS, List.of(unsafe.map(Warning::word).orElse(service.name())), cause);
+    }
+
+    private CauseChain fewerInstances(Resource service) {
+        Set<String> unavailable = Unavailable.reasons(outcome.unavailable()).keySet();
+        List<String> nodes = fates(service).filter(fate -> fate.to().isEmpty() || unavailable.contains(fate.instance()))
+                .flatMap(fate -> fate.from().stream()).distinct().toList();
+        String remaining = "runs with " + Count.of(trial.effect().instances(), "instance");
+        String text = nodes.isEmpty() ? remaining : "%s after losing %s".formatted(remaining, listed(nodes));
+        chain.add(service, text);
+        return chain.end(Kind.INSTANCES, List.of(service.name()), Phrase.of("%s %s", service.name(), text),
+                machines(nodes.stream().flatMap(name -> facts.nodes().find(name).stream())));
+    }
+
+    private CauseChain slow(Resource service, Downtime downtime) {
+        String total = "is down for %d s%s".formatted(downtime.seconds(), downtime.addition());
+        chain.add(service, total);
+        return longestStep(service, downtime).map(step -> {
+            long seconds = Downtime.toSeconds(step.typical() - step.begin());
+            String name = step.lane().title() + ": " + step.label();
+            chain.add(name, "is the longest step and takes %d s".formatted(seconds), step.elements().stream().findFirst());
+            return chain.end(Kind.TIME, List.of(step.kind().name()), Phrase.of("the longest step takes %s s (%s)", "" + seconds, name));
+        }).orElseGet(() -> chain.end(Kind.TIME, List.of(), Phrase.of("%s %s", service.name(), total)));
+    }
+
+    /// Walks back from the end of the downtime through the steps that wait for each other, and so skips parallel recoveries.
+    private Optional<TimelineStep> longestStep(Resource service, Downtime downtime) {
+        Comparator<TimelineStep> byLength = Comparator.comparingLong(step -> step.typical() - step.begin());
+        Comparator<TimelineStep> byEnd = Comparator.comparingLong(TimelineStep::typical)
+                .thenComparing(step -> facts.resources().primitives(service).map(Element::id).anyMatch(step.elements()::contains));
+        List<TimelineStep> critical = new ArrayList<>();
+        long end = downtime.typical();
+        for (TimelineStep step : outcome.timeline().stream().sorted(byEnd.thenComparing(byLength).reversed()).toList()) {
+            if (step.typical() <= end && step.begin() < step.typical()) {
+                critical.add(step);
+                end = step.begin();
+            }
+        }
+        return critical.stream().max(byLength);
+    }
+}
