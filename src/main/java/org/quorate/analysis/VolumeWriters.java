@@ -56,6 +56,10 @@ public final class VolumeWriters {
         return all;
     }
 
+    public Stream<Writer> all() {
+        return writers.values().stream().flatMap(List::stream);
+    }
+
     private void addResource(Primitive resource) {
         AgentBehaviour agent = facts.agent(resource);
         // a read-only mount owns its device without writing to it

@@ -31,6 +31,9 @@ record EventEffects(Facts facts, Hardware hardware, ResourceStandIns resources) 
                 hardware.updateUnreachable(event);
             }, primitives(part), commands);
             case Event.Split(List<Set<String>> groups) -> hardware.split(groups);
+            case Event.Move(String resource, String node) -> commands.addAll(List.of(
+                    anywhere("crm_resource", "--resource=" + resource, "--move", "--node=" + node), anywhere("crm_resource", "--wait"),
+                    anywhere("crm_resource", "--resource=" + resource, "--clear")));
             case Event.Join _ -> hardware.split(List.of());
             case Event.Standby(String node, boolean on) -> commands.add(attribute(node, "standby", on));
             case Event.Maintenance(String node, boolean on) -> commands.add(attribute(node, "maintenance", on));

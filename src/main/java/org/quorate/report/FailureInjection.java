@@ -58,6 +58,8 @@ final class FailureInjection {
             case Event.Ticket(String name, boolean granted) ->
                     List.of(Deed.command("crm_ticket --ticket %s --%s --force".formatted(word(name), granted ? "grant" : "revoke")));
             case Event.Split split -> network.split(split, earlier);
+            case Event.Move(String resource, String node) ->
+                    List.of(Deed.byHand("Move %s to %s, then clear the constraint.".formatted(resource, node)));
             case Event.Join _ -> network.join(earlier);
             case Event.Return(Part part) when part.aspect() == Part.Aspect.LINK -> network.restoreLink(name(part), part.number());
             case Event.Return(Part part) -> restore(part, earlier);

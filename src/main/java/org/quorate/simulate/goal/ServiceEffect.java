@@ -47,6 +47,10 @@ public record ServiceEffect(State state, Optional<Downtime> downtime, int instan
         }
     }
 
+    static ServiceEffect of(State state, int instances) {
+        return new ServiceEffect(state, Optional.empty(), instances, false, Optional.empty());
+    }
+
     public boolean isDown() {
         return state != State.SERVES;
     }

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Outage;
@@ -91,19 +92,31 @@ public final class EquivalentFailures {
     }
 
     /// Returns a value that is equal for plans that also have the same times. Empty: the plan must be simulated.
-    Optional<Object> outcomeKey(FencingPlan plan) {
+    public Optional<Object> outcomeKey(FencingPlan plan) {
         Footprint footprint = footprint(plan.situation());
         if (!isContained(footprint) || !plan.warnings().isEmpty() || changesPaths(plan)) {
             return Optional.empty();
         }
         List<?> duties = plan.duties().stream().map(duty -> List.of(footprint.label(duty.target().name()), duty.cause())).toList();
-        List<?> times = fencing.after(When.EVENTS, plan, plan.duties()).steps().stream()
-                .map(step -> List.of(step.ending(), step.typical(), step.bound())).toList();
+        List<?> times = fencingTimes(plan);
         return Optional.of(List.of(footprint.key(), footprint.names().sorted().map(footprint::label).toList(), duties, times,
                 plan.unfenced().stream().map(node -> footprint.label(node.name())).toList(), plan.membership().votes()));
     }
 
-    private boolean changesPaths(FencingPlan plan) {
+    /// Returns the result and the duration of each fencing step, without names.
+    public List<?> fencingTimes(FencingPlan plan) {
+        return fencing.after(When.EVENTS, plan, plan.duties()).steps().stream()
+                .map(step -> List.of(step.ending(), step.typical(), step.bound())).toList();
+    }
+
+    /// Maps each resource of a simulated plan to the corresponding one of a plan with the same [#outcomeKey].
+    public UnaryOperator<String> counterparts(FencingPlan simulated, FencingPlan other) {
+        Footprint from = footprint(simulated.situation());
+        Footprint to = footprint(other.situation());
+        return resource -> from.counterpart(resource, to);
+    }
+
+    public boolean changesPaths(FencingPlan plan) {
         PathEffects effects = plan.failures().condition().paths();
         return !effects.limits().equals(PathLimits.NONE) || !effects.cutLinks().isEmpty() || mayCutPaths(plan);
     }

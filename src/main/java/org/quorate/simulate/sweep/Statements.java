@@ -40,6 +40,7 @@ final class Statements {
     private final Map<String, String> nodesByLowerCase = new HashMap<>();
     private final Set<String> referencedIds = new HashSet<>();
     private final List<Statement> all = new ArrayList<>();
+    private final int configured;
     private boolean readsSpelling;
 
     Statements(Facts facts, ClusterCondition start) {
@@ -52,6 +53,7 @@ final class Statements {
         facts.resources().all().forEach(this::addResource);
         Prerequisite.all(facts).forEach(each -> add("needs", each.user().name(), each.bringer().name()));
         facts.nodes().all().forEach(node -> add(start.running().node(node.name()).toString(), node.name()));
+        configured = all.size();
         start.placement().entrySet().stream().sorted(Map.Entry.comparingByValue())
                 .forEach(each -> addInstance(start.running(), each.getKey(), each.getValue()));
     }
@@ -59,6 +61,11 @@ final class Statements {
     /// Returns none if a rule depends on the spelling of names, because no two names are then interchangeable.
     List<Statement> all() {
         return readsSpelling ? List.of() : all;
+    }
+
+    /// Returns the statements that do not depend on where resources run.
+    List<Statement> configuration() {
+        return readsSpelling ? List.of() : all.subList(0, configured);
     }
 
     private void scan(XmlElement element) {

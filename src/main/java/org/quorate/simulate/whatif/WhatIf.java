@@ -226,6 +226,11 @@ public final class WhatIf {
         return fencingStage.after(failures.withPaths(runningPaths.after(failures, membership)), membership);
     }
 
+    /// The same after any events.
+    public FencingPlan plan(ClusterCondition before, List<Event> events) {
+        return plan(before, outageStage.after(before.withPaths(PathEffects.NONE), events));
+    }
+
     private FencingPlan plan(ClusterCondition before, Failures failures) {
         Membership membership = membershipStage.after(failures);
         return fencingStage.after(failures.withPaths(new ReachStage(facts, before.paths(), failures, membership).effects()), membership);
@@ -310,7 +315,7 @@ public final class WhatIf {
             PathEffects paths = reach.effects();
             Failures all = paths.failedMonitors().isEmpty() ? failures.withPaths(paths) : outageStage.after(before.withPaths(paths), events);
             required = fencingStage.after(all, membership);
-            decision = placementStage.decide(all.condition(), required.situation());
+            decision = placementStage.decide(all.condition(), required.situation(), events);
         } while (reach.rejects(decision.assignment()));
         FencingPlan plan = fencingStage.withStranded(required, decision.assignment().fenced());
         Course course = placementStage.course(events, plan, plan.duties().stream().map(fencingStage::result).toList(), decision);

@@ -42,6 +42,10 @@ public sealed interface Event {
     record Shutdown(Part node) implements Event {
     }
 
+    /// The administrator moves a resource, one instance of a clone or the promoted role to a node, and then clears the constraint.
+    record Move(String resource, String node) implements Event {
+    }
+
     /// A ticket is granted or revoked.
     record Ticket(String name, boolean granted) implements Event {
     }

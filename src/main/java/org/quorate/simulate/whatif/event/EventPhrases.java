@@ -37,6 +37,7 @@ final class EventPhrases {
             case Event.Cut(String resource, String node, boolean on) -> "the replication of %s on %s is %s".formatted(resource, node, on ? "cut" : "restored");
             case Event.Reachability(Unreachable(String address, var node), boolean isLost) ->
                     address + (isLost ? " becomes unreachable" : " is reachable again") + node.map(" from "::concat).orElse("");
+            case Event.Move(String resource, String node) -> "%s is moved to %s".formatted(resource, node);
             case Event.Join() -> "the network split ends";
         };
     }

@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Endpoint;
@@ -26,7 +27,7 @@ import org.quorate.model.TicketConstraint;
 public final class EventWords {
 
     private static final List<String> VERBS = List.of("fail", "crash", "return", "standby", "unstandby", "maintenance", "unmaintenance", "shutdown",
-            "grant", "revoke", "start-fails", "stop-fails", "cut", "uncut", "unreachable", "split", "join");
+            "grant", "revoke", "start-fails", "stop-fails", "cut", "uncut", "unreachable", "move", "split", "join");
 
     private final Facts facts;
     private final PartWords parts;
@@ -80,7 +81,8 @@ public final class EventWords {
             case "maintenance", "unmaintenance" -> new Event.Maintenance(node(object), verb.equals("maintenance"));
             case "shutdown" -> new Event.Shutdown(clusterNode(object));
             case "grant", "revoke" -> new Event.Ticket(ticket(object), verb.equals("grant"));
-            case "start-fails" -> starting(object);
+            case "start-fails" -> onNode(verb, object, Event.StartFails::new);
+            case "move" -> onNode(verb, object, Event.Move::new);
             case "stop-fails" -> stopping(object);
             case "cut", "uncut" -> cut(verb, object);
             case "split" -> new Event.Split(groups(object));
@@ -157,12 +159,12 @@ public final class EventWords {
         return new Event.StopFails(resource(text));
     }
 
-    private Event starting(String text) throws UnclearEventException {
+    private Event onNode(String verb, String text, BiFunction<String, String, Event> event) throws UnclearEventException {
         int at = text.lastIndexOf('@');
         if (at < 0) {
-            throw new UnclearEventException("start-fails needs a node. Use start-fails:%s@NODE.".formatted(text));
+            throw new UnclearEventException("%1$s needs a node. Use %1$s:%2$s@NODE.".formatted(verb, text));
         }
-        return new Event.StartFails(resource(text.substring(0, at)), node(text.substring(at + 1)));
+        return event.apply(resource(text.substring(0, at)), node(text.substring(at + 1)));
     }
 
     private Event cut(String verb, String text) throws UnclearEventException {
@@ -239,6 +241,7 @@ public final class EventWords {
             case Event.Split(List<Set<String>> groups) -> groups.stream().map(group -> String.join("+", group)).collect(Collectors.joining("/", "split:", ""));
             case Event.Cut(String resource, String node, boolean on) -> "%s:%s@%s".formatted(on ? "cut" : "uncut", resource, node);
             case Event.Reachability(Unreachable destination, boolean isLost) -> (isLost ? "unreachable:" : "return:") + destination.words();
+            case Event.Move(String resource, String node) -> "move:%s@%s".formatted(resource, node);
             case Event.Join() -> "join";
         };
     }

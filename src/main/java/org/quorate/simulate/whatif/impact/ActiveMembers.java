@@ -36,7 +36,7 @@ public final class ActiveMembers {
         }
     }
 
-    String memberOf(String instance) {
+    public String memberOf(String instance) {
         return problem.replicaOf(instance).filter(replica -> replica.container().equals(instance)).map(BundleReplica::bundle)
                 .orElseGet(() -> Assignment.resource(instance));
     }

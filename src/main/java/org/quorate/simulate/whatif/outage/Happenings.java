@@ -108,7 +108,7 @@ final class Happenings {
                 case Event.Join _ -> split.clear();
                 case Event.StartFails start -> operations.start(start);
                 case Event.StopFails stop -> operations.stop(stop);
-                case Event.Shutdown _, Event.Reachability _ -> { }
+                case Event.Shutdown _, Event.Reachability _, Event.Move _ -> { }
             }
         }
         return new ClusterCondition(failed, down, standby, maintenance, tickets, split, stuck(before, down), before.up(), before.votes().without(before.down()), operations.running(), before.placement(), silent, owed, former, replication, unreachable, before.paths());

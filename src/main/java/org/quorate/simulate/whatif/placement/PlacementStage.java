@@ -5,10 +5,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
+import org.quorate.model.Resource;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.schedule.Decision;
 import org.quorate.simulate.schedule.GuestFencingLoop;
+import org.quorate.simulate.schedule.PathLimits;
 import org.quorate.simulate.schedule.Reason;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.whatif.event.Event;
@@ -43,7 +45,7 @@ public final class PlacementStage {
 
     /// Runs the scheduler again while a transition changes its input, for example because started agents set promotion scores.
     public Decision decide(ClusterCondition before, Situation situation) {
-        ClusterState state = before.replication().scored(FormerPrimary.refusing(before.former(), situation.in(before)));
+        ClusterState state = input(before, situation);
         Assignment plan = engine.assign(state, situation);
         if (!situation.stuck().isEmpty()) {
             return new Decision(state, plan);
@@ -56,6 +58,36 @@ public final class PlacementStage {
             decision = decision.followedBy(state, plan);
         }
         return decision;
+    }
+
+    /// The same with the moves among some events. The last transitions are planned without their constraints.
+    public Decision decide(ClusterCondition before, Situation situation, List<Event> events) {
+        List<Event.Move> moves = events.stream().filter(Event.Move.class::isInstance).map(Event.Move.class::cast).toList();
+        if (moves.isEmpty() || !situation.stuck().isEmpty()) {
+            return decide(before, situation);
+        }
+        ClusterState state = input(before, situation);
+        PathLimits limits = state.limits();
+        for (Event.Move move : moves) {
+            Resource resource = facts.resources().outermost(facts.resources().find(move.resource()).orElseThrow());
+            MovableResource movable = new MovableResource(before, resource);
+            ClusterState moved = movable.movedTo(move.node(), state);
+            if (movable.keepsRunning(engine.assign(moved, situation))) {
+                state = moved;
+            }
+        }
+        Assignment plan = engine.assign(state, situation);
+        Decision decision = new Decision(state, plan);
+        for (int count = 1; count == 1 || (count < MOST_TRANSITIONS && needsAnotherPlan(state, plan, situation)); count++) {
+            state = next(state, plan, before, situation).limitedBy(limits);
+            plan = engine.assign(state, situation);
+            decision = decision.followedBy(state, plan);
+        }
+        return decision;
+    }
+
+    private static ClusterState input(ClusterCondition before, Situation situation) {
+        return before.replication().scored(FormerPrimary.refusing(before.former(), situation.in(before)));
     }
 
     static ClusterState next(ClusterState state, Assignment plan, ClusterCondition before, Situation situation) {

@@ -81,6 +81,7 @@ public final class Timeline {
             case Event.Maintenance(String node, boolean _) -> element(node);
             case Event.StartFails(String resource, String _) -> facts.resources().find(resource).map(Resource::id).stream();
             case Event.StopFails(String resource) -> facts.resources().find(resource).map(Resource::id).stream();
+            case Event.Move move -> facts.resources().find(move.resource()).map(Resource::id).stream();
             case Event.Cut cut -> facts.resources().find(cut.resource()).map(Resource::id).stream();
             case Event.Ticket _, Event.Split _, Event.Join _, Event.Reachability _ -> Stream.empty();
         }).toList();

@@ -1,0 +1,152 @@
+package org.quorate.simulate.goal;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.analysis.Part;
+import org.quorate.model.FailureKind;
+import org.quorate.model.Settings;
+
+/// Compares the trials of one kind of failure with the requirements, and creates the cells.
+final class ColumnVerdicts {
+
+    private static final Requirement SURVIVAL = new Requirement(Optional.empty(), true, Optional.empty(), 1, false);
+    private static final GoalGap CUT_SHORT = new GoalGap("search cut short",
+            "The search was cut short, because the design has too many different cases. Check single cases with simulate.");
+    private static final Comparator<GoalMiss> WORST_FIRST =
+            Comparator.comparing(GoalMiss::isOpen).thenComparing(GoalMiss::trial, GoalTrial.BY_IMPACT).reversed();
+
+    private final FailureKind kind;
+    private final Function<Boolean, KindSearch> searches;
+    private final List<Settings.Waiver> waivers;
+    private int moves;
+
+    /// @param searches returns the search with or without maintenance
+    /// @param waivers  those that have not expired
+    ColumnVerdicts(FailureKind kind, Function<Boolean, KindSearch> searches, List<Settings.Waiver> waivers) {
+        this.kind = kind;
+        this.searches = searches;
+        this.waivers = waivers.stream().filter(each -> each.rule().equals(GoalMiss.RULE)).toList();
+    }
+
+    /// @param atRest the state of the service without a failure
+    GoalCell cell(GoalService service, ServiceEffect atRest, List<Requirement> requirements, Optional<GoalGap> gap) {
+        List<GoalCell> cells = requirements.stream().map(each -> cell(service, atRest, each, gap)).filter(ColumnVerdicts::applies).toList();
+        if (cells.isEmpty()) {
+            GoalCell plain = cell(service, atRest, SURVIVAL, gap);
+            return new GoalCell(service, kind, Optional.empty(), Optional.empty(), plain.trials().stream().findFirst(), List.of(),
+                    plain.trials(), plain.gap());
+        }
+        GoalCell worst = Collections.min(cells, Comparator.comparing(cell -> cell.verdict().orElseThrow()));
+        Map<String, GoalMiss> misses = new LinkedHashMap<>();
+        cells.stream().flatMap(cell -> cell.misses().stream()).forEach(miss -> misses.putIfAbsent(miss.trial().failure().name(), miss));
+        return new GoalCell(service, kind, worst.requirement(), worst.verdict(), worst.worst(),
+                misses.values().stream().sorted(WORST_FIRST).toList(), worst.trials(), worst.gap());
+    }
+
+    /// A time limit alone gives no verdict where nothing recovers, and never shows a service that stops as met.
+    private static boolean applies(GoalCell cell) {
+        return cell.requirement().orElseThrow().mustSurvive() || !cell.misses().isEmpty()
+                || (cell.worst().flatMap(trial -> trial.effect().downtime()).isPresent());
+    }
+
+    private GoalCell cell(GoalService service, ServiceEffect atRest, Requirement requirement, Optional<GoalGap> missing) {
+        List<GoalTrial> all = new ArrayList<>();
+        if (atRest.isDown() || atRest.instances() < requirement.instances()) {
+            all.add(new GoalTrial(service.name(), List.of(), "", GoalFailure.NONE, atRest));
+        }
+        boolean isComplete = true;
+        if (misses(service, requirement, all).noneMatch(GoalMiss::isOpen)) {
+            isComplete = collect(searches.apply(false), service, requirement, all);
+        }
+        if (requirement.duringMaintenance() && misses(service, requirement, all).noneMatch(GoalMiss::isOpen)) {
+            isComplete &= collect(searches.apply(true), service, requirement, all);
+        }
+        all.sort(GoalTrial.BY_IMPACT.reversed());
+        List<GoalMiss> misses = firstOfEachFailure(misses(service, requirement, all).sorted(WORST_FIRST), GoalMiss::trial);
+        Optional<GoalTrial> doubtful = all.stream().filter(trial -> requirement.verdict(trial.effect()) == GoalVerdict.UNKNOWN).findFirst();
+        Optional<GoalGap> gap = missing.filter(_ -> requirement.mustSurvive()).or(() -> doubtful.map(ColumnVerdicts::gap));
+        if (gap.isEmpty() && !isComplete) {
+            gap = Optional.of(CUT_SHORT);
+        }
+        Optional<GoalTrial> worst = misses.stream().findFirst().map(GoalMiss::trial).or(() -> doubtful).or(() -> all.stream().findFirst());
+        return new GoalCell(service, kind, Optional.of(requirement), Optional.of(verdict(misses, gap)), worst, misses,
+                firstOfEachFailure(all.stream(), trial -> trial), gap);
+    }
+
+    private static GoalVerdict verdict(List<GoalMiss> misses, Optional<GoalGap> gap) {
+        if (misses.stream().anyMatch(GoalMiss::isOpen)) {
+            return GoalVerdict.NOT_MET;
+        }
+        if (gap.isPresent()) {
+            return GoalVerdict.UNKNOWN;
+        }
+        return misses.isEmpty() ? GoalVerdict.MET : GoalVerdict.ACCEPTED;
+    }
+
+    private static GoalGap gap(GoalTrial trial) {
+        return trial.effect().doubt()
+                .map(text -> new GoalGap("left to chance", "If %s, the result is uncertain. %s".formatted(trial.failure().phrase(), text)))
+                .orElse(new GoalGap("no typical time", "The database's recovery time is unknown. Specify its typical start and promote times."));
+    }
+
+    /// Adds the trials of a service, and returns whether they are complete. A miss is never inferred from an equivalent service: the
+    /// service itself is then moved, so that its counterexample replays.
+    private boolean collect(KindSearch search, GoalService service, Requirement requirement, List<GoalTrial> all) {
+        all.addAll(search.trials(service));
+        Set<List<GoalTrial>> done = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (KindSearch.Inferred inferred : search.inferred(service)) {
+            if (done.contains(inferred.trials())) {
+                continue;
+            }
+            List<GoalMiss> own = misses(service, requirement, all).toList();
+            if (own.stream().anyMatch(GoalMiss::isOpen)) {
+                break;
+            }
+            Set<GoalFailure> known = own.stream().map(miss -> miss.trial().failure()).collect(Collectors.toSet());
+            if (misses(service, requirement, inferred.trials()).allMatch(miss -> known.contains(miss.trial().failure()))) {
+                done.add(inferred.trials());
+                addIfWorse(inferred.trials(), requirement, all);
+            } else if (++moves > KindSearch.MOST_MOVES) {
+                return false;
+            } else {
+                all.addAll(search.simulate(inferred.place()));
+            }
+        }
+        return search.isComplete(service);
+    }
+
+    private static void addIfWorse(List<GoalTrial> others, Requirement requirement, List<GoalTrial> all) {
+        for (GoalVerdict verdict : List.of(GoalVerdict.MET, GoalVerdict.UNKNOWN)) {
+            Stream.concat(all.stream(), others.stream())
+                    .filter(trial -> !trial.effect().isDown() && requirement.verdict(trial.effect()) == verdict).max(GoalTrial.BY_IMPACT)
+                    .filter(worst -> !all.contains(worst)).ifPresent(all::add);
+        }
+    }
+
+    private Stream<GoalMiss> misses(GoalService service, Requirement requirement, List<GoalTrial> trials) {
+        return trials.stream().filter(trial -> requirement.verdict(trial.effect()) == GoalVerdict.NOT_MET)
+                .map(trial -> new GoalMiss(service, kind, requirement, trial, waiver(service, trial.failure())));
+    }
+
+    private Optional<Settings.Waiver> waiver(GoalService service, GoalFailure failure) {
+        return waivers.stream().filter(each -> each.covers(service.resource().id()))
+                .filter(each -> each.failure().map(name -> name.equals(failure.name()) || name.equals(failure.label())).orElse(true))
+                .findFirst();
+    }
+
+    private static <T> List<T> firstOfEachFailure(Stream<T> items, Function<T, GoalTrial> trial) {
+        Map<List<Part>, T> first = new LinkedHashMap<>();
+        items.forEachOrdered(item -> first.putIfAbsent(trial.apply(item).failure().parts(), item));
+        return List.copyOf(first.values());
+    }
+}

@@ -1,0 +1,149 @@
+package org.quorate.simulate.goal;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Lazy;
+import org.quorate.analysis.LongWork;
+import org.quorate.model.Design;
+import org.quorate.model.FailureKind;
+import org.quorate.model.Resource;
+import org.quorate.model.Settings;
+import org.quorate.model.SharedStorage;
+import org.quorate.simulate.goal.ServiceEffect.State;
+import org.quorate.simulate.sweep.SweepAssumptions;
+import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.fencing.FencingPlan;
+
+/// Creates the [GoalMatrix] of a design. It keeps its simulations, which do not depend on goals or waivers. Safe for several threads.
+public final class GoalSearch {
+
+    /// A design with at most this many nodes and moves is searched without classes of equivalent places.
+    private static final int SMALL = 24;
+
+    private static final Comparator<FencingOutcome> BY_DIFFICULTY =
+            Comparator.comparing((FencingOutcome each) -> !each.possible()).thenComparingInt(each -> each.level().orElse(0));
+
+    private final Facts facts;
+    private final Lazy<WhatIf> whatIf;
+    private final Lazy<ServiceEffects> effects;
+    private final Lazy<SearchContext> context;
+    private final Lazy<Map<String, ServiceEffect>> atRest = new Lazy<>(this::withoutFailure);
+    private final MissingHardware missing;
+    private final Map<Object, Lazy<KindSearch>> searches = new ConcurrentHashMap<>();
+    private final Map<Object, ScenarioVerdict> scenarios = new ConcurrentHashMap<>();
+
+    GoalSearch(Facts facts, int small) {
+        this.facts = facts;
+        missing = new MissingHardware(facts);
+        whatIf = new Lazy<>(() -> WhatIf.of(facts));
+        effects = new Lazy<>(() -> new ServiceEffects(whatIf.get()));
+        context = new Lazy<>(() -> SearchContext.of(whatIf.get(), effects.get(), small));
+    }
+
+    /// Goals concern the design, so the search ignores an imported cluster status.
+    public static GoalSearch of(Facts facts) {
+        Facts fresh = facts.withoutStatus();
+        return fresh.keep(GoalSearch.class, () -> new GoalSearch(fresh, SMALL));
+    }
+
+    public WhatIf whatIf() {
+        return whatIf.get();
+    }
+
+    /// Returns only the kinds that a goal or an intention needs.
+    public GoalMatrix required(Design design, LocalDate today) {
+        return matrix(design, today, new Requirements(facts, design).kinds());
+    }
+
+    /// Returns all kinds of single failure, and the loss of nodes if that is intended.
+    public GoalMatrix all(Design design, LocalDate today) {
+        return matrix(design, today, Stream.concat(FailureKind.SINGLE.stream(), new Requirements(facts, design).kinds().stream()).toList());
+    }
+
+    /// @param design has the topology of the facts
+    /// @param today  decides which waivers have expired
+    public GoalMatrix matrix(Design design, LocalDate today, Collection<FailureKind> kinds) {
+        List<Settings.Waiver> waivers = design.settings().waivers().stream().filter(each -> !each.hasEnded(today)).toList();
+        Requirements requirements = new Requirements(facts, design);
+        List<GoalColumn> columns = kinds.stream().distinct().sorted().map(this::column).toList();
+        List<List<GoalCell>> byColumn = columns.stream().map(column -> cells(column, requirements, waivers)).toList();
+        List<GoalCell> cells = IntStream.range(0, byColumn.isEmpty() ? 0 : byColumn.getFirst().size()).boxed()
+                .flatMap(service -> byColumn.stream().map(column -> column.get(service))).toList();
+        List<ScenarioVerdict> saved = LongWork.mapInParallel("simulating scenarios", design.scenarios(),
+                each -> scenarios.computeIfAbsent(List.of(each, waivers), _ -> ScenarioVerdict.of(whatIf(), each, waivers)));
+        return new GoalMatrix(columns, cells, saved, columns.isEmpty() ? List.of() : assumptions(columns));
+    }
+
+    private KindSearch search(FailureKind kind, boolean duringMaintenance) {
+        return searches.computeIfAbsent(List.of(kind, duringMaintenance),
+                _ -> new Lazy<>(() -> new KindSearch(context.get(), kind, duringMaintenance))).get();
+    }
+
+    private GoalColumn column(FailureKind kind) {
+        List<GoalFailure> failures = search(kind, false).failures();
+        return new GoalColumn(kind, failures, failures.stream().filter(each -> !plan(each).isQuorate()).toList(),
+                failures.stream().map(this::plan).filter(FencingPlan::isQuorate).flatMap(plan -> plan.duties().stream())
+                        .map(whatIf().fencingStage()::result).max(BY_DIFFICULTY));
+    }
+
+    private FencingPlan plan(GoalFailure failure) {
+        return context.get().runner().plan(failure);
+    }
+
+    private List<GoalCell> cells(GoalColumn column, Requirements requirements, List<Settings.Waiver> waivers) {
+        FailureKind kind = column.kind();
+        ColumnVerdicts verdicts = new ColumnVerdicts(kind, duringMaintenance -> search(kind, duringMaintenance), waivers);
+        Optional<GoalGap> common = missing.of(kind);
+        boolean takesStorage = facts.topology().all(SharedStorage.class)
+                .anyMatch(storage -> column.failures().stream().anyMatch(each -> !plan(each).failures().outage().works(storage.id())));
+        List<GoalCell> cells = new ArrayList<>();
+        for (GoalService service : effects.get().services()) {
+            Optional<GoalGap> gap = common.or(() -> takesStorage ? missing.ofVolumes(withVms(service)) : Optional.empty());
+            ServiceEffect usual = ServiceEffect.of(service.instances() > 0 ? State.SERVES : State.STOPS, service.instances());
+            boolean isExempt = service.instances() == 0 && isDisabled(service) && !requirements.isNamed(service.name());
+            cells.add(verdicts.cell(service, atRest.get().getOrDefault(service.name(), usual),
+                    isExempt ? List.of() : requirements.of(service, kind), gap));
+        }
+        return cells;
+    }
+
+    private boolean isDisabled(GoalService service) {
+        return facts.resources().primitives(service.resource())
+                .flatMap(each -> facts.resources().inherited(each, "target-role", facts.topology().cluster().resourceDefaults()).stream())
+                .anyMatch("Stopped"::equalsIgnoreCase);
+    }
+
+    private List<Resource> withVms(GoalService service) {
+        return Stream.concat(Stream.of(service.resource()), context.get().allPlaces().getOrDefault(service.name(), List.of()).stream()
+                .flatMap(place -> context.get().places().vm(place.node()).stream())).distinct().toList();
+    }
+
+    /// Returns the services that are placed, but do not work.
+    private Map<String, ServiceEffect> withoutFailure() {
+        Map<String, ServiceEffect> faulty = new HashMap<>(effects.get().of(whatIf().next(whatIf().running(), List.of())));
+        faulty.values().removeIf(effect -> !effect.isDown());
+        TwoWriters.in(facts, whatIf().running()).forEach(name -> faulty.put(name, ServiceEffect.of(State.TWO_WRITERS, 1)));
+        if (whatIf().refusal().isPresent()) {
+            effects.get().services().forEach(service -> faulty.put(service.name(), ServiceEffect.of(State.STOPS, 0)));
+        }
+        return faulty;
+    }
+
+    private List<String> assumptions(List<GoalColumn> columns) {
+        SweepAssumptions outside = SweepAssumptions.of(facts);
+        return Stream.of(facts.gaps().stream().map(gap -> gap.text() + "."), outside.quorum().stream(), outside.fencing().stream(),
+                outside.storage().stream(), missing.assumptions(columns.stream().map(GoalColumn::kind).toList()))
+                .flatMap(each -> each).distinct().toList();
+    }
+}

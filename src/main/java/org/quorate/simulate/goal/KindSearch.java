@@ -1,0 +1,190 @@
+package org.quorate.simulate.goal;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Lazy;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Part;
+import org.quorate.model.FailureKind;
+import org.quorate.simulate.goal.RestingPlaces.Place;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.state.ReplicaState;
+
+/// Simulates the failures of one kind: in the start state, and with one service moved to each class of resting place.
+final class KindSearch {
+
+    /// The limits after which the search is cut short.
+    static final int MOST_MOVES = 256;
+    private static final int MOST_FAILURES_IN_MAINTENANCE = 512;
+
+    /// A place that was not simulated for its service.
+    ///
+    /// @param trials those of the services at equivalent places
+    record Inferred(Place place, List<GoalTrial> trials) {
+    }
+
+    private final SearchContext context;
+    private final FailureKind kind;
+    private final boolean duringMaintenance;
+    private final List<GoalFailure> failures;
+    private final Lazy<PlaceClasses> classes;
+    private final Map<List<Event>, Map<String, List<GoalTrial>>> byState = new ConcurrentHashMap<>();
+    private final Map<String, List<GoalTrial>> trials = new HashMap<>();
+    private final Map<String, List<Inferred>> inferred = new HashMap<>();
+    private final Set<String> unfinished = new HashSet<>();
+    private boolean isComplete = true;
+    private int moves;
+
+    /// @param duringMaintenance whether each failure follows the shutdown of a cluster node
+    KindSearch(SearchContext context, FailureKind kind, boolean duringMaintenance) {
+        this.context = context;
+        this.kind = kind;
+        this.duringMaintenance = duringMaintenance;
+        List<GoalFailure> single = context.failures().of(kind, context.whatIf().running());
+        failures = new ArrayList<>(single);
+        classes = new Lazy<>(() -> new PlaceClasses(context, single));
+        if (kind == FailureKind.NODES) {
+            NodeSets sets = NodeSets.of(context.whatIf().facts(), node -> classes.get().of(node));
+            sets.sets().forEach(nodes -> failures.add(context.failures().lossOf(nodes)));
+            isComplete = sets.isComplete();
+        }
+        isComplete &= !duringMaintenance || failures.size() <= MOST_FAILURES_IN_MAINTENANCE;
+        if (!failures.isEmpty()) {
+            search();
+        }
+    }
+
+    List<GoalFailure> failures() {
+        return Collections.unmodifiableList(failures);
+    }
+
+    List<GoalTrial> trials(GoalService service) {
+        return trials.getOrDefault(service.name(), List.of());
+    }
+
+    List<Inferred> inferred(GoalService service) {
+        return inferred.getOrDefault(service.name(), List.of());
+    }
+
+    boolean isComplete(GoalService service) {
+        return isComplete && !unfinished.contains(service.name());
+    }
+
+    /// Returns the trials of a service at a place; none if it does not stay there.
+    List<GoalTrial> simulate(Place place) {
+        return context.places().reach(place).map(state -> run(state, place).get(place.service().name())).orElse(List.of());
+    }
+
+    private void search() {
+        List<Place> places = context.allPlaces().values().stream().flatMap(List::stream).toList();
+        if (context.isExhaustive()) {
+            Set<Object> seen = new HashSet<>();
+            places.forEach(place -> context.places().reach(place).filter(state -> seen.add(placement(state)))
+                    .ifPresent(state -> add(run(state, place))));
+            return;
+        }
+        places.stream().findFirst().ifPresent(first -> add(run(context.places().start(), first)));
+        places.stream().collect(Collectors.groupingBy(classes.get()::of, LinkedHashMap::new, Collectors.toList())).values()
+                .forEach(this::searchClass);
+    }
+
+    private static Object placement(StableState state) {
+        return List.of(state.condition().placement(), state.condition().replication().states().stream().map(ReplicaState::primary).toList());
+    }
+
+    private void add(Map<String, List<GoalTrial>> more) {
+        more.forEach((service, own) -> trials.computeIfAbsent(service, _ -> new ArrayList<>()).addAll(own));
+    }
+
+    /// The services that start at one of the places need no move. Otherwise the first service that stays at its place represents all.
+    private void searchClass(List<Place> places) {
+        List<Place> others = places.stream().filter(place -> place.move().isPresent()).toList();
+        List<Place> examples = places.stream().filter(place -> place.move().isEmpty()).toList();
+        if (examples.isEmpty()) {
+            examples = firstReachable(others).stream().toList();
+            examples.forEach(place -> add(run(context.places().reach(place).orElseThrow(), place)));
+        }
+        Set<String> services = new HashSet<>();
+        Map<Object, GoalTrial> distinct = new LinkedHashMap<>();
+        examples.stream().filter(place -> !others.isEmpty() && services.add(place.service().name()))
+                .flatMap(place -> simulate(place).stream())
+                .forEach(trial -> distinct.putIfAbsent(List.of(trial.failure(), trial.effect()), trial));
+        List<GoalTrial> known = List.copyOf(distinct.values());
+        others.forEach(place -> inferred.computeIfAbsent(place.service().name(), _ -> new ArrayList<>()).add(new Inferred(place, known)));
+    }
+
+    /// Whether a service stays depends on its preference for the node, and on what runs there. One place is tried for each combination.
+    private Optional<Place> firstReachable(List<Place> places) {
+        Facts facts = context.whatIf().facts();
+        Map<String, Long> load = context.whatIf().running().placement().values().stream()
+                .collect(Collectors.groupingBy(node -> node, Collectors.counting()));
+        Set<Object> tried = new HashSet<>();
+        for (Place place : places) {
+            Event.Move move = place.move().orElseThrow();
+            Optional<Integer> score = facts.locations().score(facts.resources().find(move.resource()).orElseThrow(),
+                    facts.nodes().find(move.node()).orElseThrow());
+            if (!tried.add(List.of(move.resource().equals(place.service().name()), score, load.getOrDefault(move.node(), 0L)))) {
+                continue;
+            }
+            if (++moves > MOST_MOVES) {
+                places.forEach(each -> unfinished.add(each.service().name()));
+                break;
+            }
+            if (context.places().reach(place).isPresent()) {
+                return Optional.of(place);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Map<String, List<GoalTrial>> run(StableState state, Place place) {
+        Map<String, List<GoalTrial>> known = byState.get(state.steps());
+        if (known == null) {
+            String phase = "simulating %s failures".formatted(kind.word());
+            known = withShutdowns(state).flatMap(each -> context.runner().run(phase, each, failuresIn(each, place)).stream())
+                    .collect(Collectors.groupingBy(GoalTrial::service));
+            byState.put(state.steps(), known);
+        }
+        return known;
+    }
+
+    private Stream<StableState> withShutdowns(StableState state) {
+        return !duringMaintenance ? Stream.of(state) : context.whatIf().facts().nodes().clusterNodes().stream()
+                .map(node -> state.after(context.whatIf(), new Event.Shutdown(Part.of(node.element()))));
+    }
+
+    private List<GoalFailure> failuresIn(StableState state, Place place) {
+        List<GoalFailure> all = kind == FailureKind.CRASH ? context.failures().of(kind, state.condition()) : failures;
+        Stream<GoalFailure> chosen = all.stream().filter(each -> context.isExhaustive() || place.move().isEmpty() || concerns(each, place));
+        if (duringMaintenance) {
+            return Stream.concat(Stream.of(GoalFailure.NONE), chosen.limit(MOST_FAILURES_IN_MAINTENANCE)).toList();
+        }
+        return chosen.toList();
+    }
+
+    /// Whether the result of a failure can depend on a service being at a place.
+    private boolean concerns(GoalFailure failure, Place place) {
+        Facts facts = context.whatIf().facts();
+        Part part = failure.parts().getFirst();
+        if (kind == FailureKind.CRASH) {
+            return Stream.concat(Stream.of(place.service().resource()), context.places().vm(place.node()).stream())
+                    .flatMap(facts.resources()::primitives).anyMatch(each -> each.id().equals(part.element()));
+        }
+        List<Node> nodes = List.of(place.node(), place.host());
+        if (part.aspect() == Part.Aspect.PORT && facts.nodes().on(part.element()).isPresent()) {
+            return facts.nodes().on(part.element()).filter(nodes::contains).isPresent();
+        }
+        return !Collections.disjoint(context.runner().plan(failure).lost(), nodes) || context.runner().changesPaths(failure);
+    }
+}

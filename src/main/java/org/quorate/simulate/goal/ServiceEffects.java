@@ -1,0 +1,107 @@
+package org.quorate.simulate.goal;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Resources;
+import org.quorate.model.Bundle;
+import org.quorate.model.Clone;
+import org.quorate.model.Group;
+import org.quorate.simulate.goal.ServiceEffect.State;
+import org.quorate.simulate.schedule.SchedulingProblem;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.impact.ActiveMembers;
+import org.quorate.simulate.whatif.impact.ImpactStage;
+import org.quorate.simulate.whatif.impact.ServiceResult;
+import org.quorate.simulate.whatif.impact.Services;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.reach.Unavailable;
+import org.quorate.simulate.whatif.state.Warning;
+
+/// Reads the [ServiceEffect]s from an outcome.
+public final class ServiceEffects {
+
+    private final WhatIf whatIf;
+    private final Facts facts;
+    private final SchedulingProblem problem;
+    private final List<GoalService> services;
+    private final Map<String, Integer> usualInstances = new HashMap<>();
+
+    public ServiceEffects(WhatIf whatIf) {
+        this.whatIf = whatIf;
+        facts = whatIf.facts();
+        problem = whatIf.running().running().problem();
+        Map<String, Long> running = counts(whatIf.running().placement().keySet().stream());
+        services = Services.of(facts).units().stream().filter(Services.Unit::isService)
+                .map(unit -> new GoalService(unit.resource(), type(unit), instances(unit, running))).toList();
+        services.forEach(service -> usualInstances.put(service.name(), service.instances()));
+    }
+
+    public List<GoalService> services() {
+        return services;
+    }
+
+    private String type(Services.Unit unit) {
+        return switch (unit.resource()) {
+            case Clone clone -> clone.isPromotable() ? "promotable" : "clone";
+            case Bundle _ -> "bundle";
+            case Group group -> "group of " + Resources.children(group).size();
+            default -> Optional.ofNullable(whatIf.running().placement().get(unit.name())).flatMap(facts.nodes()::find)
+                    .filter(node -> !node.isClusterNode()).map(node -> node.kind() == Node.Kind.GUEST ? "in a guest node" : "on a remote node")
+                    .orElse("resource");
+        };
+    }
+
+    private Map<String, Long> counts(Stream<String> instances) {
+        return instances.collect(Collectors.groupingBy(new ActiveMembers(problem)::memberOf, Collectors.counting()));
+    }
+
+    private static int instances(Services.Unit unit, Map<String, Long> counts) {
+        return (int) unit.members().stream().mapToLong(member -> counts.getOrDefault(member, 0L)).min().orElse(0);
+    }
+
+    /// Returns the effect on each service that is affected, by its name.
+    public Map<String, ServiceEffect> of(Outcome outcome) {
+        Set<String> unavailable = outcome.unavailable().stream().map(Unavailable::instance).collect(Collectors.toSet());
+        List<Fate> serving = outcome.fates().stream().filter(fate -> fate.to().isPresent() && !unavailable.contains(fate.instance())).toList();
+        Map<String, Long> counts = counts(serving.stream().map(Fate::instance));
+        Set<String> twice = TwoWriters.after(facts, outcome);
+        Optional<String> doubt = outcome.warnings().stream().filter(each -> each.danger() == Warning.Danger.CHANCE).findFirst()
+                .map(Warning::text);
+        Map<String, ServiceEffect> effects = new HashMap<>();
+        for (ServiceResult result : ImpactStage.after(whatIf, outcome)) {
+            int usual = usualInstances.getOrDefault(result.name(), 0);
+            State state = twice.contains(result.name()) ? State.TWO_WRITERS : state(result);
+            ServiceEffect effect = new ServiceEffect(state, result.downtime().filter(_ -> state == State.SERVES),
+                    instances(result.unit(), counts), mayLoseData(result.unit(), outcome), doubt);
+            if (usual > 0 && !effect.equals(ServiceEffect.of(State.SERVES, usual))) {
+                effects.put(result.name(), effect);
+            }
+        }
+        return effects;
+    }
+
+    private static State state(ServiceResult result) {
+        return switch (result.state()) {
+            case STOPPED -> State.STOPS;
+            case BLOCKED -> State.BLOCKED;
+            case UNPROMOTED -> State.UNPROMOTED;
+            case HANGING -> State.HANGS;
+            case UNAVAILABLE ->
+                    result.cause().filter(cause -> cause.kind() == Unavailable.Kind.STORAGE).isPresent() ? State.HANGS : State.UNREACHABLE;
+            case INTERRUPTED, STARTED, MIGRATED, CONTINUED, UNAFFECTED, IDLE -> State.SERVES;
+        };
+    }
+
+    private static boolean mayLoseData(Services.Unit unit, Outcome outcome) {
+        return outcome.warnings().stream().anyMatch(warning -> warning.danger() == Warning.Danger.DATA_LOSS
+                && warning instanceof Warning.Replicas replicas && unit.members().contains(replicas.resource()));
+    }
+}
