@@ -21,6 +21,7 @@ public final class Places {
     /// the parts of `cluster` that say something of the cluster as a whole
     private static final Set<String> OF_THE_WHOLE =
             Set.of("name", "corosync", "sbd", "properties", "resourceDefaults", "operationDefaults", "quorumDevices");
+    private static final Set<String> REQUIREMENTS = Set.of(FindingTarget.GOAL, FindingTarget.SCENARIO, FindingTarget.INTENTION);
     /// the keys of options that a design spells differently
     private static final Map<String, String> KEYS = Map.of("nodeId", "nodeid", "votes", "quorum_votes", "disks", "SBD_DEVICE",
             "agent", "type");
@@ -45,10 +46,17 @@ public final class Places {
                 : Stream.of(root.value("cluster").map(Places::entries).orElse(List.of()).stream()
                         .filter(entry -> OF_THE_WHOLE.contains(entry.name())).toList(),
                         root.value("settings").map(Places::entries).orElse(List.of()));
-        return searched.flatMap(entries -> best(target, entries).stream()).findFirst()
+        return ofRequirement(target).or(() -> searched.flatMap(entries -> best(target, entries).stream()).findFirst())
                 .or(() -> subjects.stream().findFirst().map(Mapping::place))
                 .or(() -> finding.subjects().isEmpty() ? Optional.empty() : ofWhatFollows())
                 .or(() -> root.entry("cluster").map(entry -> entry.key().place())).orElse(root.place());
+    }
+
+    private Optional<Place> ofRequirement(FindingTarget target) {
+        String entry = target.value().orElse("");
+        return target.option().filter(key -> target.object().isEmpty() && REQUIREMENTS.contains(key)).flatMap(root::value)
+                .flatMap(section -> section instanceof Sequence list && entry.matches("\\d{1,9}")
+                        ? list.items().stream().skip(Integer.parseInt(entry)).findFirst().map(Node::place) : entry(section, entry));
     }
 
     /// An entry of an element, at any depth; else the element.

@@ -21,7 +21,14 @@ import org.quorate.model.edit.Edit;
 /// @param parts    the findings with the same cause that it merges; empty: it is not merged
 public record Finding(String rule, Severity severity, String message, List<ElementId> subjects, List<String> because,
                       List<Fix> fixes, Optional<Edit> meant, boolean each, Optional<String> caseId, FindingTarget target,
-                      Set<Trait> traits, List<Finding> parts) {
+                      Set<Trait> traits, List<Finding> parts, Optional<Counterexample> counterexample) {
+
+    /// This constructor is part of the released rule API.
+    public Finding(String rule, Severity severity, String message, List<ElementId> subjects, List<String> because, List<Fix> fixes,
+                   Optional<Edit> meant, boolean each, Optional<String> caseId, FindingTarget target, Set<Trait> traits,
+                   List<Finding> parts) {
+        this(rule, severity, message, subjects, because, fixes, meant, each, caseId, target, traits, parts, Optional.empty());
+    }
 
     public Finding(String rule, Severity severity, String message, List<ElementId> subjects, List<String> because, List<Fix> fixes,
             Optional<Edit> meant, boolean each) {
@@ -47,28 +54,38 @@ public record Finding(String rule, Severity severity, String message, List<Eleme
     public Finding with(Trait trait) {
         Set<Trait> more = new HashSet<>(traits);
         more.add(trait);
-        return new Finding(rule, severity, message, subjects, because, fixes, meant, each, caseId, target, more, parts);
+        return new Finding(rule, severity, message, subjects, because, fixes, meant, each, caseId, target, more, parts,
+                counterexample);
     }
 
     public Finding withBecause(List<String> newBecause) {
-        return new Finding(rule, severity, message, subjects, newBecause, fixes, meant, each, caseId, target, traits, parts);
+        return new Finding(rule, severity, message, subjects, newBecause, fixes, meant, each, caseId, target, traits, parts,
+                counterexample);
     }
 
     public Finding withMessage(String newMessage) {
-        return new Finding(rule, severity, newMessage, subjects, because, fixes, meant, each, caseId, target, traits, parts);
+        return new Finding(rule, severity, newMessage, subjects, because, fixes, meant, each, caseId, target, traits, parts,
+                counterexample);
     }
 
     public Finding withParts(List<Finding> merged) {
-        return new Finding(rule, severity, message, subjects, because, fixes, meant, each, caseId, target, traits, merged);
+        return new Finding(rule, severity, message, subjects, because, fixes, meant, each, caseId, target, traits, merged,
+                counterexample);
+    }
+
+    public Finding with(Counterexample example) {
+        return new Finding(rule, severity, message, subjects, because, fixes, meant, each, caseId, target, traits, parts,
+                Optional.of(example));
     }
 
     public Finding withoutFixes() {
-        return new Finding(rule, severity, message, subjects, because, List.of(), Optional.empty(), each, caseId, target, traits, parts);
+        return new Finding(rule, severity, message, subjects, because, List.of(), Optional.empty(), each, caseId, target, traits, parts,
+                counterexample);
     }
 
     /// Returns its identity. The records of two checks differ, because edits are never equal.
     public FindingId id() {
         return new FindingId(rule, caseId, subjects, target.option(), target.value(),
-                has(Trait.UNCLASSIFIED) ? Optional.of(message) : Optional.empty());
+                has(Trait.UNCLASSIFIED) ? Optional.of(message) : counterexample.map(example -> example.risks().getFirst().failure()));
     }
 }

@@ -7,7 +7,7 @@ import org.quorate.model.ElementId;
 
 /// Identifies the same finding in two checks, even if its wording or its numbers differ. Different findings have different ids.
 ///
-/// @param substitute stands in for the case of a finding with [Trait#UNCLASSIFIED]; else empty
+/// @param substitute stands in for the case of a finding with [Trait#UNCLASSIFIED]; the failure of a missed goal; else empty
 public record FindingId(String rule, Optional<String> caseId, List<ElementId> subjects, Optional<String> option, Optional<String> value,
         Optional<String> substitute) {
 

@@ -16,6 +16,12 @@ public record FindingTarget(Optional<ElementId> object, Optional<String> option,
 
     /// The option for an operation of a resource. Its value is the operation's name.
     public static final String OPERATION = "op";
+    /// The option for a goal of the design. Its value is the goal's position, from 0.
+    public static final String GOAL = "goals";
+    /// The same for a saved scenario.
+    public static final String SCENARIO = "scenarios";
+    /// The option for an intention of the design. Its value is the intention's key.
+    public static final String INTENTION = "intentions";
 
     private static final Pattern SEPARATORS = Pattern.compile("[;,:=/\\s]+");
 

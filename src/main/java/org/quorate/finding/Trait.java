@@ -28,5 +28,9 @@ public enum Trait {
     GENERAL_ADVICE,
     /// A custom rule has specified neither case nor option, like all rules that were built against the released API. Only the message
     /// distinguishes its findings.
-    UNCLASSIFIED
+    UNCLASSIFIED,
+    /// Quorum tolerates fewer node failures than required. Goals that are missed for this reason appear under the finding.
+    TOO_FEW_VOTES,
+    /// Some of the objects are resources, which have no eligible node when another one fails. Their missed goals appear under the finding.
+    NO_FAILOVER_NODE
 }

@@ -34,6 +34,12 @@ public record Design(Info info, Topology topology, Diagram diagram, Settings set
         return info.title().isBlank() ? topology.cluster().name() : info.title();
     }
 
+    /// Whether a goal or an intention requires something of the services.
+    public boolean hasGoals() {
+        Intentions intentions = topology.intentions();
+        return !goals.isEmpty() || intentions.survive().orElse(0) > 0 || intentions.failOver().isPresent() || intentions.siteFailOver();
+    }
+
     public Design withInfo(Info newInfo) {
         return new Design(newInfo, topology, diagram, settings, scenarios, goals);
     }

@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.finding.Counterexample;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
 import org.quorate.model.Design;
@@ -33,6 +34,27 @@ public record Cause(Finding finding, List<Finding> consequences) {
     /// Groups the findings of a design, by trying each remedy. Every finding is in one group; the group with the worst one comes first.
     public static List<Cause> of(Checker checker, Design design, CheckResult result) {
         List<Finding> findings = result.findings();
+        List<Cause> causes = new ArrayList<>(byFix(checker, design, findings.stream().filter(each -> each.counterexample().isEmpty()).toList()));
+        findings.forEach(finding -> finding.counterexample().ifPresent(example -> addMissedGoal(causes, finding, example)));
+        IdentityHashMap<Finding, Integer> places = new IdentityHashMap<>();
+        findings.forEach(finding -> places.put(finding, places.size()));
+        causes.sort(Comparator.comparingInt(cause -> cause.findings().mapToInt(places::get).min().orElseThrow()));
+        return List.copyOf(causes);
+    }
+
+    /// Trials of fixes do not simulate goals, so a missed goal names the finding that reports its cause.
+    private static void addMissedGoal(List<Cause> causes, Finding missed, Counterexample example) {
+        for (int i = 0; i < causes.size(); i++) {
+            Cause cause = causes.get(i);
+            if (example.reportedBy().filter(id -> cause.findings().map(Finding::id).anyMatch(id::equals)).isPresent()) {
+                causes.set(i, new Cause(cause.finding, Stream.concat(cause.consequences.stream(), Stream.of(missed)).toList()));
+                return;
+            }
+        }
+        causes.add(new Cause(missed, List.of()));
+    }
+
+    private static List<Cause> byFix(Checker checker, Design design, List<Finding> findings) {
         if (findings.size() < 2) {
             return findings.stream().map(finding -> new Cause(finding, List.of())).toList();
         }
@@ -54,10 +76,7 @@ public record Cause(Finding finding, List<Finding> consequences) {
                 causes.add(new Cause(cause.finding(), cause.consequences().stream().filter(placed::add).toList()));
             }
         });
-        IdentityHashMap<Finding, Integer> places = new IdentityHashMap<>();
-        findings.forEach(finding -> places.put(finding, places.size()));
-        return causes.stream().sorted(Comparator.comparingInt(cause -> cause.findings().mapToInt(places::get).min().orElseThrow()))
-                .toList();
+        return causes;
     }
 
     /// A single trial of a very large design costs almost as much as its check, and groups little.

@@ -20,6 +20,7 @@ import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Settings;
 import org.quorate.model.Topology;
+import org.quorate.simulate.goal.GoalMatrix;
 
 /// Holds a design against the rules. How bad a problem is, is settled here: the design's settings, else the rule for this
 /// problem, else the rule's page. What settings switch off or accept is muted, not hidden.
@@ -105,6 +106,47 @@ public final class Checker {
     /// The same on all processors, for somebody who waits for it.
     public CheckResult checkInParallel(Design design, Facts facts) {
         return together(LongWork.mapInParallel("checking", rules.checks(), rule -> check(rule, described(design), described(design, facts))));
+    }
+
+    /// Returns the verdicts for the kinds of failure that the goals and intentions require, and for the saved scenarios.
+    public GoalMatrix goals(Design design, Facts facts) {
+        if (!design.hasGoals() && design.scenarios().isEmpty()) {
+            return new GoalMatrix(List.of(), List.of(), List.of(), List.of());
+        }
+        return goalSearch(design, facts).required(described(design), today.get());
+    }
+
+    /// The same with every kind of failure.
+    public GoalMatrix allGoals(Design design, Facts facts) {
+        return goalSearch(design, facts).all(described(design), today.get());
+    }
+
+    /// Returns the search behind these matrices, in which their trials can be simulated again.
+    public GoalSearch goalSearch(Design design, Facts facts) {
+        return GoalSearch.of(described(design, facts));
+    }
+
+    /// Adds the findings about goals and scenarios to the result of [#check].
+    public CheckResult withGoals(CheckResult result, Design design, Facts facts, GoalMatrix matrix) {
+        List<CheckResult> all = new ArrayList<>(List.of(result));
+        for (Rule rule : rules.checks()) {
+            if (rule instanceof GoalRule goals) {
+                List<GoalRule.Miss> misses = goals.misses(described(design, facts), matrix, result.findings(), rules);
+                all.add(result(rule, misses, goals.unknown(matrix), design.settings()));
+            }
+        }
+        return together(all);
+    }
+
+    private CheckResult result(Rule rule, List<GoalRule.Miss> misses, List<CheckResult.Unjudged> unknown, Settings settings) {
+        List<Finding> open = new ArrayList<>();
+        List<CheckResult.Muted> muted = new ArrayList<>();
+        for (GoalRule.Miss miss : misses) {
+            Finding finding = judged(rule, miss.problem(), settings).with(miss.counterexample());
+            disabled(finding, settings).or(() -> miss.waiver().map(each -> new CheckResult.Muted(finding, each.reason(), miss.waiver())))
+                    .ifPresentOrElse(muted::add, () -> open.add(reminded(finding, settings)));
+        }
+        return new CheckResult(open, muted, isOff(rule.id(), settings) ? List.of() : unknown);
     }
 
     private CheckResult check(Rule rule, Design design, Facts facts) {
@@ -217,12 +259,20 @@ public final class Checker {
     }
 
     private Optional<CheckResult.Muted> accepted(Finding finding, Settings settings) {
-        if (severity(finding.rule(), settings).filter(OFF::equals).isPresent()) {
-            String where = settings.severities().containsKey(finding.rule()) ? "for this design" : "by the profile";
-            return Optional.of(new CheckResult.Muted(finding, "The rule is disabled " + where + ".", Optional.empty()));
+        return disabled(finding, settings).or(() -> waivers(finding, settings).filter(waiver -> !waiver.hasEnded(today.get())).findFirst()
+                .map(waiver -> new CheckResult.Muted(finding, waiver.reason(), Optional.of(waiver))));
+    }
+
+    private Optional<CheckResult.Muted> disabled(Finding finding, Settings settings) {
+        if (!isOff(finding.rule(), settings)) {
+            return Optional.empty();
         }
-        return waivers(finding, settings).filter(waiver -> !waiver.hasEnded(today.get())).findFirst()
-                .map(waiver -> new CheckResult.Muted(finding, waiver.reason(), Optional.of(waiver)));
+        String where = settings.severities().containsKey(finding.rule()) ? "for this design" : "by the profile";
+        return Optional.of(new CheckResult.Muted(finding, "The rule is disabled " + where + ".", Optional.empty()));
+    }
+
+    private boolean isOff(String rule, Settings settings) {
+        return severity(rule, settings).filter(OFF::equals).isPresent();
     }
 
     /// A finding that comes back says so.
@@ -251,6 +301,7 @@ public final class Checker {
 
     static Stream<Settings.Waiver> waivers(Finding finding, Settings settings) {
         return settings.waivers().stream().filter(waiver -> waiver.rule().equals(finding.rule()))
-                .filter(waiver -> waiver.object().isEmpty() || finding.subjects().stream().anyMatch(waiver::covers));
+                .filter(waiver -> finding.counterexample().map(each -> each.risks().stream().anyMatch(risk -> risk.isCoveredBy(waiver)))
+                        .orElseGet(() -> waiver.object().isEmpty() || finding.subjects().stream().anyMatch(waiver::covers)));
     }
 }

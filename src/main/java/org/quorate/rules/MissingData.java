@@ -35,7 +35,9 @@ public enum MissingData {
     /// The watchdog timeout of SBD without disks.
     SBD_WATCHDOG_TIMEOUT,
     /// Anything else. Only the rule's reason describes it.
-    OTHER;
+    OTHER,
+    /// Data without which the verdict for an entry of `goals` is unknown.
+    GOAL_DATA;
 
     /// Whether only a design can specify it, and no file of a cluster.
     public boolean isDesignData() {

@@ -159,6 +159,11 @@ public record Problem(String message, List<ElementId> subjects, List<String> bec
         return concerning(Optional.empty(), Optional.of(option), Optional.empty());
     }
 
+    /// Concerning a [FindingTarget#GOAL], [FindingTarget#SCENARIO] or [FindingTarget#INTENTION].
+    public Problem atRequirement(String section, String entry) {
+        return concerning(Optional.empty(), Optional.of(section), Optional.of(entry));
+    }
+
     private Problem concerning(Optional<ElementId> object, Optional<String> option, Optional<String> value) {
         return new Problem(message, subjects, because, fixes, severity, meant,
                 mapped(each -> each.concerning(object.flatMap(_ -> each.subjects.stream().findFirst()), option, value)), caseId,

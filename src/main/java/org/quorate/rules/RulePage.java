@@ -28,7 +28,7 @@ public record RulePage(String id, String title, Severity severity, Kind kind, Op
     static final List<String> SECTIONS = List.of("Why", "Remedy", "When to ignore", "Examples", "Source");
 
     private static final Pattern HEAD = Pattern.compile(
-            "# (?<id>[A-Z]{3}-\\d\\d) (?<title>.+)\n\n- Severity: (?<severity>\\w+)\n- Kind: (?<kind>[\\w ]+)\n"
+            "# (?<id>[A-Z]{3,4}-\\d\\d) (?<title>.+)\n\n- Severity: (?<severity>\\w+)\n- Kind: (?<kind>[\\w ]+)\n"
                     + "(?:- Harm: (?<harm>[\\w-]+)\n)?\n(?<summary>.+)\n");
     private static final Pattern SECTION = Pattern.compile("^## (.+)\n\n([\\s\\S]*?)(?=\n*^## |\\s*\\z)", Pattern.MULTILINE);
     private static final Pattern EXAMPLES = Pattern.compile("- Bad: (?<bad>.+)\n- Good: (?<good>.+)");

@@ -13,6 +13,7 @@ import org.quorate.finding.Finding;
 import org.quorate.rules.capacity.CapacityRules;
 import org.quorate.rules.domains.DomainRules;
 import org.quorate.rules.fencing.FencingRules;
+import org.quorate.rules.goals.GoalRules;
 import org.quorate.rules.network.NetworkRules;
 import org.quorate.rules.nodes.NodeRules;
 import org.quorate.rules.operation.OperationRules;
@@ -53,7 +54,7 @@ public final class Rules {
     }
 
     private static Rules own() {
-        List<Rule> checks = Stream.of(QuorumRules.all(), FencingRules.all(), RemoteRules.all(), NodeRules.all(), NetworkRules.all(), ResourceRules.all(), CapacityRules.all(), DomainRules.all(), OperationRules.all()).flatMap(List::stream).toList();
+        List<Rule> checks = Stream.of(QuorumRules.all(), FencingRules.all(), RemoteRules.all(), NodeRules.all(), NetworkRules.all(), ResourceRules.all(), CapacityRules.all(), DomainRules.all(), OperationRules.all(), GoalRules.all()).flatMap(List::stream).toList();
         return new Rules(checks, KEPT_BY_EXPORTERS, checks.size());
     }
 

@@ -22,6 +22,10 @@ public final class Waiving {
     /// @param by    who accepts it; may be empty
     /// @param until the day on which it comes back; empty: never
     public static List<Settings.Waiver> waivers(Finding finding, String reason, String by, Optional<LocalDate> until) {
+        if (finding.counterexample().isPresent()) {
+            return finding.counterexample().get().risks().stream().map(risk -> new Settings.Waiver(finding.rule(), risk.service(),
+                    reason.strip(), by.strip(), until, Optional.of(risk.failure()))).toList();
+        }
         return objects(finding).distinct().map(object -> new Settings.Waiver(finding.rule(), object, reason.strip(), by.strip(), until))
                 .toList();
     }
@@ -39,7 +43,8 @@ public final class Waiving {
     public static Edit of(List<Settings.Waiver> waivers) {
         return Edit.of("Accept " + waivers.getFirst().rule(), design -> {
             Stream<Settings.Waiver> others = design.settings().waivers().stream().filter(other -> waivers.stream()
-                    .noneMatch(waiver -> other.rule().equals(waiver.rule()) && other.object().equals(waiver.object())));
+                    .noneMatch(waiver -> other.rule().equals(waiver.rule()) && other.object().equals(waiver.object())
+                            && other.failure().equals(waiver.failure())));
             return design.withSettings(design.settings().withWaivers(Stream.concat(others, waivers.stream()).toList()));
         });
     }
@@ -53,7 +58,8 @@ public final class Waiving {
     public static Optional<Edit> back(CheckResult.Muted muted, Settings settings) {
         String rule = muted.finding().rule();
         if (muted.waiver().isPresent()) {
-            List<Settings.Waiver> ended = Stream.concat(muted.waiver().stream(), muted.finding().parts().stream()
+            List<Finding> parts = muted.finding().counterexample().isPresent() ? List.of(muted.finding()) : muted.finding().parts();
+            List<Settings.Waiver> ended = Stream.concat(muted.waiver().stream(), parts.stream()
                     .flatMap(part -> Checker.waivers(part, settings)).filter(waiver -> terms(waiver).equals(terms(muted.waiver().get())))).toList();
             return Optional.of(Edit.of("Reopen " + rule, design -> design.withSettings(design.settings().withWaivers(
                     design.settings().waivers().stream().filter(waiver -> !ended.contains(waiver)).toList()))));

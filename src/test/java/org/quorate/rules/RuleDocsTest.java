@@ -60,6 +60,7 @@ class RuleDocsTest {
         concerns.put("CAP", "Capacity");
         concerns.put("DOM", "Failure domains");
         concerns.put("OPS", "Operations");
+        concerns.put("GOAL", "Goals");
         concerns.put("EXP", "Exports");
         return concerns;
     }

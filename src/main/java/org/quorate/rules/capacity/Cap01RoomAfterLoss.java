@@ -12,6 +12,7 @@ import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
 import org.quorate.model.Element;
 import org.quorate.model.Resource;
 import org.quorate.rules.Coverage;
@@ -41,6 +42,11 @@ final class Cap01RoomAfterLoss implements Rule {
     @Override
     public Optional<String> missing(Facts facts) {
         return CapacityShortage.of(facts).missing().filter(_ -> check(facts).findAny().isEmpty());
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.NO_FAILOVER_NODE);
     }
 
     @Override

@@ -1,10 +1,12 @@
 package org.quorate.rules.domains;
 
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Node;
+import org.quorate.finding.Trait;
 import org.quorate.model.Primitive;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
@@ -14,6 +16,11 @@ final class Dom07HostsInSeveralDomains implements Rule {
     @Override
     public String id() {
         return "DOM-07";
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.NO_FAILOVER_NODE);
     }
 
     @Override

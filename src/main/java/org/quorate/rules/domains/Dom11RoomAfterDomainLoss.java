@@ -2,12 +2,14 @@ package org.quorate.rules.domains;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Outage;
 import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
 import org.quorate.model.Element;
 import org.quorate.model.Resource;
 import org.quorate.rules.Coverage;
@@ -37,6 +39,11 @@ final class Dom11RoomAfterDomainLoss implements Rule {
     @Override
     public Optional<String> missing(Facts facts) {
         return CapacityShortage.of(facts).missing().filter(_ -> check(facts).findAny().isEmpty());
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.NO_FAILOVER_NODE);
     }
 
     @Override

@@ -2,9 +2,11 @@ package org.quorate.rules.quorum;
 
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Votes;
+import org.quorate.finding.Trait;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
@@ -33,6 +35,11 @@ final class Quo02SurvivesAsAsked implements Rule {
     public Optional<String> missing(Facts facts) {
         return facts.topology().intentions().survive().isEmpty()
                 ? Optional.of("The design does not specify how many cluster nodes may fail at once.") : Optional.empty();
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.TOO_FEW_VOTES);
     }
 
     @Override

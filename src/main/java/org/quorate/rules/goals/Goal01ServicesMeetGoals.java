@@ -1,0 +1,107 @@
+package org.quorate.rules.goals;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.quorate.analysis.Facts;
+import org.quorate.finding.Counterexample;
+import org.quorate.finding.Finding;
+import org.quorate.finding.FindingTarget;
+import org.quorate.finding.Severity;
+import org.quorate.model.ElementId;
+import org.quorate.model.FailureKind;
+import org.quorate.model.SharedStorage;
+import org.quorate.rules.CheckResult;
+import org.quorate.rules.GoalRule;
+import org.quorate.rules.MissingData;
+import org.quorate.rules.Problem;
+import org.quorate.rules.Rules;
+import org.quorate.simulate.goal.GoalCause;
+import org.quorate.simulate.goal.GoalCell;
+import org.quorate.simulate.goal.GoalGap;
+import org.quorate.simulate.goal.GoalMatrix;
+import org.quorate.simulate.goal.GoalMiss;
+import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.goal.Requirement;
+import org.quorate.text.Ranges;
+
+final class Goal01ServicesMeetGoals implements GoalRule {
+
+    @Override
+    public String id() {
+        return GoalMiss.RULE;
+    }
+
+    @Override
+    public List<Miss> misses(Facts facts, GoalMatrix matrix, List<Finding> others, Rules known) {
+        List<Miss> misses = new ArrayList<>();
+        for (GoalCause cause : GoalCause.of(facts, matrix.misses())) {
+            List<Counterexample.Risk> risks = cause.misses().stream()
+                    .map(miss -> new Counterexample.Risk(Optional.of(miss.service().resource().id()), miss.trial().failure().name()))
+                    .distinct().toList();
+            Counterexample example =
+                    new Counterexample(risks, cause.example().trial().replay(), new ReportedCause(facts, cause).among(others, known));
+            misses.add(new Miss(problem(cause).withCase(caseId(facts, cause)), example, cause.waiver()));
+        }
+        return misses;
+    }
+
+    private static Problem problem(GoalCause cause) {
+        List<String> because = new ArrayList<>(List.of(cause.chain().summary()));
+        if (cause.example().trial().effect().mayLoseData()) {
+            because.add("Committed data may be lost.");
+        }
+        because.addAll(cause.others());
+        List<ElementId> subjects = cause.services().stream().map(service -> service.resource().id()).toList();
+        Problem problem = new Problem(cause.title() + ".", subjects, because, List.of(), Optional.empty());
+        return cause.example().requirement().entry().map(entry -> problem.atRequirement(FindingTarget.GOAL, entry.toString()))
+                .orElseGet(() -> problem.as(Severity.WARNING).atRequirement(FindingTarget.INTENTION, intention(cause)));
+    }
+
+    private static String intention(GoalCause cause) {
+        if (cause.isTooSlow()) {
+            return "failOver";
+        }
+        return cause.example().kind() == FailureKind.SITE ? "siteFailOver" : "survive";
+    }
+
+    private static String caseId(Facts facts, GoalCause cause) {
+        CauseChain.Root root = cause.chain().root();
+        boolean isPower = cause.example().kind() == FailureKind.POWER;
+        return switch (root.kind()) {
+            case TWO_WRITERS -> "two-writers";
+            case TIME -> "time";
+            case QUORUM -> isPower ? "power" : "quorum";
+            case FENCING -> "fencing";
+            case DEPENDENCY -> facts.topology().all(SharedStorage.class).anyMatch(each -> root.names().contains(each.name()))
+                    ? "storage" : "server";
+            case PATH -> isPower ? "power" : "network";
+            case PORT -> "port";
+            case INSTANCES -> "instances";
+            case RESOURCE -> "resource";
+            case NODES -> "placement";
+        };
+    }
+
+    @Override
+    public List<CheckResult.Unjudged> unknown(GoalMatrix matrix) {
+        Map<Object, List<GoalCell>> byGap = matrix.cells().stream().filter(cell -> cell.is(GoalVerdict.UNKNOWN)).collect(Collectors
+                .groupingBy(cell -> List.of(isGoal(cell), cell.gap().map(GoalGap::label)), LinkedHashMap::new, Collectors.toList()));
+        return byGap.values().stream().map(this::skipped).toList();
+    }
+
+    private CheckResult.Unjudged skipped(List<GoalCell> cells) {
+        String services = Ranges.sorted(cells.stream().map(cell -> cell.service().name()).toList());
+        String kinds = cells.stream().map(GoalCell::kind).distinct().sorted().map(FailureKind::word).collect(Collectors.joining(", "));
+        String gap = cells.getFirst().gap().map(each -> " " + each.text()).orElse("");
+        return new CheckResult.Unjudged(id(), "The verdict for %s is unknown (%s).%s".formatted(services, kinds, gap),
+                isGoal(cells.getFirst()) ? MissingData.GOAL_DATA : MissingData.OTHER);
+    }
+
+    private static boolean isGoal(GoalCell cell) {
+        return cell.requirement().filter(Requirement::isGoal).isPresent();
+    }
+}

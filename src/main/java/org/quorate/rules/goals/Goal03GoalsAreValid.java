@@ -1,0 +1,103 @@
+package org.quorate.rules.goals;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.quorate.analysis.Facts;
+import org.quorate.finding.FindingTarget;
+import org.quorate.finding.Severity;
+import org.quorate.finding.Similar;
+import org.quorate.model.Bundle;
+import org.quorate.model.Clone;
+import org.quorate.model.Design;
+import org.quorate.model.Element;
+import org.quorate.model.ServiceGoal;
+import org.quorate.model.Settings;
+import org.quorate.rules.Coverage;
+import org.quorate.rules.GoalRule;
+import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
+import org.quorate.rules.Rule;
+import org.quorate.rules.Rules;
+import org.quorate.text.Count;
+import org.quorate.text.Ranges;
+
+final class Goal03GoalsAreValid implements Rule {
+
+    @Override
+    public String id() {
+        return "GOAL-03";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.ANY_FILE.only();
+    }
+
+    @Override
+    public Coverage coverage() {
+        return Coverage.NOT_NEEDED;
+    }
+
+    /// Goals are not part of the facts.
+    @Override
+    public Stream<Problem> check(Facts facts) {
+        return Stream.empty();
+    }
+
+    @Override
+    public Stream<Problem> check(Facts facts, Design design, Rules known) {
+        List<Problem> problems = new ArrayList<>();
+        for (int i = 0; i < design.goals().size(); i++) {
+            String position = String.valueOf(i);
+            String label = "Goal " + (i + 1);
+            ServiceGoal goal = design.goals().get(i);
+            Stream.concat(ofNames(facts, goal, label).stream(), ofValues(facts, goal, label).stream())
+                    .forEach(problem -> problems.add(problem.atRequirement(FindingTarget.GOAL, position)));
+        }
+        design.settings().waivers().stream().filter(waiver -> waiver.failure().isPresent()).map(Settings.Waiver::rule).distinct()
+                .filter(rule -> known.check(rule).filter(each -> !(each instanceof GoalRule)).isPresent())
+                .forEach(rule -> problems.add(Problem.of("An accepted finding of %s specifies a failure, which is ignored.".formatted(rule))
+                        .withCase("ignored-failure").as(Severity.WARNING).at("rule", rule)));
+        return problems.stream();
+    }
+
+    private static List<Problem> ofNames(Facts facts, ServiceGoal goal, String label) {
+        List<String> known = Stream.concat(facts.resources().all(), facts.topology().all(Tag.class)).map(Element::name).toList();
+        List<String> unusable = goal.services().stream().distinct().filter(name -> Requirements.services(facts, name).isEmpty()).toList();
+        List<String> missing = unusable.stream().filter(name -> !known.contains(name)).toList();
+        List<String> others = unusable.stream().filter(known::contains).toList();
+        List<Problem> problems = new ArrayList<>();
+        if (!missing.isEmpty()) {
+            problems.add(Problem.of("%s names %s, but no such resource or tag exists.%s".formatted(label, Ranges.of(missing),
+                    Similar.hint(missing.getFirst(), known))).withCase("missing"));
+        }
+        if (!others.isEmpty()) {
+            problems.add(Problem.of("%s names %s, which %s.".formatted(label, Ranges.of(others),
+                    Count.form(others.size(), "is not a service", "are not services"))).withCase("no-service"));
+        }
+        return problems;
+    }
+
+    private static List<Problem> ofValues(Facts facts, ServiceGoal goal, String label) {
+        List<Problem> problems = new ArrayList<>();
+        if (goal.survive().isEmpty()) {
+            problems.add(Problem.of(label + " lists no kind of failure.").withCase("no-kind"));
+        }
+        goal.within().filter(seconds -> seconds < 0).ifPresent(seconds -> problems
+                .add(Problem.of("%s has within: %d; expected 0 or more seconds.".formatted(label, seconds)).withCase("within")));
+        int instances = goal.instances().orElse(1);
+        if (instances < 1) {
+            problems.add(Problem.of("%s has instances: %d; expected at least 1.".formatted(label, instances)).withCase("instances"));
+        }
+        List<String> single = goal.services().stream().flatMap(name -> Requirements.services(facts, name).stream())
+                .filter(name -> facts.resources().find(name).filter(each -> each instanceof Clone || each instanceof Bundle).isEmpty())
+                .toList();
+        if (instances > 1 && !single.isEmpty()) {
+            problems.add(Problem.of("%s requires %d instances of %s, but only clones and bundles have several instances."
+                    .formatted(label, instances, Ranges.sorted(single))).withCase("instances"));
+        }
+        return problems;
+    }
+}

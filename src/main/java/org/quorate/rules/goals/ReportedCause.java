@@ -1,0 +1,61 @@
+package org.quorate.rules.goals;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Part;
+import org.quorate.finding.Finding;
+import org.quorate.finding.FindingId;
+import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
+import org.quorate.model.ElementId;
+import org.quorate.model.FailureKind;
+import org.quorate.model.Resource;
+import org.quorate.rules.Coverage;
+import org.quorate.rules.Harm;
+import org.quorate.rules.Rule;
+import org.quorate.rules.Rules;
+import org.quorate.simulate.goal.GoalCause;
+
+/// Finds the finding of another rule that already reports the cause of a missed goal.
+record ReportedCause(Facts facts, GoalCause cause) {
+
+    /// Prefers a finding that names the failed object itself.
+    Optional<FindingId> among(List<Finding> others, Rules known) {
+        List<Part> parts = cause.example().trial().failure().parts();
+        List<ElementId> failed = parts.stream().map(Part::element).toList();
+        Set<ElementId> down = facts.faultTree().outage(parts).dead();
+        return others.stream().filter(finding -> finding.severity() != Severity.INFO)
+                .filter(finding -> known.check(finding.rule()).filter(rule -> reports(finding, rule, down)).isPresent())
+                .min(Comparator.comparing(finding -> Collections.disjoint(finding.subjects(), failed))).map(Finding::id);
+    }
+
+    private boolean reports(Finding finding, Rule rule, Set<ElementId> down) {
+        Coverage coverage = rule.coverage(facts);
+        boolean isDown = !Collections.disjoint(finding.subjects(), down);
+        boolean isNodeLoss = cause.misses().stream().anyMatch(miss -> miss.kind() == FailureKind.NODES);
+        return switch (cause.chain().root().kind()) {
+            case QUORUM -> (coverage == Coverage.QUORUM && isDown) || (finding.has(Trait.TOO_FEW_VOTES) && isNodeLoss);
+            case FENCING -> coverage == Coverage.FENCING && finding.subjects().stream().limit(1).allMatch(id -> down.contains(id) || isLink(id));
+            case TWO_WRITERS -> coverage == Coverage.DANGER
+                    || (concernsService(finding) && rule.page().harm().equals(Optional.of(Harm.DATA_DAMAGED)));
+            case NODES, RESOURCE, INSTANCES ->
+                concernsService(finding) && (coverage == Coverage.PLACEMENT || (finding.has(Trait.NO_FAILOVER_NODE) && isDown));
+            case TIME, DEPENDENCY, PATH, PORT -> false;
+        };
+    }
+
+    /// Whether the finding is about a part of the service, or about a resource in its chain of causes.
+    private boolean concernsService(Finding finding) {
+        ElementId service = cause.example().service().resource().id();
+        return finding.subjects().stream().flatMap(id -> facts.topology().find(id, Resource.class).stream())
+                .anyMatch(resource -> isLink(resource.id()) || facts.resources().outermost(resource).id().equals(service));
+    }
+
+    private boolean isLink(ElementId id) {
+        return cause.chain().links().stream().anyMatch(link -> link.element().equals(Optional.of(id)));
+    }
+}

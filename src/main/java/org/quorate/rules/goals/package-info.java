@@ -1,0 +1,5 @@
+/// Rules on goals and saved scenarios.
+@NullMarked
+package org.quorate.rules.goals;
+
+import org.jspecify.annotations.NullMarked;
