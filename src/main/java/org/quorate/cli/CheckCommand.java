@@ -11,6 +11,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.quorate.analysis.Facts;
 import org.quorate.cli.output.CheckReport;
 import org.quorate.cli.output.CheckText;
 import org.quorate.cli.output.Checked;
@@ -29,17 +30,19 @@ import org.quorate.model.Design;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.AssumeNothingElse;
 import org.quorate.platform.FileNames;
+import org.quorate.platform.OperatingSystem;
 import org.quorate.rules.Cause;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
+import org.quorate.simulate.goal.GoalMatrix;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `quorate check`
-@Command(name = "check", description = "Check designs for configuration errors.", mixinStandardHelpOptions = true)
+@Command(name = "check", description = "Check designs for configuration errors and missed goals.", mixinStandardHelpOptions = true)
 final class CheckCommand implements Callable<Integer> {
 
     enum Format { text, json, sarif, github }
@@ -138,16 +141,27 @@ final class CheckCommand implements Callable<Integer> {
         for (DesignFiles.Named design : input.designs()) {
             Design said = assuming.in(design.design());
             Checker checker = design.checkedBy(profiling.checker(rules, said, design.name()));
-            CheckResult result = design.places().withLines(checker.check(said));
+            Facts facts = Facts.of(said.topology());
+            CheckResult ofRules = design.places().withLines(checker.check(said, facts));
+            GoalMatrix goals = checker.goals(said, facts);
+            CheckResult result = checker.withGoals(ofRules, said, facts, goals);
             boolean grouped = format == Format.text || format == Format.json;
             boolean isBuilt = design.files().stream().anyMatch(file -> Form.builds(file.text()));
             // skipped lines show that there is more, and 'pcs config' omits node attributes even if there are some
             boolean mayBeAll = design.files().stream().map(NamedText::name).noneMatch(input.log()::hasOmittedLines)
                     && (isBuilt || !said.topology().cluster().unknown().equals(List.of(ClusterPart.NODE_ATTRIBUTES)));
             checked.add(new Checked(design.name(), said, checker.rules(), result, design.places(), grouped ? Cause.of(checker, said, result) : List.of(),
-                    verdicts(said), mayBeAll && (grouped || isBuilt) ? ifNothingElse(design, said, checker, result) : Optional.empty(), isBuilt));
+                    verdicts(said), mayBeAll && (grouped || isBuilt) ? ifNothingElse(design, said, checker, result) : Optional.empty(), isBuilt,
+                    goals, events -> replay(design.name(), events)));
         }
         return checked;
+    }
+
+    private Optional<String> replay(String file, List<String> events) {
+        List<String> words = new ArrayList<>(List.of("quorate", "simulate", FileNames.isFile(file) ? file : DesignFiles.STANDARD));
+        Stream.concat(profiling.arguments(), assuming.arguments()).forEach(words::add);
+        words.addAll(events);
+        return FixHint.line(words, OperatingSystem.current());
     }
 
     private void write(CheckReport report, List<Checked> checked, List<Exception> refused) throws IOException {
@@ -168,7 +182,7 @@ final class CheckCommand implements Callable<Integer> {
         }
         CheckResult more = files.places().withLines(checker.check(whole)).beyond(certain);
         return Optional.of(new Checked(files.name(), whole, checker.rules(), more, files.places(), Cause.of(checker, whole, more), List.of(),
-                Optional.empty(), false));
+                Optional.empty(), false, GoalMatrix.EMPTY, _ -> Optional.empty()));
     }
 
     private List<ToolVerdict> verdicts(Design design) throws Refusal, IOException {

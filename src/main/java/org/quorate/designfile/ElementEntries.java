@@ -23,6 +23,7 @@ import org.quorate.model.PhysicalElement;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.Rack;
 import org.quorate.model.Scenario;
+import org.quorate.model.ServiceGoal;
 import org.quorate.model.Settings;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Site;
@@ -87,6 +88,10 @@ public final class ElementEntries {
 
     public static Map<String, String> of(Scenario scenario) {
         return entries(ScenarioForms.SCENARIO.write(scenario));
+    }
+
+    public static Map<String, String> of(ServiceGoal goal) {
+        return entries(GoalForms.GOAL.write(goal));
     }
 
     public static Map<String, String> of(Settings settings) {

@@ -1,5 +1,7 @@
 package org.quorate.diff;
 
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +50,9 @@ public final class Comparison {
     private final int elsewhere;
     /// empty: nothing differs
     private final Optional<Judged> judged;
+    /// empty: nothing differs, or the later design has neither goals nor scenarios
+    private final Optional<GoalComparison> goals;
+    private final List<Consequence> consequences;
 
     /// Both designs as the rules and every single failure see them.
     ///
@@ -69,6 +74,15 @@ public final class Comparison {
         paperwork = MetadataChanges.between(before, after);
         elsewhere = elsewhere(before, after);
         judged = changes.isEmpty() ? Optional.empty() : Optional.of(judge());
+        goals = all().isEmpty() || (!after.hasGoals() && after.scenarios().isEmpty()) ? Optional.empty() : Optional.of(compareGoals());
+        consequences = Stream.concat(judged.map(Judged::consequences).stream(), goals.map(GoalComparison::consequences).stream())
+                .flatMap(List::stream).sorted(Comparator.comparingInt(Consequence::rank)).toList();
+    }
+
+    /// Goals, typical times and accepted risks can change a verdict although the cluster is the same.
+    private GoalComparison compareGoals() {
+        return judged.map(both -> new GoalComparison(checker, both.aligned(), both.old().facts(), both.now().facts()))
+                .orElseGet(() -> GoalComparison.of(checker, Alignment.of(before, deployed, all())));
     }
 
     /// Compares two designs by the rules of a checker. The earlier design may be that of a running cluster.
@@ -148,12 +162,18 @@ public final class Comparison {
 
     /// What is true of one of them only, the worst first, gains last.
     public List<Consequence> consequences() {
-        return judged.map(Judged::consequences).orElse(List.of());
+        return consequences;
+    }
+
+    /// Returns the verdict on the goals of the later design in one sentence, with the earlier verdict if that differs.
+    public Optional<String> goalVerdict() {
+        return goals.flatMap(GoalComparison::headline);
     }
 
     /// Groups the consequences that differ only in their objects, in the order of the first of each group.
     public List<SimilarConsequences> grouped(List<Consequence> consequences) {
-        return judged.map(both -> SimilarConsequences.of(consequences, both.old(), both.now())).orElse(List.of());
+        return judged.map(both -> SimilarConsequences.of(consequences, both.old(), both.now()))
+                .orElseGet(() -> SimilarConsequences.ofResults(consequences, after.topology().elements()).toList());
     }
 
     /// Whether a consequence names what a node that cannot be fenced blocks, going by a fresh start of the earlier design.
@@ -180,7 +200,13 @@ public final class Comparison {
 
     /// What is wrong with the later design, a sentence each; nothing is asked when nothing differs.
     public List<String> errors() {
-        return judged.map(both -> both.now().errors()).orElse(List.of());
+        List<String> ofGoals = goals.map(GoalComparison::errors).orElse(List.of());
+        return judged.map(both -> Stream.concat(both.now().errors().stream(), ofGoals.stream()).toList()).orElse(List.of());
+    }
+
+    /// Returns options with the errors and the verdict, for the header of the script.
+    public ExportOptions scriptOptions() {
+        return ExportOptions.DEFAULT.withFindings(errors()).withGoals(goals.map(GoalComparison::summary).orElse(List.of()));
     }
 
     /// The script that leads from the earlier design to the later one. What is left out of it is work for hands.
@@ -188,7 +214,7 @@ public final class Comparison {
     /// @param target of pcs; empty: that of the later design
     /// @throws IllegalArgumentException if pcs has no such target
     public ExportResult script(Optional<String> target) {
-        ExportOptions told = ExportOptions.DEFAULT.withFindings(errors());
+        ExportOptions told = scriptOptions();
         return ChangeScript.of(before, after, changes, target.map(told::withTarget).orElse(told));
     }
 
@@ -236,10 +262,15 @@ public final class Comparison {
     }
 
     private List<Consequence> remaining(List<ObjectChange> undone, List<Consequence> asked) {
-        Judged both = judged.orElseThrow();
-        Scope scope = Scope.of(asked, both.pairs());
-        Set<String> left = Verdicts.between(both.old(), judge(both.aligned().without(undone), scope), scope).stream()
-                .map(Consequence::key).collect(Collectors.toSet());
+        Set<String> left = new HashSet<>();
+        if (!asked.stream().allMatch(Consequence::isOfGoals)) {
+            Judged both = judged.orElseThrow();
+            Scope scope = Scope.of(asked, both.pairs());
+            Verdicts.between(both.old(), judge(both.aligned().without(undone), scope), scope).forEach(each -> left.add(each.key()));
+        }
+        if (asked.stream().anyMatch(Consequence::isOfGoals)) {
+            goals.orElseThrow().without(undone).forEach(each -> left.add(each.key()));
+        }
         return asked.stream().filter(consequence -> left.contains(consequence.key())).toList();
     }
 

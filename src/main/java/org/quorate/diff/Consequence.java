@@ -38,6 +38,11 @@ public record Consequence(String key, String topic, Optional<Severity> severity,
         return severity.isEmpty();
     }
 
+    /// Whether it concerns a goal or a saved scenario.
+    public boolean isOfGoals() {
+        return key.startsWith(GoalChanges.KEY);
+    }
+
     /// Whether it tells of two failures at once.
     public boolean isOfPairs() {
         return key.startsWith(OF_PAIRS);

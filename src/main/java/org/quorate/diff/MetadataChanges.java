@@ -21,9 +21,11 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Note;
 import org.quorate.model.Primitive;
 import org.quorate.model.Scenario;
+import org.quorate.model.ServiceGoal;
 import org.quorate.model.Settings;
 import org.quorate.model.TypicalTimes;
 import org.quorate.model.edit.Edit;
+import org.quorate.text.Ranges;
 
 /// Differences between two designs outside the cluster and its hardware. No script applies them.
 public final class MetadataChanges {
@@ -62,6 +64,7 @@ public final class MetadataChanges {
                 .forEach((key, note) -> entries.put(key, new Entry(Optional.of(note.id()), Map.of("text", note.text()))));
         entries.put(Type.TIMES.key(), new Entry(Optional.empty(), times(design)));
         entries.put(Type.CHECK_SETTINGS.key(), new Entry(Optional.empty(), ElementEntries.of(with(design.settings(), List.of()))));
+        goals(design).forEach((key, goal) -> entries.put(key, new Entry(Optional.empty(), ElementEntries.of(goal))));
         waivers(design).forEach((key, waiver) -> entries.put(key, new Entry(Optional.empty(), ElementEntries.of(waiver))));
         scenarios(design).forEach((key, scenario) -> entries.put(key, new Entry(Optional.empty(), ElementEntries.of(scenario))));
         return entries;
@@ -76,7 +79,12 @@ public final class MetadataChanges {
 
     private static Map<ObjectKey, Settings.Waiver> waivers(Design design) {
         return byKey(design.settings().waivers(),
-                Type.ACCEPTANCE, waiver -> waiver.rule() + waiver.object().map(id -> " for " + id.value()).orElse(""));
+                Type.ACCEPTANCE, waiver -> waiver.rule() + waiver.object().map(id -> " for " + id.value()).orElse("")
+                        + waiver.failure().map(" (%s)"::formatted).orElse(""));
+    }
+
+    private static Map<ObjectKey, ServiceGoal> goals(Design design) {
+        return byKey(design.goals(), Type.GOAL, goal -> goal.services().isEmpty() ? "all other services" : Ranges.sorted(goal.services()));
     }
 
     private static Map<ObjectKey, Scenario> scenarios(Design design) {
@@ -109,6 +117,7 @@ public final class MetadataChanges {
                     before.topology().named(Primitive.class, each.name()).map(Primitive::times).orElse(TypicalTimes.UNKNOWN))).toList())
                     .apply(after);
             case CHECK_SETTINGS -> after.withSettings(with(before.settings(), after.settings().waivers()));
+            case GOAL -> after.withGoals(restored(key, goals(before), goals(after)));
             default -> after.withScenarios(restored(key, scenarios(before), scenarios(after)))
                     .withSettings(with(after.settings(), restored(key, waivers(before), waivers(after))));
         };

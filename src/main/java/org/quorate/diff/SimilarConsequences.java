@@ -37,8 +37,12 @@ public record SimilarConsequences(List<Consequence> all, Optional<String> others
                 SimilarFindings.group(findings, finding, elements).stream()
                         .map(group -> new SimilarConsequences(group,
                                 new SimilarFindings(group.stream().map(finding).toList()).others(elements))),
-                Folds.of(results, Consequence::pattern).stream()
-                        .map(group -> new SimilarConsequences(group, otherResults(group, elements))));
+                ofResults(results, elements));
+    }
+
+    /// Groups consequences that are no findings.
+    static Stream<SimilarConsequences> ofResults(List<Consequence> results, Elements elements) {
+        return Folds.of(results, Consequence::pattern).stream().map(group -> new SimilarConsequences(group, otherResults(group, elements)));
     }
 
     private static Optional<String> otherResults(List<Consequence> group, Elements elements) {

@@ -18,10 +18,11 @@ import org.quorate.model.ElementId;
 /// @param findings what is wrong with the design, a sentence each, to be told in the head of the text
 /// @param build    `pcs` or `cib`: how the guarded script builds the configuration; empty: with pcs
 /// @param runner   the name of the file beside the guarded script that holds its runner; empty: the script contains the runner
+/// @param goals    the verdict on the goals of the design, a sentence each, for the header
 public record ExportOptions(Optional<String> target, Optional<String> section, List<ElementId> select, Optional<String> style,
-                            Look look, List<String> findings, Optional<String> build, Optional<String> runner) {
+                            Look look, List<String> findings, Optional<String> build, Optional<String> runner, List<String> goals) {
     public static final ExportOptions DEFAULT = new ExportOptions(Optional.empty(), Optional.empty(), List.of(), Optional.empty(), Look.PRINT, List.of(),
-            Optional.empty(), Optional.empty());
+            Optional.empty(), Optional.empty(), List.of());
 
     /// How a picture is drawn.
     ///
@@ -79,27 +80,27 @@ public record ExportOptions(Optional<String> target, Optional<String> section, L
     }
 
     public ExportOptions withTarget(String newTarget) {
-        return new ExportOptions(Optional.of(newTarget), section, select, style, look, findings, build, runner);
+        return new ExportOptions(Optional.of(newTarget), section, select, style, look, findings, build, runner, goals);
     }
 
     public ExportOptions withSection(String newSection) {
-        return new ExportOptions(target, Optional.of(newSection), select, style, look, findings, build, runner);
+        return new ExportOptions(target, Optional.of(newSection), select, style, look, findings, build, runner, goals);
     }
 
     public ExportOptions withSelect(List<ElementId> newSelect) {
-        return new ExportOptions(target, section, newSelect, style, look, findings, build, runner);
+        return new ExportOptions(target, section, newSelect, style, look, findings, build, runner, goals);
     }
 
     public ExportOptions withStyle(String newStyle) {
-        return new ExportOptions(target, section, select, Optional.of(newStyle), look, findings, build, runner);
+        return new ExportOptions(target, section, select, Optional.of(newStyle), look, findings, build, runner, goals);
     }
 
     public ExportOptions withBuild(String newBuild) {
-        return new ExportOptions(target, section, select, style, look, findings, Optional.of(newBuild), runner);
+        return new ExportOptions(target, section, select, style, look, findings, Optional.of(newBuild), runner, goals);
     }
 
     public ExportOptions withRunner(String newRunner) {
-        return new ExportOptions(target, section, select, style, look, findings, build, Optional.of(newRunner));
+        return new ExportOptions(target, section, select, style, look, findings, build, Optional.of(newRunner), goals);
     }
 
     /// Whether only a section or selected elements are wanted.
@@ -108,10 +109,14 @@ public record ExportOptions(Optional<String> target, Optional<String> section, L
     }
 
     public ExportOptions withFindings(List<String> newFindings) {
-        return new ExportOptions(target, section, select, style, look, newFindings, build, runner);
+        return new ExportOptions(target, section, select, style, look, newFindings, build, runner, goals);
     }
 
     public ExportOptions withLook(Look newLook) {
-        return new ExportOptions(target, section, select, style, newLook, findings, build, runner);
+        return new ExportOptions(target, section, select, style, newLook, findings, build, runner, goals);
+    }
+
+    public ExportOptions withGoals(List<String> verdict) {
+        return new ExportOptions(target, section, select, style, look, findings, build, runner, List.copyOf(verdict));
     }
 }

@@ -111,7 +111,7 @@ public final class Checker {
     /// Returns the verdicts for the kinds of failure that the goals and intentions require, and for the saved scenarios.
     public GoalMatrix goals(Design design, Facts facts) {
         if (!design.hasGoals() && design.scenarios().isEmpty()) {
-            return new GoalMatrix(List.of(), List.of(), List.of(), List.of());
+            return GoalMatrix.EMPTY;
         }
         return goalSearch(design, facts).required(described(design), today.get());
     }
@@ -269,6 +269,11 @@ public final class Checker {
         }
         String where = settings.severities().containsKey(finding.rule()) ? "for this design" : "by the profile";
         return Optional.of(new CheckResult.Muted(finding, "The rule is disabled " + where + ".", Optional.empty()));
+    }
+
+    /// Applies the design's settings and the profile to the usual severity of a rule's finding; empty: the rule is disabled.
+    public Optional<Severity> effectiveSeverity(String rule, Severity usual, Settings settings) {
+        return isOff(rule, settings) ? Optional.empty() : Optional.of(severity(rule, settings).flatMap(Severity::parse).orElse(usual));
     }
 
     private boolean isOff(String rule, Settings settings) {

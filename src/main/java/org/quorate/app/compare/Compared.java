@@ -10,7 +10,6 @@ import org.quorate.diff.Reasons;
 import org.quorate.drawing.BundledFonts;
 import org.quorate.drawing.DiffDrawings;
 import org.quorate.drawing.Scene;
-import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.pcs.ChangeScript;
@@ -46,7 +45,7 @@ record Compared(FileLines earlier, FileLines later, Comparison comparison, DiffD
         Design before = OpenSecrets.hidden(comparison.before());
         Design after = OpenSecrets.hidden(comparison.after());
         return before == comparison.before() && after == comparison.after() ? script
-                : ChangeScript.of(before, after, comparison.changes(), ExportOptions.DEFAULT.withFindings(comparison.errors()));
+                : ChangeScript.of(before, after, comparison.changes(), comparison.scriptOptions());
     }
 
     Compared with(Reasons found) {

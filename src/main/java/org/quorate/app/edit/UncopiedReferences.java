@@ -63,6 +63,8 @@ final class UncopiedReferences {
                     UncopiedReferences::hasResources),
             new Whole("operation defaults", design -> !cluster(design).operationDefaults().isEmpty(),
                     UncopiedReferences::hasResources),
+            new Whole("goals", design -> !design.goals().isEmpty(),
+                    (design, clip) -> !Edit.remove("", List.copyOf(clip.elements().ids())).apply(design).goals().equals(design.goals())),
             new Whole("scenarios", design -> !design.scenarios().isEmpty(),
                     (design, clip) -> !Edit.remove("", List.copyOf(clip.elements().ids())).apply(design).scenarios()
                             .equals(design.scenarios())));

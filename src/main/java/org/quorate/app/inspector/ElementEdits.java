@@ -85,7 +85,7 @@ final class ElementEdits {
     /// The design's own properties; its elements and picture stay as they are then.
     static Edit of(Forms forms, Design before, Design after) {
         return Edit.of("Change " + what(forms, before, after) + " of the design", design -> design.withInfo(after.info()).withSettings(after.settings())
-                .withScenarios(after.scenarios())
+                .withScenarios(after.scenarios()).withGoals(after.goals())
                 .withTopology(new Topology(design.topology().elements(), after.topology().cluster(), after.topology().intentions())));
     }
 

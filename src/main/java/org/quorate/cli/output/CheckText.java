@@ -8,6 +8,8 @@ import java.util.stream.Stream;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterPart;
 import org.quorate.rules.Cause;
+import org.quorate.rules.GoalSummary;
+import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -35,11 +37,21 @@ public final class CheckText {
                 && Stream.of(Severity.values()).allMatch(severity -> total(design, severity) == design.count(severity)));
         String result =
                 hasFailed ? "failed" : hasUnreadInput ? "incomplete" : isConditional ? "passed if the cluster has nothing else" : "passed";
-        out.line(hasFailed ? Style.BAD : hasUnreadInput ? Style.WARNING : Style.GOOD,
-                "Check %s: %s%s".formatted(result, counts(designs), designs.size() > 1 ? " (%d designs)".formatted(designs.size()) : ""));
+        boolean isOpen = hasUnreadInput || designs.stream().anyMatch(CheckText::hasOpenGoals);
+        out.line(hasFailed ? Style.BAD : isOpen ? Style.WARNING : Style.GOOD,
+                "Check %s: %s%s".formatted(result, counts(designs),
+                        designs.size() > 1 ? " (%d designs)".formatted(designs.size()) : headline(designs.getFirst()).map(". "::concat).orElse("")));
         if (designs.size() == 1) {
             skipped(designs.getFirst()).printMissingInput();
         }
+    }
+
+    private static boolean hasOpenGoals(Checked design) {
+        return design.goals().verdict().filter(verdict -> verdict == GoalVerdict.NOT_MET || verdict == GoalVerdict.UNKNOWN).isPresent();
+    }
+
+    private static Optional<String> headline(Checked design) {
+        return GoalSummary.headline(design.goals());
     }
 
     /// @param fixCommand applies the automatic fixes of the only design
@@ -48,10 +60,15 @@ public final class CheckText {
             out.paragraph();
             if (designs.size() > 1) {
                 out.unwrapped("", Style.BOLD, design.name(), "");
+                headline(design).ifPresent(out::line);
             }
             new FindingsText(design, out).print();
             design.ifNothingElse().ifPresent(whole -> printConditional(design, whole));
             out.paragraph();
+            if (design.goals().required().isEmpty()) {
+                out.line(Style.DIM, "Survival of failures was not checked: no service has a goal. Run quorate sweep to see it.");
+            }
+            new SkippedRulesText(design, hasUnreadInput, out).printUnknownGoals();
             skipped(design).printRoutine();
             boolean hasFindings = Stream.of(Severity.values()).anyMatch(severity -> total(design, severity) > 0);
             if (hasFindings || designs.size() > 1) {

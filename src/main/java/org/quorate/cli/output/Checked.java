@@ -4,6 +4,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.finding.Finding;
@@ -13,7 +14,9 @@ import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.rules.Cause;
 import org.quorate.rules.CheckResult;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.Rules;
+import org.quorate.simulate.goal.GoalMatrix;
 
 /// A design and what was found about it.
 ///
@@ -24,8 +27,10 @@ import org.quorate.rules.Rules;
 /// @param verdicts what the real tools said, if they were asked
 /// @param ifNothingElse where the files give a part of a cluster: what more is found if that part is all of it
 /// @param isBuilt  whether the files build the cluster, so that they fail by what they leave out, too
+/// @param replay   returns the `simulate` command for this design with some arguments, if the shell can quote them
 public record Checked(String name, Design design, Rules rules, CheckResult result, Location.Finder places, List<Cause> causes,
-                      List<ToolVerdict> verdicts, Optional<Checked> ifNothingElse, boolean isBuilt) {
+                      List<ToolVerdict> verdicts, Optional<Checked> ifNothingElse, boolean isBuilt, GoalMatrix goals,
+                      Function<List<String>, Optional<String>> replay) {
 
     /// Whether it was read from the files of a cluster, and not from a design file.
     public boolean isImported() {
@@ -47,7 +52,13 @@ public record Checked(String name, Design design, Rules rules, CheckResult resul
 
     public boolean reaches(Severity limit) {
         return deciding().stream().anyMatch(finding -> finding.severity().compareTo(limit) <= 0)
-                || verdicts.stream().anyMatch(verdict -> verdict.severity().compareTo(limit) <= 0);
+                || verdicts.stream().anyMatch(verdict -> verdict.severity().compareTo(limit) <= 0)
+                || (limit != Severity.ERROR && !unknownGoals().isEmpty());
+    }
+
+    /// Returns the reasons why entries of `goals` have no verdict. They fail a check as warnings do.
+    List<CheckResult.Unjudged> unknownGoals() {
+        return result.unjudged().stream().filter(each -> each.missing() == MissingData.GOAL_DATA).toList();
     }
 
     /// Which of the corrections settles each finding, from 1.

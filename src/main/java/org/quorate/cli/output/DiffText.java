@@ -29,10 +29,11 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
 
     void print() {
         if (comparison.isSame()) {
-            out.line(Style.GOOD, comparison.sameness());
+            out.line(consequences(false).isEmpty() ? Style.GOOD : Style.WARNING, comparison.sameness());
         } else {
             verdict();
         }
+        comparison.goalVerdict().ifPresent(verdict -> out.field("Goals: ", verdict));
         heading("Risks during the change", comparison.hazards());
         comparison.hazards().forEach(hazard -> out.field("  - ", hazard.told()));
         consequences("Worse after the change", consequences(false));
@@ -40,11 +41,11 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         changes("Changes", comparison.changes());
         changes("Design only (no effect on the cluster)", comparison.paperwork());
         List<Consequence> gains = consequences(true);
-        if (out.isVerbose()) {
-            consequences("Better after the change", gains);
-        } else if (!gains.isEmpty()) {
+        List<Consequence> shown = gains.stream().filter(gain -> out.isVerbose() || gain.isOfGoals()).toList();
+        consequences("Better after the change", shown);
+        if (shown.size() < gains.size()) {
             out.paragraph();
-            out.line(Style.DIM, Count.of(gains.size(), "improvement") + " not shown. Use --verbose for details.");
+            out.line(Style.DIM, Count.of(gains.size() - shown.size(), "improvement") + " not shown. Use --verbose for details.");
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.quorate.finding.Counterexample;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
 import org.quorate.finding.Severity;
@@ -52,7 +53,8 @@ final class FindingsText {
         Cause cause = causes.getFirst();
         // a typing error is the mistake, however mild its own finding is
         Finding worst = cause.finding().meant().isPresent() ? cause.finding()
-                : cause.findings().min(Comparator.comparing(Finding::severity)).orElseThrow();
+                : cause.findings().filter(each -> each.counterexample().isEmpty()).min(Comparator.comparing(Finding::severity))
+                        .orElse(cause.finding());
         List<List<Finding>> related = new ArrayList<>(fold(causes.stream().flatMap(Cause::findings).toList(), Function.identity()));
         List<Finding> corrected = related.removeFirst();
         out.paragraph();
@@ -65,14 +67,21 @@ final class FindingsText {
         }
         print(cause.finding(), true);
         printFix(cause.finding());
+        printReplay(cause.finding());
         printOthers(corrected);
         if (!related.isEmpty()) {
             out.field(INDENT, "Related:");
         }
         for (List<Finding> similar : related) {
             print(similar.getFirst(), out.isVerbose());
+            printReplay(similar.getFirst());
             printOthers(similar);
         }
+    }
+
+    private void printReplay(Finding finding) {
+        finding.counterexample().map(Counterexample::replay).flatMap(design.replay())
+                .ifPresent(command -> out.unwrapped(INDENT + "Replay: ", Style.PLAIN, command, ""));
     }
 
     private void printOthers(List<Finding> similar) {
@@ -96,9 +105,10 @@ final class FindingsText {
     private void printFix(Finding finding) {
         List<Fix> fixes = finding.fixes();
         if (fixes.isEmpty()) {
+            String label = finding.counterexample().isPresent() ? "Possible fix: " : "Manual fix: ";
             // the title of a profile's rule is also its fix, and is in the message already
             design.rules().page(finding.rule()).filter(page -> !page.fix().equals(page.title())).map(page -> page.fix(finding))
-                    .filter(fix -> !fix.isEmpty()).ifPresent(fix -> out.field(INDENT + "Manual fix: ", Markdown.plain(fix)));
+                    .filter(fix -> !fix.isEmpty()).ifPresent(fix -> out.field(INDENT + label, Markdown.plain(fix)));
         } else if (!fixes.getFirst().choice()) {
             out.field(INDENT + "Fix: ", fixes.getFirst().label() + ".");
         } else {

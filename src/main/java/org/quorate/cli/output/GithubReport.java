@@ -18,6 +18,7 @@ public final class GithubReport implements CheckReport {
             for (Finding finding : design.deciding()) {
                 annotate(out, place(design, finding), finding.severity(), finding.rule(), finding.message());
             }
+            design.unknownGoals().forEach(each -> annotate(out, "file=" + property(design.name()), Severity.WARNING, each.rule(), each.reason()));
             design.verdicts().forEach(verdict -> annotate(out, "file=" + property(design.name()), verdict.severity(), verdict.tool(), verdict.message()));
         }
     }

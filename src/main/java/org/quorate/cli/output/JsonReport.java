@@ -39,6 +39,7 @@ public final class JsonReport implements CheckReport {
             }
             accepted(json, designs);
             unjudged(json, designs);
+            GoalsJson.write(json, designs);
             json.writeObjectFieldStart("summary");
             for (Severity severity : Severity.values()) {
                 json.writeNumberField(severity.word(), designs.stream().mapToLong(design -> design.count(severity)).sum());
@@ -86,7 +87,7 @@ public final class JsonReport implements CheckReport {
         number(json, "column", place.map(Location::column).filter(column -> column > 0));
     }
 
-    private static void number(JsonGenerator json, String field, Optional<Integer> number) throws IOException {
+    static void number(JsonGenerator json, String field, Optional<Integer> number) throws IOException {
         if (number.isPresent()) {
             json.writeNumberField(field, number.get());
         } else {
@@ -135,7 +136,7 @@ public final class JsonReport implements CheckReport {
         end(json, "", "", false, verdict.tool());
     }
 
-    private static void start(JsonGenerator json, Checked design, boolean several) throws IOException {
+    static void start(JsonGenerator json, Checked design, boolean several) throws IOException {
         json.writeStartObject();
         if (several) {
             json.writeStringField("design", design.name());

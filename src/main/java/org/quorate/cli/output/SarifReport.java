@@ -69,6 +69,8 @@ public final class SarifReport implements CheckReport {
                 results.add(new Result(place(design, finding), finding.rule(), finding.severity(), finding.message(),
                         finding.subjects().stream().map(ElementId::value).collect(Collectors.joining(" "))));
             }
+            design.unknownGoals().forEach(each ->
+                    results.add(new Result(new Location(design.name(), 0, 0), each.rule(), Severity.WARNING, each.reason(), each.reason())));
             for (ToolVerdict verdict : design.verdicts()) {
                 results.add(new Result(new Location(design.name(), 0, 0), verdict.tool(), verdict.severity(), verdict.message(),
                         verdict.message()));

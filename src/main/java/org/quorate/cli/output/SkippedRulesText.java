@@ -11,6 +11,7 @@ import org.quorate.model.ClusterPart;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.AssumeNothingElse;
 import org.quorate.rules.CheckResult.Unjudged;
+import org.quorate.rules.GoalRule;
 import org.quorate.rules.MissingData;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -37,6 +38,16 @@ final class SkippedRulesText {
             out.line(Style.BOLD, "INCOMPLETE: %s skipped. %s %s".formatted(Count.of(rules.size(), "rule"), rules.getFirst().reason(),
                     advice(rules.getFirst().missing())) + (out.isVerbose() ? " (" + ids(rules) + ")" : ""));
         }
+    }
+
+    /// Prints the goals and scenarios that have no verdict.
+    void printUnknownGoals() {
+        design.result().unjudged().stream().filter(this::isOfGoals).forEach(rule -> out
+                .line(rule.missing() == MissingData.GOAL_DATA ? Style.BOLD : Style.DIM, "Skipped %s: %s".formatted(rule.rule(), rule.reason())));
+    }
+
+    private boolean isOfGoals(Unjudged rule) {
+        return design.rules().check(rule.rule()).filter(GoalRule.class::isInstance).isPresent();
     }
 
     /// Prints all other skips.
@@ -77,7 +88,7 @@ final class SkippedRulesText {
     }
 
     private Collection<List<Unjudged>> byReason(Predicate<Unjudged> wanted) {
-        return design.result().unjudged().stream().filter(wanted)
+        return design.result().unjudged().stream().filter(rule -> !isOfGoals(rule)).filter(wanted)
                 .collect(Collectors.groupingBy(Unjudged::reason, LinkedHashMap::new, Collectors.toList())).values();
     }
 

@@ -63,6 +63,7 @@ public final class AnsibleExporter implements Exporter {
         WatchdogNotice.unchecked(topology, options).forEach(line -> comment(text, line));
         head(text, plan, rest);
         sbd.flatMap(RoleSbd::summary).ifPresent(sentence -> comment(text, sentence));
+        options.goals().forEach(line -> comment(text, "Goals: " + line));
         options.findings().forEach(finding -> comment(text, "Error in the design: " + finding));
         leftOut.forEach(left -> comment(text, "Omitted or changed: " + left.message()));
         text.line("- name: Set up and configure the cluster");

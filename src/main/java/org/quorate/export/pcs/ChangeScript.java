@@ -343,6 +343,7 @@ public final class ChangeScript {
         functions.forEach(name -> text.line("#   %-9s %s".formatted(name, FUNCTIONS.get(name))));
         text.paragraph(WatchdogNotice.unchecked(after.topology(), ExportOptions.DEFAULT));
         text.list("This change requires stopping the whole cluster:", order.map(StopOrder::sentence).stream().toList());
+        text.list("Goals (simulated):", options.goals());
         text.shortcomings(options.findings(), List.of());
         text.paragraph(byHand.isEmpty() ? List.of() : List.of("Manual steps:"));
         byHand.stream().distinct().forEach(step -> text.item(step.message(), origins.getOrDefault(step, List.of())));

@@ -78,6 +78,7 @@ final class GuardedScript {
                     + String.join(", ", plan.secrets().names()) + ".");
         }
         text.paragraph(watchdogNotice);
+        text.list("Goals (simulated):", options.goals());
         text.shortcomings(options.findings(), plan.leftOut());
         text.refusals(refusals);
     }

@@ -46,7 +46,7 @@ public final class PcsExporter implements Exporter {
         Optional<EmbeddedCib> embedded = embedsCib
                 ? Optional.of(new EmbeddedCib(CibElements.of(adapted.design().withTopology(exported), ExportOptions.DEFAULT))) : Optional.empty();
         ExportResult script = switch (options.style().orElse(GUARDED)) {
-            case PLAIN -> new PlainScript(plan, version, design.info(), options.findings(), refusals)
+            case PLAIN -> new PlainScript(plan, version, design.info(), options, refusals)
                     .render(WatchdogNotice.unchecked(exported, options));
             case GUARDED -> new GuardedScript(plan, version, design.info(), options, refusals, embedded)
                     .render(WatchdogNotice.checked(exported));

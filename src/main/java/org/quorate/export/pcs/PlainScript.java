@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Preparation;
+import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.pcs.command.PcsPlan;
 import org.quorate.export.pcs.command.PcsPlan.Part;
@@ -25,16 +26,16 @@ final class PlainScript {
     private final PcsPlan plan;
     private final PcsVersion version;
     private final Info info;
-    private final List<String> findings;
+    private final ExportOptions options;
     private final List<String> refusals;
     private final Spelling spelling;
     private final ScriptText text = new ScriptText();
 
-    PlainScript(PcsPlan plan, PcsVersion version, Info info, List<String> findings, List<String> refusals) {
+    PlainScript(PcsPlan plan, PcsVersion version, Info info, ExportOptions options, List<String> refusals) {
         this.plan = plan;
         this.version = version;
         this.info = info;
-        this.findings = findings;
+        this.options = options;
         this.refusals = refusals;
         spelling = Spelling.plain(plan.secrets(), version);
     }
@@ -99,7 +100,8 @@ final class PlainScript {
             text.comment("Before setup, run '" + Preparation.STOP_REMOTE + "' on the remote nodes: pcs starts it.");
         }
         text.paragraph(watchdogNotice);
-        text.shortcomings(findings, plan.leftOut());
+        text.list("Goals (simulated):", options.goals());
+        text.shortcomings(options.findings(), plan.leftOut());
         text.refusals(refusals);
         text.lines("""
 

@@ -60,7 +60,9 @@ public final class Reinstatement {
         Topology topology = now.topology().withElements(Elements.of(all))
                 .withCluster(components(before.topology().cluster(), after.topology().cluster(), now.topology().cluster()));
         return now.withTopology(topology).withDiagram(before.diagram().without(elements(after).ids()).with(now.diagram().spots()))
-                .withScenarios(scenarios(before.scenarios(), after.scenarios(), now.scenarios()));
+                .withScenarios(scenarios(before.scenarios(), after.scenarios(), now.scenarios()))
+                .withGoals(GoalReferences.restored(before, after, now))
+                .withSettings(components(before.settings(), after.settings(), now.settings()));
     }
 
     private static Element merged(Element before, Element after, Element now) {

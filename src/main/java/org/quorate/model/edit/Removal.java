@@ -69,7 +69,8 @@ public final class Removal {
                 rest.add(lost.droppedFrom(element));
             }
         }
-        return design.withTopology(design.topology().withElements(Elements.of(rest)).withCluster(lost.droppedFrom(design.topology().cluster())))
+        Design after = design.withTopology(design.topology().withElements(Elements.of(rest)).withCluster(lost.droppedFrom(design.topology().cluster())))
                 .withDiagram(design.diagram().without(gone)).withScenarios(lost.kept(design.scenarios(), elements));
+        return GoalReferences.removed(elements, after);
     }
 }

@@ -63,7 +63,8 @@ public final class Renaming {
         if (node) {
             renamed = mapped(renamed, each -> nodeRenamed(each, old, name));
         }
-        return inScenarios(design, old, name).withTopology(design.topology().withElements(renamed));
+        Design after = inScenarios(design, old, name).withTopology(design.topology().withElements(renamed));
+        return GoalReferences.renamed(elements, after, element, name);
     }
 
     /// Whether a cluster node has the name of a remote or guest node, or another of these has it: then what speaks of it means that one.

@@ -18,6 +18,8 @@ import org.quorate.text.Count;
 /// @param assumptions sentences about missing data that the simulations replaced with an assumption
 public record GoalMatrix(List<GoalColumn> columns, List<GoalCell> cells, List<ScenarioVerdict> scenarios, List<String> assumptions) {
 
+    public static final GoalMatrix EMPTY = new GoalMatrix(List.of(), List.of(), List.of(), List.of());
+
     public List<GoalService> services() {
         return byService().stream().map(own -> own.getFirst().service()).toList();
     }

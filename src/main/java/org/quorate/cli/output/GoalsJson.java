@@ -1,0 +1,66 @@
+package org.quorate.cli.output;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.simulate.goal.GoalCell;
+import org.quorate.simulate.goal.GoalGap;
+import org.quorate.simulate.goal.GoalTrial;
+import org.quorate.simulate.goal.ScenarioVerdict;
+import org.quorate.simulate.goal.ServiceEffect;
+import org.quorate.simulate.whatif.timeline.Downtime;
+
+/// Writes `goals[]`: one entry for each service and required kind of failure, and for each saved scenario.
+final class GoalsJson {
+
+    private GoalsJson() {
+    }
+
+    static void write(JsonGenerator json, List<Checked> designs) throws IOException {
+        json.writeArrayFieldStart("goals");
+        for (Checked design : designs) {
+            for (GoalCell cell : design.goals().required()) {
+                JsonReport.start(json, design, designs.size() > 1);
+                cell(json, cell);
+                json.writeEndObject();
+            }
+            for (ScenarioVerdict scenario : design.goals().scenarios()) {
+                JsonReport.start(json, design, designs.size() > 1);
+                scenario(json, scenario);
+                json.writeEndObject();
+            }
+        }
+        json.writeEndArray();
+    }
+
+    private static void cell(JsonGenerator json, GoalCell cell) throws IOException {
+        json.writeStringField("service", cell.service().name());
+        json.writeStringField("kind", cell.kind().word());
+        json.writeStringField("verdict", cell.verdict().orElseThrow().word());
+        json.writeStringField("failure", cell.worst().map(trial -> trial.failure().name()).orElse(null));
+        JsonReport.number(json, "downtime", downtime(cell));
+        OutcomeJson.texts(json, "replay", cell.worst().map(GoalTrial::replay).orElse(List.of()));
+        json.writeBooleanField("mayLoseData", cell.mayLoseData());
+        json.writeStringField("missing", cell.gap().map(GoalGap::text).orElse(null));
+    }
+
+    /// Returns nothing if the service stays down, or a part of the time is unknown.
+    private static Optional<Integer> downtime(GoalCell cell) {
+        Optional<ServiceEffect> effect = cell.worst().map(GoalTrial::effect);
+        Optional<Downtime> time = effect.flatMap(ServiceEffect::downtime);
+        if (effect.filter(ServiceEffect::isDown).isPresent() || time.map(Downtime::isPartial).orElse(cell.gap().isPresent())) {
+            return Optional.empty();
+        }
+        return Optional.of((int) Math.min(time.map(Downtime::seconds).orElse(0L), Integer.MAX_VALUE));
+    }
+
+    private static void scenario(JsonGenerator json, ScenarioVerdict result) throws IOException {
+        json.writeNullField("service");
+        json.writeStringField("kind", "scenario");
+        json.writeStringField("verdict", result.verdict().word());
+        json.writeStringField("failure", result.scenario().name());
+        json.writeNullField("downtime");
+        OutcomeJson.texts(json, "replay", List.of("--scenario", result.scenario().name()));
+    }
+}
