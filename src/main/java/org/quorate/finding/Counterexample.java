@@ -16,10 +16,11 @@ public record Counterexample(List<Risk> risks, List<String> replay, Optional<Fin
     ///
     /// @param service empty for a scenario
     /// @param failure the name of a failure or scenario
-    public record Risk(Optional<ElementId> service, String failure) {
+    /// @param label   its short form, which a waiver may use instead
+    public record Risk(Optional<ElementId> service, String failure, String label) {
 
         public boolean isCoveredBy(Settings.Waiver waiver) {
-            return service.map(waiver::covers).orElse(true) && waiver.failure().map(failure::equals).orElse(true);
+            return service.map(waiver::covers).orElse(true) && waiver.failure().map(List.of(failure, label)::contains).orElse(true);
         }
     }
 }

@@ -19,6 +19,7 @@ import org.quorate.rules.GoalRule;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rules;
+import org.quorate.simulate.goal.CauseChain;
 import org.quorate.simulate.goal.GoalCause;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalGap;
@@ -40,7 +41,8 @@ final class Goal01ServicesMeetGoals implements GoalRule {
         List<Miss> misses = new ArrayList<>();
         for (GoalCause cause : GoalCause.of(facts, matrix.misses())) {
             List<Counterexample.Risk> risks = cause.misses().stream()
-                    .map(miss -> new Counterexample.Risk(Optional.of(miss.service().resource().id()), miss.trial().failure().name()))
+                    .map(miss -> new Counterexample.Risk(Optional.of(miss.service().resource().id()), miss.trial().failure().name(),
+                            miss.trial().failure().label()))
                     .distinct().toList();
             Counterexample example =
                     new Counterexample(risks, cause.example().trial().replay(), new ReportedCause(facts, cause).among(others, known));

@@ -39,7 +39,7 @@ final class Goal02ScenariosPass implements GoalRule {
         String name = result.scenario().name();
         Problem problem = new Problem("Scenario \"%s\" does not end as expected.".formatted(name), List.of(), result.problems(), List.of(),
                 Optional.empty()).atRequirement(FindingTarget.SCENARIO, String.valueOf(position));
-        List<Counterexample.Risk> risks = List.of(new Counterexample.Risk(Optional.empty(), name));
+        List<Counterexample.Risk> risks = List.of(new Counterexample.Risk(Optional.empty(), name, name));
         return new Miss(problem, new Counterexample(risks, List.of("--scenario", name), Optional.empty()), result.waiver());
     }
 

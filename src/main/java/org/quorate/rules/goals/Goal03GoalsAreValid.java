@@ -3,7 +3,6 @@ package org.quorate.rules.goals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.FindingTarget;
 import org.quorate.finding.Severity;
@@ -14,12 +13,14 @@ import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ServiceGoal;
 import org.quorate.model.Settings;
+import org.quorate.model.Tag;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.GoalRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 import org.quorate.rules.Rules;
+import org.quorate.simulate.goal.Requirements;
 import org.quorate.text.Count;
 import org.quorate.text.Ranges;
 
@@ -91,12 +92,12 @@ final class Goal03GoalsAreValid implements Rule {
         if (instances < 1) {
             problems.add(Problem.of("%s has instances: %d; expected at least 1.".formatted(label, instances)).withCase("instances"));
         }
-        List<String> single = goal.services().stream().flatMap(name -> Requirements.services(facts, name).stream())
-                .filter(name -> facts.resources().find(name).filter(each -> each instanceof Clone || each instanceof Bundle).isEmpty())
-                .toList();
-        if (instances > 1 && !single.isEmpty()) {
+        List<String> services = goal.services().stream().flatMap(name -> Requirements.services(facts, name).stream()).toList();
+        boolean hasInstances = services.stream().flatMap(name -> facts.resources().find(name).stream())
+                .anyMatch(each -> each instanceof Clone || each instanceof Bundle);
+        if (instances > 1 && !services.isEmpty() && !hasInstances) {
             problems.add(Problem.of("%s requires %d instances of %s, but only clones and bundles have several instances."
-                    .formatted(label, instances, Ranges.sorted(single))).withCase("instances"));
+                    .formatted(label, instances, Ranges.sorted(services))).withCase("instances"));
         }
         return problems;
     }
