@@ -44,6 +44,12 @@ public record GoalMatrix(List<GoalColumn> columns, List<GoalCell> cells, List<Sc
                 .min(Comparator.naturalOrder());
     }
 
+    /// Returns the longest automatic recovery, whether or not a goal requires it.
+    public Optional<GoalTrial> slowest() {
+        return cells.stream().flatMap(cell -> cell.trials().stream()).filter(trial -> trial.effect().downtime().isPresent())
+                .max(GoalTrial.BY_IMPACT);
+    }
+
     /// Counts the services whose worst verdict is the given one.
     public int count(GoalVerdict verdict) {
         return (int) byService().stream()

@@ -23,7 +23,7 @@ public final class Requirements {
     private final Intentions intentions;
     private final List<Set<String>> named;
 
-    Requirements(Facts facts, Design design) {
+    public Requirements(Facts facts, Design design) {
         goals = design.goals();
         intentions = design.topology().intentions();
         named = goals.stream()
@@ -48,7 +48,7 @@ public final class Requirements {
     }
 
     /// Returns those of the goals first.
-    List<Requirement> of(GoalService service, FailureKind kind) {
+    public List<Requirement> of(GoalService service, FailureKind kind) {
         List<Requirement> all = new ArrayList<>();
         for (int i = 0; i < goals.size(); i++) {
             ServiceGoal goal = goals.get(i);
