@@ -12,12 +12,10 @@ import org.quorate.model.Machine;
 import org.quorate.model.NaturalId;
 import org.quorate.model.Network;
 import org.quorate.model.Port;
-import org.quorate.model.SiteLink;
-import org.quorate.model.edit.Edit;
 import org.quorate.simulate.prevention.Candidate.Effort;
 
 /// Another way between cluster nodes that no longer hear each other: one more corosync link, over a network that they have anyway or over one of
-/// its own, or one more line between two sites.
+/// its own.
 ///
 /// Source: corosync.conf(5), `linknumber`: up to eight links, with knet only
 final class AddLink implements Countermeasure {
@@ -32,7 +30,7 @@ final class AddLink implements Countermeasure {
     @Override
     public List<Candidate> against(Trouble trouble) {
         boolean parted = trouble.outcomes().stream().anyMatch(outcome -> outcome.partitions().size() > 1);
-        return !parted ? List.of() : Stream.concat(links(trouble), lines(trouble)).toList();
+        return !parted ? List.of() : links(trouble).toList();
     }
 
     private static Stream<Candidate> links(Trouble trouble) {
@@ -63,17 +61,5 @@ final class AddLink implements Countermeasure {
         List<Port> ports = machine.map(Machine::ports).orElse(List.of());
         return IntStream.range(0, ports.size()).anyMatch(i -> ports.get(i).network().equals(network.id())
                 && (!trouble.outage().works(node) || trouble.outage().works(Part.port(machine.orElseThrow().id(), i + 1))));
-    }
-
-    private static Stream<Candidate> lines(Trouble trouble) {
-        return trouble.topology().all(SiteLink.class).filter(line -> !trouble.outage().works(line.id()) && trouble.outage().works(line.from()) && trouble.outage().works(line.to()))
-                .map(line -> Candidate.of("Add a second site link between %s and %s".formatted(trouble.name(line.from()), trouble.name(line.to())), Optional.of(line.id()), Effort.EQUIPMENT,
-                        Edit.put("", second(line, trouble))::apply));
-    }
-
-    private static SiteLink second(SiteLink line, Trouble trouble) {
-        String name = line.name() + "-2";
-        return new SiteLink(NaturalId.free(trouble.topology().elements(), SiteLink.class, name), name, line.from(), line.to(), line.roundTrip(),
-                line.networks());
     }
 }
