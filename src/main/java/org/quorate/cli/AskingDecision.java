@@ -5,13 +5,16 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import org.quorate.cli.output.Streams;
 import org.quorate.cli.output.Terminal;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
 import org.quorate.model.Numbers;
+import org.quorate.model.Settings;
 import org.quorate.rules.Fixer;
 import org.quorate.rules.Waiving;
 
@@ -20,6 +23,7 @@ final class AskingDecision implements Fixer.Decision {
 
     private final Streams streams;
     private final BufferedReader answers;
+    private boolean hasEnded;
 
     AskingDecision(Streams streams) {
         this.streams = streams;
@@ -32,25 +36,42 @@ final class AskingDecision implements Fixer.Decision {
         for (int i = 0; i < finding.fixes().size(); i++) {
             streams.err().printf("  %d  %s\n", i + 1, Terminal.line(finding.fixes().get(i).label()));
         }
+        return choose(finding.fixes(), reason -> Waiving.waivers(finding, reason, "", Optional.empty()));
+    }
+
+    /// Whether the input has ended, so that further questions get no answer.
+    boolean hasEnded() {
+        return hasEnded;
+    }
+
+    /// Reads the choice between fixes that are already listed.
+    ///
+    /// @param waivers creates those that accept the finding, from a reason
+    Optional<Fix> choose(List<Fix> fixes, Function<String, List<Settings.Waiver>> waivers) {
         streams.err().println("  a  Accept the finding");
-        streams.err().printf("Your choice (%s, a, or Enter to skip): ",
-                finding.fixes().size() == 1 ? "1" : "1 to " + finding.fixes().size());
+        String numbers = switch (fixes.size()) {
+            case 0 -> "";
+            case 1 -> "1, ";
+            default -> "1 to %d, ".formatted(fixes.size());
+        };
+        streams.err().printf("Your choice (%sa, or Enter to skip): ", numbers);
         streams.err().flush();
         try {
-            String answer = Objects.requireNonNullElse(answers.readLine(), "").strip();
-            return answer.equalsIgnoreCase("a") ? accepted(finding)
-                    : Numbers.integer(answer).filter(number -> number >= 1 && number <= finding.fixes().size())
-                            .map(number -> finding.fixes().get(number - 1));
+            String line = answers.readLine();
+            hasEnded = line == null;
+            String answer = Objects.requireNonNullElse(line, "").strip();
+            return answer.equalsIgnoreCase("a") ? accepted(waivers)
+                    : Numbers.integer(answer).filter(number -> number >= 1 && number <= fixes.size()).map(number -> fixes.get(number - 1));
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
     }
 
     /// A waiver has a reason: without one the finding stays.
-    private Optional<Fix> accepted(Finding finding) throws IOException {
+    private Optional<Fix> accepted(Function<String, List<Settings.Waiver>> waivers) throws IOException {
         streams.err().print("Reason: ");
         streams.err().flush();
         return Optional.ofNullable(answers.readLine()).map(String::strip).filter(reason -> !reason.isEmpty())
-                .map(reason -> new Fix("accepted: " + reason, Waiving.of(Waiving.waivers(finding, reason, "", Optional.empty())), false));
+                .map(reason -> new Fix("accepted: " + reason, Waiving.of(waivers.apply(reason)), false));
     }
 }

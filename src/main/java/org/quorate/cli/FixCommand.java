@@ -8,6 +8,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.quorate.analysis.Facts;
 import org.quorate.cli.output.Streams;
 import org.quorate.cli.output.Terminal;
 import org.quorate.finding.Finding;
@@ -25,6 +26,7 @@ import org.quorate.rules.Correction;
 import org.quorate.rules.Fixer;
 import org.quorate.rules.Rules;
 import org.quorate.rules.Waiving;
+import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.text.Count;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -50,7 +52,7 @@ final class FixCommand implements Callable<Integer> {
     @Option(names = "--dry-run", description = "Print the fixes without writing a file.")
     private boolean dryRun;
 
-    @Option(names = "--ask", description = "For each finding, ask which fix to apply or whether to accept the finding.")
+    @Option(names = "--ask", description = "For each finding and missed goal, ask which fix to apply or whether to accept it.")
     private boolean ask;
 
     @Option(names = "--accept", paramLabel = "REASON", description = "Accept the findings of the specified rules, so that they no longer fail a check.")
@@ -93,10 +95,14 @@ final class FixCommand implements Callable<Integer> {
             throw new Refusal("--by and --until apply only to accepted findings. Add --accept REASON.");
         }
         Fixer fixer = new Fixer(checker);
-        Fixer.Fixed fixed = ask ? fixer.fix(assumed, only, new AskingDecision(streams)) : fixer.fix(assumed, only);
-        CheckResult left = checker.check(fixed.design());
+        AskingDecision asking = new AskingDecision(streams);
+        Fixer.Fixed fixed = ask ? fixer.fix(assumed, only, asking) : fixer.fix(assumed, only);
         fixed.applied().forEach(this::tell);
-        if (fixed.applied().isEmpty()) {
+        boolean asksForGoals = ask && (only.isEmpty() || only.stream().anyMatch(GoalMiss.RULE::equalsIgnoreCase));
+        Design result = asksForGoals ? new GoalQuestions(streams, asking, checker).ask(fixed.design()) : fixed.design();
+        Facts facts = Facts.of(result.topology());
+        CheckResult left = checkWithGoals(checker, result, facts);
+        if (fixed.applied().isEmpty() && result.equals(fixed.design())) {
             streams.notes().println(fixed.open().isEmpty() && !ask && (!only.isEmpty() || left.findings().stream()
                     .allMatch(finding -> finding.fixes().isEmpty())) ? "Nothing to fix: no finding has an automatic fix." : "Nothing was fixed.");
             explainSkippedRules(assumed);
@@ -107,10 +113,17 @@ final class FixCommand implements Callable<Integer> {
                 "Fencing is now enabled, and the nodes may fence each other after a split. Fix %s before you deploy these changes."
                         .formatted(race.rule())));
         if (!dryRun) {
-            write(design, fixed.design());
+            write(design, result);
+        }
+        if (left.findings().stream().anyMatch(finding -> finding.rule().equals(GoalMiss.RULE))) {
+            streams.notes().println(checker.goals(result, facts).headline() + (asksForGoals ? "." : ". Use --ask to see possible changes."));
         }
         tellWhatIsLeft(left);
         return ExitCode.FINE;
+    }
+
+    private static CheckResult checkWithGoals(Checker checker, Design design, Facts facts) {
+        return checker.withGoals(checker.check(design, facts), design, facts, checker.goals(design, facts));
     }
 
     private int accept(DesignFiles.Named design, Design assumed, Checker checker, String reason) throws Refusal, IOException {
@@ -121,7 +134,8 @@ final class FixCommand implements Callable<Integer> {
         if (until.filter(day -> !day.isAfter(LocalDate.now())).isPresent()) {
             throw new Refusal("--until is the date on which the acceptance expires. Specify a date after today.");
         }
-        List<Finding> meant = checker.check(assumed).findings().stream()
+        Facts facts = Facts.of(assumed.topology());
+        List<Finding> meant = checkWithGoals(checker, assumed, facts).findings().stream()
                 .filter(finding -> only.stream().anyMatch(finding.rule()::equalsIgnoreCase)).toList();
         Design accepted = assumed;
         for (Finding finding : meant) {
@@ -135,7 +149,7 @@ final class FixCommand implements Callable<Integer> {
         if (!dryRun) {
             write(design, accepted);
         }
-        tellWhatIsLeft(checker.check(accepted));
+        tellWhatIsLeft(checkWithGoals(checker, accepted, facts));
         return ExitCode.FINE;
     }
 

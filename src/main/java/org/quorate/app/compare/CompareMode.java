@@ -75,6 +75,7 @@ public final class CompareMode implements Mode {
     private Pair last;
     private boolean on;
     private boolean listing;
+    private boolean isProposal;
 
     private Optional<Offer> offer = Optional.empty();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
@@ -112,7 +113,9 @@ public final class CompareMode implements Mode {
         view = new CompareView(window.theme(), new ScriptPane(dialogs, this::choose, window.save()),
                 new CompareView.Requests(this::versionsChosen, this::choose, this::looked, this::leave));
         session.listen((_, _) -> {
-            if (on && (isOnScreen(view.before()) || isOnScreen(view.now()))) {
+            if (isProposal) {
+                leave();
+            } else if (on && (isOnScreen(view.before()) || isOnScreen(view.now()))) {
                 compare(false);
             }
         });
@@ -184,11 +187,26 @@ public final class CompareMode implements Mode {
         offer = Optional.of(new Offer(name, new Decisions(this::preview), taken));
         view.ask(Optional.of(new CompareView.Question(
                 "Import " + name + " into this design? Data that the import does not contain, such as racks and power, is kept.", remarks,
-                this::takeOver)));
+                "Import", "mdi2i-import", this::takeOver)));
         lists.forEach(list -> list.decide(offer.map(Offer::decisions)));
         versions.add(imported);
         compare(versions.screen(), imported);
         versions.remove(imported);
+    }
+
+    /// Shows what an edit would change, and commits all of it as one step when the user agrees.
+    public void propose(Edit edit, List<String> remarks) {
+        leave();
+        Design changed = edit.apply(session.design());
+        Version proposed = new Version("With the change", () -> Opened.fresh(changed, List.of()));
+        isProposal = true;
+        view.ask(Optional.of(new CompareView.Question(edit.label() + "?", remarks, "Apply", "mdi2c-check", () -> {
+            leave();
+            session.commit(edit);
+        })));
+        versions.add(proposed);
+        compare(versions.screen(), proposed);
+        versions.remove(proposed);
     }
 
     /// Drawing, consequences and script are those of what has been chosen.
@@ -336,7 +354,7 @@ public final class CompareMode implements Mode {
         view.mark(change);
         lists.forEach(list -> list.mark(change));
         returnable.set(change.isPresent() && isOnScreen(view.now()));
-        offered.set(offer.isPresent());
+        offered.set(offer.isPresent() || isProposal);
     }
 
     private void step(int step) {
@@ -378,6 +396,7 @@ public final class CompareMode implements Mode {
             compared = Optional.empty();
             whole = Optional.empty();
             offer = Optional.empty();
+            isProposal = false;
             view.ask(Optional.empty());
             lists.forEach(list -> list.decide(Optional.empty()));
             frame.getScene().removeEventFilter(KeyEvent.KEY_PRESSED, keys);

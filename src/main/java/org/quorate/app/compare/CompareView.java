@@ -3,6 +3,7 @@ package org.quorate.app.compare;
 import atlantafx.base.controls.Spacer;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.value.ObservableValue;
@@ -116,7 +117,7 @@ final class CompareView extends BorderPane implements Lens {
     ///
     /// @param remarks what has to be known for it
     /// @param yes     runs when the user agrees
-    record Question(String text, List<String> remarks, Runnable yes) {
+    record Question(String text, List<String> remarks, String verb, String icon, Runnable yes) {
     }
 
     /// Asks above the drawings; nothing: no longer.
@@ -127,8 +128,8 @@ final class CompareView extends BorderPane implements Lens {
             Label text = Labels.wrapped(about.text() + (about.remarks().isEmpty() ? "" : "\n" + String.join("\n", about.remarks())));
             text.setMaxWidth(Double.MAX_VALUE);
             HBox.setHgrow(text, Priority.ALWAYS);
-            Button yes = Buttons.of("Import", "mdi2i-import", about.yes());
-            yes.setId("compare-import");
+            Button yes = Buttons.of(about.verb(), about.icon(), about.yes());
+            yes.setId("compare-" + about.verb().toLowerCase(Locale.ROOT));
             yes.getStyleClass().add("accent");
             yes.setMinWidth(Region.USE_PREF_SIZE);
             Button no = Buttons.of("Cancel", requests.leave());

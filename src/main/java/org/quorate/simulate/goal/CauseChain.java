@@ -3,6 +3,7 @@ package org.quorate.simulate.goal;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.model.ElementId;
+import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 
 /// Explains the result of a trial, from the service to the failed part.
@@ -37,10 +38,14 @@ public record CauseChain(List<Link> links, Root root, String clause, String summ
 
     /// Simulates the trial again. For a miss, prefer [#of(WhatIf, GoalMiss)], which knows whether time or instances are lacking.
     public static CauseChain of(WhatIf whatIf, GoalTrial trial) {
-        return new CauseTracer(whatIf, trial).trace(trial.effect().downtime().isEmpty());
+        return new CauseTracer(whatIf, trial, trial.outcome(whatIf)).trace(trial.effect().downtime().isEmpty());
     }
 
     public static CauseChain of(WhatIf whatIf, GoalMiss miss) {
-        return new CauseTracer(whatIf, miss.trial()).trace(miss.trial().effect().instances() < miss.requirement().instances());
+        return of(whatIf, miss, miss.trial().outcome(whatIf));
+    }
+
+    static CauseChain of(WhatIf whatIf, GoalMiss miss, Outcome outcome) {
+        return new CauseTracer(whatIf, miss.trial(), outcome).trace(miss.trial().effect().instances() < miss.requirement().instances());
     }
 }

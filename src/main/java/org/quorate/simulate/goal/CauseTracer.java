@@ -53,11 +53,11 @@ final class CauseTracer {
     private final ChainBuilder chain;
     private final Set<String> visited = new HashSet<>();
 
-    CauseTracer(WhatIf whatIf, GoalTrial trial) {
+    CauseTracer(WhatIf whatIf, GoalTrial trial, Outcome outcome) {
         this.whatIf = whatIf;
         this.trial = trial;
         facts = whatIf.facts();
-        outcome = trial.outcome(whatIf);
+        this.outcome = outcome;
         outage = outcome.after().outage(facts);
         chain = new ChainBuilder(whatIf, outage, trial.failure());
     }

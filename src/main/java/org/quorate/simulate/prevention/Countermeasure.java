@@ -10,4 +10,9 @@ interface Countermeasure {
 
     /// The changes that are worth a try, the most promising first. Quick: nothing is played here.
     List<Candidate> against(Trouble trouble);
+
+    /// Whether applying it to several objects counts as one change. Repeated moves would only undo each other.
+    default boolean isRepeatable() {
+        return true;
+    }
 }

@@ -50,6 +50,10 @@ record Installation(Trouble trouble) {
         return trouble.topology().all(Host.class).filter(host -> host.place().equals(Optional.of(place))).count();
     }
 
+    boolean hasClusterNodes(Optional<ElementId> place) {
+        return trouble.facts().nodes().clusterNodes().stream().anyMatch(node -> isSameSite(node.machine(), place));
+    }
+
     boolean isSameSite(Optional<ElementId> one, Optional<ElementId> other) {
         return site(one).isEmpty() || site(other).isEmpty() || site(one).equals(site(other));
     }

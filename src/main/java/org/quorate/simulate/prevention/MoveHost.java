@@ -33,6 +33,11 @@ final class MoveHost implements Countermeasure {
     }
 
     @Override
+    public boolean isRepeatable() {
+        return false;
+    }
+
+    @Override
     public List<Candidate> against(Trouble trouble) {
         boolean needed = Stream.of(Harm.Kind.QUORUM, Harm.Kind.UNFENCED, Harm.Kind.DOWN).anyMatch(trouble.harm()::has);
         return !needed ? List.of() : trouble.facts().nodes().all().stream().filter(node -> node.kind() != Node.Kind.GUEST)

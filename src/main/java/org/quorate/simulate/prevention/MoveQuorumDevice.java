@@ -17,6 +17,11 @@ final class MoveQuorumDevice implements Countermeasure {
     }
 
     @Override
+    public boolean isRepeatable() {
+        return false;
+    }
+
+    @Override
     public List<Candidate> against(Trouble trouble) {
         return trouble.topology().quorumDevice().stream()
                 .filter(device -> AddQuorumDevice.canHelp(trouble) && trouble.facts().endpoints().place(device).isPresent())

@@ -100,7 +100,7 @@ public final class Precautions {
     }
 
     private static Trouble trouble(Facts facts, Outage outage, List<Hurt> hurts) {
-        return new Trouble(Design.of(facts.topology()), facts, List.of(), List.of(), new Harm(hurts), outage);
+        return new Trouble(Design.of(facts.topology()), facts, List.of(), List.of(), new Harm(hurts), outage, new Lazy<>(List::of));
     }
 
     private static List<Edit> tried(Trouble trouble, Predicate<Facts> helps, Countermeasure... measures) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
+import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
@@ -62,6 +63,14 @@ public final class Prevention {
             suggestions = best(pairs(trouble, trials, cancelled), trouble.harm(), effects, cancelled);
         }
         return new Advice(trouble.harm(), suggestions, trials.stream().map(Trial::kind).distinct().toList());
+    }
+
+    /// Finds the smallest combination of up to three changes that meets a goal. `LongWork` cancels the search.
+    ///
+    /// @param missed cells of one kind in the judge's matrix of this design
+    public GoalAdvice meeting(List<GoalCell> missed, GoalJudge judge) {
+        GoalTarget target = new GoalTarget(judge.goals(design, facts), missed);
+        return new GoalCombinations(new ChangedDesign(List.of(), design, facts), remedies, target, judge).search();
     }
 
     private List<Trial> trials(Trouble trouble, String without, int most, BooleanSupplier cancelled) {

@@ -1,0 +1,89 @@
+package org.quorate.cli;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.quorate.analysis.Facts;
+import org.quorate.cli.output.Streams;
+import org.quorate.cli.output.Terminal;
+import org.quorate.finding.Fix;
+import org.quorate.model.Design;
+import org.quorate.model.FailureKind;
+import org.quorate.model.edit.Edit;
+import org.quorate.rules.Checker;
+import org.quorate.rules.GoalFixes;
+import org.quorate.simulate.goal.GoalColumn;
+import org.quorate.simulate.goal.GoalMatrix;
+import org.quorate.simulate.goal.GoalMiss;
+import org.quorate.simulate.goal.GoalRow;
+import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.prevention.GoalAdvice;
+import org.quorate.text.Ranges;
+
+/// Asks about each missed goal in `quorate fix --ask`: apply the simulated change, accept the risk, or skip.
+final class GoalQuestions {
+
+    private final Streams streams;
+    private final AskingDecision asking;
+    private final Checker checker;
+    private final Set<Object> asked = new HashSet<>();
+
+    GoalQuestions(Streams streams, AskingDecision asking, Checker checker) {
+        this.streams = streams;
+        this.asking = asking;
+        this.checker = checker;
+    }
+
+    /// Checks the goals again after each change, because one change can meet several.
+    Design ask(Design start) {
+        Design design = start;
+        for (Optional<Edit> edit = nextChange(design); edit.isPresent(); edit = nextChange(design)) {
+            design = edit.get().apply(design);
+            streams.notes().println(Terminal.line(GoalMiss.RULE + " " + edit.get().label()));
+        }
+        return design;
+    }
+
+    private Optional<Edit> nextChange(Design design) {
+        Facts facts = Facts.of(design.topology());
+        GoalMatrix matrix = checker.goals(design, facts);
+        for (GoalRow row : matrix.rows()) {
+            for (GoalColumn column : matrix.columns()) {
+                FailureKind kind = column.kind();
+                if (row.cell(kind).is(GoalVerdict.NOT_MET) && !asking.hasEnded() && asked.add(List.of(row.label(), kind))) {
+                    Optional<Edit> chosen = askAbout(row, kind, new GoalFixes(checker, design, facts));
+                    if (chosen.isPresent()) {
+                        return chosen;
+                    }
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Edit> askAbout(GoalRow row, FailureKind kind, GoalFixes fixes) {
+        List<GoalMiss> misses = row.cells(kind).stream().flatMap(cell -> cell.misses().stream()).filter(GoalMiss::isOpen).toList();
+        String failures = Ranges.of(misses.stream().map(miss -> miss.trial().failure().name()).distinct().toList());
+        streams.err().println(Terminal.line("%s %s cannot %s. Missed for: %s.".formatted(GoalMiss.RULE, row.label(),
+                misses.getFirst().requirement().text(kind), failures)));
+        streams.err().flush();
+        GoalAdvice advice = fixes.meeting(misses.getFirst().service().name(), kind).orElseThrow();
+        List<Fix> choices = new ArrayList<>();
+        if (advice instanceof GoalAdvice.Found found) {
+            choices.add(new Fix(found.edit().label(), found.edit(), true));
+            print("  1  ", found.changes().getFirst());
+            found.changes().stream().skip(1).forEach(change -> print("   + ", change));
+        } else {
+            print("     ", GoalAdvice.NotFound.HEADING + ".");
+        }
+        advice.details().forEach(detail -> print("     ", detail));
+        return asking.choose(choices, reason -> misses.stream().map(miss -> miss.acceptance(reason, "", Optional.empty())).toList())
+                .map(fix -> Edit.of(fix.label(), fix.edit()::apply));
+    }
+
+    private void print(String prefix, String text) {
+        streams.err().println(prefix + Terminal.line(text));
+    }
+}

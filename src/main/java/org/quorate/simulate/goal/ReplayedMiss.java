@@ -1,0 +1,37 @@
+package org.quorate.simulate.goal;
+
+import java.util.List;
+import java.util.Optional;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.event.UnclearEventException;
+
+/// A counterexample that also holds in a changed design.
+///
+/// @param miss has the effect in that design
+public record ReplayedMiss(GoalMiss miss, List<List<Event>> instants, List<Outcome> outcomes, CauseChain cause) {
+
+    /// Returns empty if the trial no longer misses the requirement, or no longer applies. Only a new search shows that the goal is met.
+    public static Optional<ReplayedMiss> in(WhatIf whatIf, GoalMiss earlier) {
+        GoalTrial trial = earlier.trial();
+        List<List<Event>> instants;
+        try {
+            instants = trial.steps().isEmpty() ? List.of(List.of()) : whatIf.words().instants(trial.steps());
+        } catch (UnclearEventException _) {
+            return Optional.empty();
+        }
+        List<Outcome> outcomes = whatIf.play(instants);
+        return Optional.ofNullable(new ServiceEffects(whatIf).of(outcomes.getLast()).get(trial.service()))
+                .filter(effect -> earlier.requirement().verdict(effect) == GoalVerdict.NOT_MET)
+                .map(effect -> new GoalTrial(trial.service(), trial.preparation(), trial.condition(), trial.failure(), effect))
+                .map(again -> new GoalMiss(earlier.service(), earlier.kind(), earlier.requirement(), again, earlier.waiver()))
+                .map(miss -> new ReplayedMiss(miss, instants, outcomes, CauseChain.of(whatIf, miss, outcomes.getLast())));
+    }
+
+    /// Whether the earlier cause is removed, which can reveal another one, or has less effect.
+    public boolean isProgressFrom(ReplayedMiss earlier) {
+        return !cause.root().equals(earlier.cause.root())
+                || ServiceEffect.BY_IMPACT.compare(miss.trial().effect(), earlier.miss.trial().effect()) < 0;
+    }
+}

@@ -1,0 +1,80 @@
+package org.quorate.simulate.prevention;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.model.Design;
+import org.quorate.model.Machine;
+import org.quorate.model.edit.Edit;
+import org.quorate.simulate.goal.GoalSearch;
+import org.quorate.simulate.goal.ReplayedMiss;
+import org.quorate.simulate.prevention.Candidate.Effort;
+import org.quorate.simulate.whatif.WhatIf;
+
+/// A design after some countermeasures.
+///
+/// @param changes each is one countermeasure, applied to one or more objects with the same weakness
+record ChangedDesign(List<List<Candidate>> changes, Design design, Facts facts) {
+
+    /// Configuration comes before hardware, then fewer changes, then cheaper ones.
+    record Cost(boolean needsHardware, int changes, int effort) {
+
+        static final Comparator<Cost> ORDER =
+                Comparator.comparing(Cost::needsHardware).thenComparingInt(Cost::changes).thenComparingInt(Cost::effort);
+    }
+
+    Cost costWith(Candidate next) {
+        List<Effort> efforts = Stream.concat(candidates(), Stream.of(next)).map(Candidate::effort).toList();
+        return new Cost(efforts.stream().anyMatch(effort -> effort.compareTo(Effort.EQUIPMENT) >= 0), changes.size() + 1,
+                efforts.stream().mapToInt(effort -> effort.compareTo(Effort.OPTION)).sum());
+    }
+
+    WhatIf whatIf() {
+        return GoalSearch.of(facts).whatIf();
+    }
+
+    Trouble trouble(ReplayedMiss miss) {
+        return Trouble.of(design, whatIf(), miss.instants(), miss.outcomes());
+    }
+
+    Optional<ChangedDesign> with(Candidate next) {
+        return applying(next, changes, List.of(next));
+    }
+
+    /// Extends the last change to another object.
+    Optional<ChangedDesign> repeating(Candidate next) {
+        return applying(next, changes.subList(0, changes.size() - 1), Stream.concat(changes.getLast().stream(), Stream.of(next)).toList());
+    }
+
+    /// Only the user knows the addresses of new ports, so a candidate that invents them is rejected.
+    private Optional<ChangedDesign> applying(Candidate next, List<List<Candidate>> earlier, List<Candidate> last) {
+        Design changed = next.edit().apply(design);
+        Facts after = Facts.withoutFixes(changed.topology(), Optional.empty());
+        return addresses(changed) > addresses(design) || !Legality.holds(facts, after) ? Optional.empty()
+                : Optional.of(new ChangedDesign(Stream.concat(earlier.stream(), Stream.of(last)).toList(), changed, after));
+    }
+
+    private static long addresses(Design design) {
+        return design.topology().all(Machine.class).flatMap(each -> each.ports().stream()).flatMap(port -> port.address().stream()).count();
+    }
+
+    Stream<Candidate> candidates() {
+        return changes.stream().flatMap(List::stream);
+    }
+
+    List<Edit> edits() {
+        return changes.stream().map(ChangedDesign::together).toList();
+    }
+
+    Edit edit() {
+        return edits().stream().reduce(Edit::and).orElseThrow();
+    }
+
+    private static Edit together(List<Candidate> alike) {
+        Edit all = alike.stream().map(Candidate::edit).reduce(Edit::and).orElseThrow();
+        String label = "%s, and do the same in %d more places".formatted(alike.getFirst().edit().label(), alike.size() - 1);
+        return alike.size() <= 2 ? all : Edit.of(label, all.change()).assuming(all.assumed());
+    }
+}

@@ -1,0 +1,41 @@
+package org.quorate.simulate.prevention;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.quorate.model.edit.Edit;
+import org.quorate.text.Names;
+
+/// Tells how to meet a missed goal.
+public sealed interface GoalAdvice {
+
+    /// Returns the sentences that follow the heading.
+    List<String> details();
+
+    /// Changes that were simulated to meet the goal, without making another goal worse or adding an error.
+    ///
+    /// @param changes  one to three imperatives
+    /// @param hardware phrases such as `1 switch`
+    /// @param result   a sentence that names the services which then meet the goal
+    /// @param caveats  sentences about what the changes need outside the design
+    /// @param edit     all changes as one step
+    record Found(List<String> changes, List<String> hardware, String result, List<String> caveats, Edit edit) implements GoalAdvice {
+
+        /// Returns the changes, with numbers if there are several.
+        public List<String> numbered() {
+            return changes.size() == 1 ? changes : IntStream.range(0, changes.size()).mapToObj(i -> (i + 1) + ". " + changes.get(i)).toList();
+        }
+
+        @Override
+        public List<String> details() {
+            String needs = hardware.isEmpty() ? "" : "Needs %s. ".formatted(Names.listed(hardware));
+            return Stream.concat(Stream.of(needs + result), caveats.stream()).toList();
+        }
+    }
+
+    /// @param details what would have to be duplicated, or which step takes longest
+    record NotFound(List<String> details) implements GoalAdvice {
+
+        public static final String HEADING = "No simulated change meets this goal";
+    }
+}

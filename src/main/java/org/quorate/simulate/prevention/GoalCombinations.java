@@ -1,0 +1,158 @@
+package org.quorate.simulate.prevention;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.analysis.LongWork;
+import org.quorate.model.edit.Assumed;
+import org.quorate.model.edit.Edit;
+import org.quorate.simulate.goal.GoalMatrix;
+import org.quorate.simulate.goal.GoalMiss;
+import org.quorate.simulate.goal.ReplayedMiss;
+
+/// Combines countermeasures, the cheapest first, until a goal is met.
+///
+/// Each fix must remove the first open counterexample, so only the countermeasures against that one are tried. A replay screens them.
+/// When no known counterexample remains, the full search of goals either confirms the design or supplies new counterexamples.
+final class GoalCombinations {
+
+    private static final int MOST_CHANGES = 3;
+    private static final int MOST_TRIALS = 300;
+    private static final int MOST_CONFIRMATIONS = 20;
+
+    /// @param later the counterexamples after the one that the candidate is for
+    private record Step(ChangedDesign from, ReplayedMiss miss, List<GoalMiss> later, Countermeasure measure, Candidate candidate,
+            int number) {}
+
+    private final ChangedDesign start;
+    private final List<Countermeasure> measures;
+    private final GoalTarget target;
+    private final GoalJudge judge;
+    private final Queue<Step> queue = new PriorityQueue<>(Comparator
+            .comparing((Step step) -> step.from().costWith(step.candidate()), ChangedDesign.Cost.ORDER).thenComparingInt(Step::number));
+    private final Set<Set<String>> tried = new HashSet<>();
+    private Optional<String> closest = Optional.empty();
+    private int steps;
+    private int trials;
+    private int confirmations;
+
+    GoalCombinations(ChangedDesign start, List<Countermeasure> measures, GoalTarget target, GoalJudge judge) {
+        this.start = start;
+        this.measures = measures;
+        this.target = target;
+        this.judge = judge;
+    }
+
+    GoalAdvice search() {
+        extend(start, target.misses());
+        while (!queue.isEmpty() && trials < MOST_TRIALS && confirmations < MOST_CONFIRMATIONS) {
+            Optional<GoalAdvice> found = take(queue.remove());
+            if (found.isPresent()) {
+                return found.get();
+            }
+        }
+        List<String> details = new ArrayList<>(ManualChanges.of(start.whatIf(), target.misses()));
+        closest.ifPresent(details::add);
+        if (!queue.isEmpty()) {
+            details.add("The search stopped after %d simulated changes.".formatted(trials));
+        }
+        return new GoalAdvice.NotFound(List.copyOf(details));
+    }
+
+    /// Queues the candidates against the first counterexample that still holds, and returns whether there is one.
+    private boolean extend(ChangedDesign design, List<GoalMiss> misses) {
+        for (int i = 0; i < misses.size(); i++) {
+            Optional<ReplayedMiss> open = replay(design, misses.get(i));
+            if (open.isPresent()) {
+                enqueue(design, open.get(), misses.subList(i + 1, misses.size()));
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void enqueue(ChangedDesign design, ReplayedMiss miss, List<GoalMiss> later) {
+        if (design.changes().size() < MOST_CHANGES) {
+            Trouble trouble = design.trouble(miss);
+            for (Countermeasure measure : measures) {
+                measure.against(trouble).forEach(candidate -> queue.add(new Step(design, miss, later, measure, candidate, steps++)));
+            }
+        }
+    }
+
+    private static Optional<ReplayedMiss> replay(ChangedDesign design, GoalMiss miss) {
+        LongWork.checkpoint();
+        return ReplayedMiss.in(design.whatIf(), miss);
+    }
+
+    private Optional<GoalAdvice> take(Step step) {
+        Set<String> labels = Stream.concat(step.from().candidates(), Stream.of(step.candidate())).map(each -> each.edit().label())
+                .collect(Collectors.toSet());
+        if (tried.contains(labels)) {
+            return Optional.empty();
+        }
+        trials++;
+        return step.from().with(step.candidate()).flatMap(changed -> {
+            Optional<ReplayedMiss> left = replay(changed, step.miss().miss());
+            if (left.filter(miss -> !miss.isProgressFrom(step.miss())).isPresent()) {
+                return Optional.empty();
+            }
+            tried.add(labels);
+            left.ifPresent(miss -> enqueue(changed, miss, step.later()));
+            return left.isPresent() ? Optional.empty() : finish(changed, step);
+        });
+    }
+
+    /// Continues with a design in which the step has removed its counterexample.
+    private Optional<GoalAdvice> finish(ChangedDesign changed, Step step) {
+        ChangedDesign design = changed;
+        List<GoalMiss> open = new ArrayList<>();
+        for (GoalMiss later : step.later()) {
+            Optional<ReplayedMiss> miss = replay(design, later);
+            Optional<ChangedDesign> repeated = miss.isEmpty() ? Optional.of(design) : repeat(design, step, miss.get());
+            if (repeated.isEmpty()) {
+                open.add(later);
+            }
+            design = repeated.orElse(design);
+        }
+        return extend(design, open) ? Optional.empty() : confirm(design);
+    }
+
+    /// Applies the countermeasure of a step to another object with the same weakness, such as the next host with one power supply.
+    private Optional<ChangedDesign> repeat(ChangedDesign design, Step step, ReplayedMiss miss) {
+        if (!step.measure().isRepeatable() || miss.cause().root().kind() != step.miss().cause().root().kind() || trials >= MOST_TRIALS) {
+            return Optional.empty();
+        }
+        trials++;
+        return step.measure().against(design.trouble(miss)).stream().filter(each -> each.effort() == step.candidate().effort())
+                .flatMap(each -> design.repeating(each).stream()).filter(next -> replay(next, miss.miss()).isEmpty()).findFirst();
+    }
+
+    private Optional<GoalAdvice> confirm(ChangedDesign changed) {
+        confirmations++;
+        GoalMatrix after = judge.goals(changed.design(), changed.facts());
+        List<GoalMiss> misses = target.missesIn(after);
+        if (!misses.isEmpty()) {
+            extend(changed, misses);
+            return Optional.empty();
+        }
+        Edit edit = changed.edit();
+        Optional<String> objection = target.objection(after)
+                .or(() -> judge.addedError(changed.design(), changed.facts()).map("This would add an error: "::concat));
+        if (objection.isPresent()) {
+            closest = closest.or(() -> Optional.of("Closest attempt: %s. %s".formatted(edit.label(), objection.get())));
+            return Optional.empty();
+        }
+        Stream<String> caveats = changed.candidates().flatMap(each -> each.caveat().stream()).distinct();
+        return Optional.of(new GoalAdvice.Found(changed.edits().stream().map(Edit::label).toList(),
+                NeededHardware.between(start.design().topology(), changed.design().topology()), target.result(after),
+                Stream.concat(caveats, Assumed.said(edit.assumed()).stream()).toList(), edit));
+    }
+}
