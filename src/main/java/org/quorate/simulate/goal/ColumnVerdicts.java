@@ -38,8 +38,8 @@ final class ColumnVerdicts {
         this.waivers = waivers.stream().filter(each -> each.rule().equals(GoalMiss.RULE)).toList();
     }
 
-    /// @param atRest the state of the service without a failure
-    GoalCell cell(GoalService service, ServiceEffect atRest, List<Requirement> requirements, Optional<GoalGap> gap) {
+    /// @param atRest the state of the service without a failure; empty: unknown
+    GoalCell cell(GoalService service, Optional<ServiceEffect> atRest, List<Requirement> requirements, Optional<GoalGap> gap) {
         List<GoalCell> cells = requirements.stream().map(each -> cell(service, atRest, each, gap)).filter(ColumnVerdicts::applies).toList();
         if (cells.isEmpty()) {
             GoalCell plain = cell(service, atRest, SURVIVAL, gap);
@@ -59,11 +59,10 @@ final class ColumnVerdicts {
                 || (cell.worst().flatMap(trial -> trial.effect().downtime()).isPresent());
     }
 
-    private GoalCell cell(GoalService service, ServiceEffect atRest, Requirement requirement, Optional<GoalGap> missing) {
+    private GoalCell cell(GoalService service, Optional<ServiceEffect> atRest, Requirement requirement, Optional<GoalGap> missing) {
         List<GoalTrial> all = new ArrayList<>();
-        if (atRest.isDown() || atRest.instances() < requirement.instances()) {
-            all.add(new GoalTrial(service.name(), List.of(), "", GoalFailure.NONE, atRest));
-        }
+        atRest.filter(effect -> effect.isDown() || effect.instances() < requirement.instances())
+                .ifPresent(effect -> all.add(new GoalTrial(service.name(), List.of(), "", GoalFailure.NONE, effect)));
         boolean isComplete = true;
         if (misses(service, requirement, all).noneMatch(GoalMiss::isOpen)) {
             isComplete = collect(searches.apply(false), service, requirement, all);
@@ -71,6 +70,7 @@ final class ColumnVerdicts {
         if (requirement.duringMaintenance() && misses(service, requirement, all).noneMatch(GoalMiss::isOpen)) {
             isComplete &= collect(searches.apply(true), service, requirement, all);
         }
+        all.replaceAll(trial -> trial.needing(requirement.instances()));
         all.sort(GoalTrial.BY_IMPACT.reversed());
         List<GoalMiss> misses = firstOfEachFailure(misses(service, requirement, all).sorted(WORST_FIRST), GoalMiss::trial);
         Optional<GoalTrial> doubtful = all.stream().filter(trial -> requirement.verdict(trial.effect()) == GoalVerdict.UNKNOWN).findFirst();

@@ -30,8 +30,8 @@ public record GoalCell(GoalService service, FailureKind kind, Optional<Requireme
         }
         ServiceEffect effect = worst.get().effect();
         boolean isTooFew = effect.instances() < requirement.map(Requirement::instances).orElse(1);
-        if (!effect.isDown() && (isTooFew || (effect.downtime().isEmpty() && effect.instances() < service.instances()))) {
-            return effect.instances() + " of " + service.instances();
+        if (!effect.isDown() && (isTooFew || (effect.downtime().isEmpty() && effect.uninterrupted() < service.instances()))) {
+            return (isTooFew ? effect.instances() : effect.uninterrupted()) + " of " + service.instances();
         }
         return effect.downtime().map(time -> time.seconds() + (time.isPartial() ? " s + ?" : " s")).orElse(effect.state().label());
     }

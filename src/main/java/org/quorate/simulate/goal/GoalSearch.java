@@ -19,6 +19,7 @@ import org.quorate.model.FailureKind;
 import org.quorate.model.Resource;
 import org.quorate.model.Settings;
 import org.quorate.model.SharedStorage;
+import org.quorate.model.TicketConstraint;
 import org.quorate.simulate.goal.ServiceEffect.State;
 import org.quorate.simulate.sweep.SweepAssumptions;
 import org.quorate.simulate.whatif.WhatIf;
@@ -91,8 +92,8 @@ public final class GoalSearch {
     }
 
     private GoalColumn column(FailureKind kind) {
-        List<GoalFailure> failures = search(kind, false).failures();
-        return new GoalColumn(kind, failures, failures.stream().filter(each -> !plan(each).isQuorate()).toList(),
+        List<GoalFailure> failures = search(kind, false).distinctFailures();
+        return new GoalColumn(kind, search(kind, false).failures(), failures.stream().filter(each -> !plan(each).isQuorate()).toList(),
                 failures.stream().map(this::plan).filter(FencingPlan::isQuorate).flatMap(plan -> plan.duties().stream())
                         .map(whatIf().fencingStage()::result).max(BY_DIFFICULTY));
     }
@@ -105,23 +106,27 @@ public final class GoalSearch {
         FailureKind kind = column.kind();
         ColumnVerdicts verdicts = new ColumnVerdicts(kind, duringMaintenance -> search(kind, duringMaintenance), waivers);
         Optional<GoalGap> common = missing.of(kind);
-        boolean takesStorage = facts.topology().all(SharedStorage.class)
+        boolean takesStorage = kind != FailureKind.CRASH && facts.topology().all(SharedStorage.class)
                 .anyMatch(storage -> column.failures().stream().anyMatch(each -> !plan(each).failures().outage().works(storage.id())));
         List<GoalCell> cells = new ArrayList<>();
         for (GoalService service : effects.get().services()) {
-            Optional<GoalGap> gap = common.or(() -> takesStorage ? missing.ofVolumes(withVms(service)) : Optional.empty());
+            Optional<GoalGap> awaited = awaited(service);
+            Optional<GoalGap> gap = awaited.or(() -> common).or(() -> takesStorage ? missing.ofVolumes(withVms(service)) : Optional.empty());
             ServiceEffect usual = ServiceEffect.of(service.instances() > 0 ? State.SERVES : State.STOPS, service.instances());
-            boolean isExempt = service.instances() == 0 && isDisabled(service) && !requirements.isNamed(service.name());
-            cells.add(verdicts.cell(service, atRest.get().getOrDefault(service.name(), usual),
+            boolean isExempt = effects.get().isDisabled(service) && !requirements.isNamed(service.name());
+            cells.add(verdicts.cell(service, Optional.of(atRest.get().getOrDefault(service.name(), usual)).filter(_ -> awaited.isEmpty()),
                     isExempt ? List.of() : requirements.of(service, kind), gap));
         }
         return cells;
     }
 
-    private boolean isDisabled(GoalService service) {
-        return facts.resources().primitives(service.resource())
-                .flatMap(each -> facts.resources().inherited(each, "target-role", facts.topology().cluster().resourceDefaults()).stream())
-                .anyMatch("Stopped"::equalsIgnoreCase);
+    /// A service that does not run in the start state may wait for a ticket, or for an attribute that the design does not specify.
+    private Optional<GoalGap> awaited(GoalService service) {
+        boolean mayWait = service.instances() == 0 && !effects.get().isDisabled(service)
+                && (facts.topology().all(TicketConstraint.class).findAny().isPresent() || !facts.toldAttributes().unknown().isEmpty());
+        return Optional.of(new GoalGap("not started",
+                "%s does not start, and may be waiting for a ticket or a node attribute. Check it with simulate.".formatted(service.name())))
+                .filter(_ -> mayWait);
     }
 
     private List<Resource> withVms(GoalService service) {

@@ -20,6 +20,10 @@ public record GoalTrial(String service, List<String> preparation, String conditi
     public static final Comparator<GoalTrial> BY_IMPACT = Comparator.comparing(GoalTrial::effect, ServiceEffect.BY_IMPACT)
             .thenComparingInt(each -> -each.preparation.size() - each.failure.events().size());
 
+    GoalTrial needing(int instances) {
+        return new GoalTrial(service, preparation, condition, failure, effect.needing(instances));
+    }
+
     /// Returns the steps as a scenario has them.
     public List<List<String>> steps() {
         return Stream.concat(preparation.stream().map(List::of), Stream.of(failure.words())).filter(step -> !step.isEmpty()).toList();

@@ -39,6 +39,7 @@ final class KindSearch {
     private final boolean duringMaintenance;
     private final List<GoalFailure> failures;
     private final Lazy<PlaceClasses> classes;
+    private final Optional<LocalFailures> local;
     private final Map<List<Event>, Map<String, List<GoalTrial>>> byState = new ConcurrentHashMap<>();
     private final Map<String, List<GoalTrial>> trials = new HashMap<>();
     private final Map<String, List<Inferred>> inferred = new HashMap<>();
@@ -53,7 +54,10 @@ final class KindSearch {
         this.duringMaintenance = duringMaintenance;
         List<GoalFailure> single = context.failures().of(kind, context.whatIf().running());
         failures = new ArrayList<>(single);
-        classes = new Lazy<>(() -> new PlaceClasses(context, single));
+        classes = new Lazy<>(() -> new PlaceClasses(context,
+                kind == FailureKind.CRASH ? context.failures().of(FailureKind.HOST, context.whatIf().running()) : single));
+        boolean hasManyLocal = (kind == FailureKind.CRASH || kind == FailureKind.NETWORK) && context.isLarge() && !duringMaintenance;
+        local = hasManyLocal ? Optional.of(new LocalFailures(context, classes.get(), single)) : Optional.empty();
         if (kind == FailureKind.NODES) {
             NodeSets sets = NodeSets.of(context.whatIf().facts(), node -> classes.get().of(node));
             sets.sets().forEach(nodes -> failures.add(context.failures().lossOf(nodes)));
@@ -67,6 +71,11 @@ final class KindSearch {
 
     List<GoalFailure> failures() {
         return Collections.unmodifiableList(failures);
+    }
+
+    /// Leaves out the failures that have the same quorum and fencing as an earlier local one.
+    List<GoalFailure> distinctFailures() {
+        return local.map(LocalFailures::examples).orElseGet(this::failures);
     }
 
     List<GoalTrial> trials(GoalService service) {
@@ -152,8 +161,9 @@ final class KindSearch {
         Map<String, List<GoalTrial>> known = byState.get(state.steps());
         if (known == null) {
             String phase = "simulating %s failures".formatted(kind.word());
-            known = withShutdowns(state).flatMap(each -> context.runner().run(phase, each, failuresIn(each, place)).stream())
-                    .collect(Collectors.groupingBy(GoalTrial::service));
+            Stream<GoalTrial> all = local.isPresent() && state.steps().isEmpty() ? local.get().run(phase).stream()
+                    : withShutdowns(state).flatMap(each -> context.runner().run(phase, each, failuresIn(each, place)).stream());
+            known = all.collect(Collectors.groupingBy(GoalTrial::service));
             byState.put(state.steps(), known);
         }
         return known;

@@ -21,7 +21,7 @@ public record Requirement(Optional<Integer> entry, boolean mustSurvive, Optional
         if (effect.isDown() || effect.instances() < instances) {
             return mustSurvive ? GoalVerdict.NOT_MET : GoalVerdict.MET;
         }
-        Optional<Downtime> limited = effect.downtime().filter(_ -> within.isPresent());
+        Optional<Downtime> limited = effect.needing(instances).downtime().filter(_ -> within.isPresent());
         if (limited.filter(time -> time.seconds() > within.orElseThrow()).isPresent()) {
             return GoalVerdict.NOT_MET;
         }

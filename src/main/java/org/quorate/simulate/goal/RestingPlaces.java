@@ -14,7 +14,9 @@ import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.Preferences;
+import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.placement.MovableResource;
@@ -96,6 +98,11 @@ final class RestingPlaces {
         }
         Resource resource = facts.resources().find(move.resource()).orElseThrow();
         boolean stays = new MovableResource(state.condition(), resource).nodes().contains(move.node());
-        return stays && state.condition().placement().size() >= start.condition().placement().size() ? Optional.of(state) : Optional.empty();
+        return stays && running(state) >= running(start) ? Optional.of(state) : Optional.empty();
+    }
+
+    private long running(StableState state) {
+        return state.condition().placement().keySet().stream().map(Assignment::resource)
+                .filter(name -> facts.resources().find(name).orElse(null) instanceof Primitive each && !each.isFenceDevice()).count();
     }
 }

@@ -11,8 +11,9 @@ import org.quorate.simulate.whatif.WhatIf;
 ///
 /// @param allPlaces    by service
 /// @param isExhaustive whether there are so few resting places that each one is simulated with each failure
+/// @param isLarge      whether there are so many nodes that [LocalFailures] share simulations
 record SearchContext(WhatIf whatIf, Lazy<ConfigurationShapes> shapes, GoalFailures failures, RestingPlaces places, TrialRunner runner,
-        Map<String, List<RestingPlaces.Place>> allPlaces, boolean isExhaustive) {
+        Map<String, List<RestingPlaces.Place>> allPlaces, boolean isExhaustive, boolean isLarge) {
 
     /// @param mostMoves the limit for an exhaustive search
     static SearchContext of(WhatIf whatIf, ServiceEffects effects, int mostMoves) {
@@ -21,7 +22,8 @@ record SearchContext(WhatIf whatIf, Lazy<ConfigurationShapes> shapes, GoalFailur
         Map<String, List<RestingPlaces.Place>> all = new LinkedHashMap<>();
         effects.services().forEach(service -> all.put(service.name(), places.of(service)));
         long moves = all.values().stream().flatMap(List::stream).flatMap(place -> place.move().stream()).distinct().count();
+        int nodes = whatIf.facts().nodes().all().size();
         return new SearchContext(whatIf, shapes, new GoalFailures(whatIf, shapes), places, new TrialRunner(whatIf, effects), all,
-                moves <= mostMoves && whatIf.facts().nodes().all().size() <= mostMoves);
+                moves <= mostMoves && nodes <= mostMoves, nodes > 4 * mostMoves);
     }
 }

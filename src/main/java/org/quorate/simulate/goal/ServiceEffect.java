@@ -1,6 +1,7 @@
 package org.quorate.simulate.goal;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
@@ -9,13 +10,15 @@ import org.quorate.text.Count;
 ///
 /// @param downtime    present if the service is interrupted and serves again
 /// @param instances   the number of instances that serve afterwards
+/// @param restarts    the downtimes of those instances of a clone that were interrupted, the shortest first
 /// @param mayLoseData whether committed data may be lost
 /// @param doubt       a sentence that tells why the real result can be worse
-public record ServiceEffect(State state, Optional<Downtime> downtime, int instances, boolean mayLoseData, Optional<String> doubt) {
+public record ServiceEffect(State state, Optional<Downtime> downtime, int instances, List<Downtime> restarts, boolean mayLoseData, Optional<String> doubt) {
 
     /// Orders effects from the mildest to the worst.
     public static final Comparator<ServiceEffect> BY_IMPACT = Comparator.comparing(ServiceEffect::state)
-            .thenComparingLong(each -> each.downtime.map(Downtime::typical).orElse(-1L)).thenComparingInt(each -> -each.instances);
+            .thenComparingLong(each -> each.downtime.map(Downtime::typical).orElse(-1L)).thenComparingInt(each -> -each.instances)
+            .thenComparingInt(each -> each.restarts.size());
 
     /// From the mildest to the worst.
     public enum State {
@@ -48,10 +51,24 @@ public record ServiceEffect(State state, Optional<Downtime> downtime, int instan
     }
 
     static ServiceEffect of(State state, int instances) {
-        return new ServiceEffect(state, Optional.empty(), instances, false, Optional.empty());
+        return new ServiceEffect(state, Optional.empty(), instances, List.of(), false, Optional.empty());
     }
 
     public boolean isDown() {
         return state != State.SERVES;
+    }
+
+    /// Returns the number of instances that serve throughout.
+    public int uninterrupted() {
+        return instances - restarts.size();
+    }
+
+    /// Returns the effect on a clone that is down while fewer than the needed instances serve.
+    public ServiceEffect needing(int needed) {
+        if (isDown() || needed < 2 || needed <= uninterrupted() || needed > instances) {
+            return this;
+        }
+        Downtime last = restarts.get(needed - uninterrupted() - 1);
+        return new ServiceEffect(state, Optional.of(downtime.map(last::max).orElse(last)), instances, restarts, mayLoseData, doubt);
     }
 }

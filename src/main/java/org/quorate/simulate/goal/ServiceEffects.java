@@ -1,5 +1,6 @@
 package org.quorate.simulate.goal;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import org.quorate.analysis.Resources;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.Group;
+import org.quorate.model.Primitive;
 import org.quorate.simulate.goal.ServiceEffect.State;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.whatif.Outcome;
@@ -22,15 +24,20 @@ import org.quorate.simulate.whatif.impact.ImpactStage;
 import org.quorate.simulate.whatif.impact.ServiceResult;
 import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.reach.Unavailable;
 import org.quorate.simulate.whatif.state.Warning;
+import org.quorate.simulate.whatif.timeline.Downtime;
 
 /// Reads the [ServiceEffect]s from an outcome.
 public final class ServiceEffects {
 
+    private static final Set<Turn> RESTARTING = Set.of(Turn.MOVED, Turn.RESTARTED, Turn.STARTED);
+
     private final WhatIf whatIf;
     private final Facts facts;
     private final SchedulingProblem problem;
+    private final Set<String> disabled;
     private final List<GoalService> services;
     private final Map<String, Integer> usualInstances = new HashMap<>();
 
@@ -38,6 +45,7 @@ public final class ServiceEffects {
         this.whatIf = whatIf;
         facts = whatIf.facts();
         problem = whatIf.running().running().problem();
+        disabled = Services.of(facts).units().stream().flatMap(this::disabled).map(Primitive::name).collect(Collectors.toSet());
         Map<String, Long> running = counts(whatIf.running().placement().keySet().stream());
         services = Services.of(facts).units().stream().filter(Services.Unit::isService)
                 .map(unit -> new GoalService(unit.resource(), type(unit), instances(unit, running))).toList();
@@ -63,8 +71,29 @@ public final class ServiceEffects {
         return instances.collect(Collectors.groupingBy(new ActiveMembers(problem)::memberOf, Collectors.counting()));
     }
 
-    private static int instances(Services.Unit unit, Map<String, Long> counts) {
-        return (int) unit.members().stream().mapToLong(member -> counts.getOrDefault(member, 0L)).min().orElse(0);
+    private int instances(Services.Unit unit, Map<String, Long> counts) {
+        return (int) unit.members().stream().filter(member -> !disabled.contains(member))
+                .mapToLong(member -> counts.getOrDefault(member, 0L)).min().orElse(0);
+    }
+
+    /// Whether the administrator has stopped the whole service.
+    boolean isDisabled(GoalService service) {
+        return facts.resources().primitives(service.resource()).limit(1).anyMatch(first -> disabled.contains(first.name()));
+    }
+
+    /// A group's members after a disabled one do not run either.
+    private Stream<Primitive> disabled(Services.Unit unit) {
+        return facts.resources().primitives(unit.resource()).dropWhile(each -> facts.resources()
+                .inherited(each, "target-role", facts.topology().cluster().resourceDefaults()).filter("Stopped"::equalsIgnoreCase).isEmpty());
+    }
+
+    /// An instance of a cloned group serves once its last member runs.
+    private List<Downtime> restarts(Services.Unit unit, List<Fate> serving, Outcome outcome) {
+        String last = unit.members().stream().filter(member -> !disabled.contains(member)).toList().getLast();
+        ActiveMembers members = new ActiveMembers(problem);
+        return serving.stream().filter(fate -> RESTARTING.contains(fate.turn()) && members.memberOf(fate.instance()).equals(last))
+                .map(fate -> outcome.downtime(fate).orElseGet(outcome::untilStable)).sorted(Comparator.comparingLong(Downtime::typical))
+                .toList();
     }
 
     /// Returns the effect on each service that is affected, by its name.
@@ -80,7 +109,8 @@ public final class ServiceEffects {
             int usual = usualInstances.getOrDefault(result.name(), 0);
             State state = twice.contains(result.name()) ? State.TWO_WRITERS : state(result);
             ServiceEffect effect = new ServiceEffect(state, result.downtime().filter(_ -> state == State.SERVES),
-                    instances(result.unit(), counts), mayLoseData(result.unit(), outcome), doubt);
+                    instances(result.unit(), counts), usual > 1 ? restarts(result.unit(), serving, outcome) : List.of(),
+                    mayLoseData(result.unit(), outcome), doubt);
             if (usual > 0 && !effect.equals(ServiceEffect.of(State.SERVES, usual))) {
                 effects.put(result.name(), effect);
             }
