@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../src/main/resources/schema/quorate-design-4.schema.json
 
-quorate: 1
+quorate: 4
 
 design:
   title: "16 cluster nodes, 64 guest nodes, 64 services"
@@ -9,8 +9,43 @@ design:
 
 intentions:
   survive: 4
-  failOver: 300
   liveMigration: true
+goals:
+  - {survive: [host, rack], within: 300}
+  - services:
+      - db33
+      - db34
+      - db35
+      - db36
+      - db37
+      - db38
+      - db39
+      - db40
+      - db41
+      - db42
+      - db43
+      - db44
+      - db45
+      - db46
+      - db47
+      - db48
+      - db49
+      - db50
+      - db51
+      - db52
+      - db53
+      - db54
+      - db55
+      - db56
+      - db57
+      - db58
+      - db59
+      - db60
+      - db61
+      - db62
+      - db63
+      - db64
+    survive: [host, rack]
 
 topology:
   sites:
@@ -370,6 +405,7 @@ cluster:
     stonith-watchdog-timeout: 70s
     stonith-timeout: 120s
     migration-limit: 2
+    concurrent-fencing: "true"
   resourceDefaults: {resource-stickiness: 1}
   resources:
     - primitive: fence-node01
@@ -2217,7 +2253,7 @@ scenarios:
     steps: [[host:node01]]
     expect: {quorate: true, runs: {vm-guest01: any, db64: any}, fenced: [node01]}
   - scenario: A rack loses its power
-    description: "Hosts, BMCs and PDUs lose power together. Only watchdog fencing still works, one node at a time."
+    description: "Hosts, BMCs and PDUs lose power together. Only watchdog fencing still works, for all nodes at once."
     steps: [[pdu-a1, pdu-a2]]
     expect: {quorate: true, runs: {vm-guest01: any, db64: any}, fenced: [node01, node02, node03, node04]}
   - scenario: A power feed fails

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../src/main/resources/schema/quorate-design-4.schema.json
 
-quorate: 1
+quorate: 4
 
 design:
   title: A cluster across two sites
@@ -9,8 +9,9 @@ design:
 
 intentions:
   survive: 1
-  failOver: 180
   siteFailOver: true
+goals:
+  - {survive: [crash, host, network, power, storage, rack, site], within: 180}
 
 topology:
   sites:
@@ -92,9 +93,16 @@ topology:
     - {name: ring0, purpose: cluster, subnet: 10.0.0.0/24}
     - {name: ring1, purpose: cluster, subnet: 10.0.1.0/24}
     - {name: management, purpose: management, subnet: 10.0.9.0/24}
+    - {name: service, purpose: service, subnet: 10.0.2.0/24, bonded: true}
   switches:
-    - {name: sw-1-n, place: north, networks: [ring0], supplies: [{source: feed-a-n}, {source: feed-b-n}]}
-    - {name: sw-2-n, place: north, networks: [ring1], supplies: [{source: feed-a-n}, {source: feed-b-n}]}
+    - name: sw-1-n
+      place: north
+      networks: [ring0, service]
+      supplies: [{source: feed-a-n}, {source: feed-b-n}]
+    - name: sw-2-n
+      place: north
+      networks: [ring1, service]
+      supplies: [{source: feed-a-n}, {source: feed-b-n}]
     - name: sw-m1-n
       place: north
       networks: [management]
@@ -103,8 +111,14 @@ topology:
       place: north
       networks: [management]
       supplies: [{source: feed-a-n}, {source: feed-b-n}]
-    - {name: sw-1-s, place: south, networks: [ring0], supplies: [{source: feed-a-s}, {source: feed-b-s}]}
-    - {name: sw-2-s, place: south, networks: [ring1], supplies: [{source: feed-a-s}, {source: feed-b-s}]}
+    - name: sw-1-s
+      place: south
+      networks: [ring0, service]
+      supplies: [{source: feed-a-s}, {source: feed-b-s}]
+    - name: sw-2-s
+      place: south
+      networks: [ring1, service]
+      supplies: [{source: feed-a-s}, {source: feed-b-s}]
     - name: sw-m1-s
       place: south
       networks: [management]
@@ -113,6 +127,13 @@ topology:
       place: south
       networks: [management]
       supplies: [{source: feed-a-s}, {source: feed-b-s}]
+  storage:
+    - name: san-n
+      place: north
+      protocol: iSCSI
+      luns: [{name: lun-web, device: /dev/disk/by-id/lun-web, size: 2048, mirrors: [san-s]}]
+      supplies: [{source: feed-a-n}, {source: feed-b-n}]
+    - {name: san-s, place: south, protocol: iSCSI, supplies: [{source: feed-a-s}, {source: feed-b-s}]}
   hosts:
     - name: node1
       place: rack-n1
@@ -125,6 +146,8 @@ topology:
       ports:
         - {network: ring0, through: sw-1-n, address: 10.0.0.11}
         - {network: ring1, through: sw-2-n, address: 10.0.1.11}
+        - {network: service, through: sw-1-n, address: 10.0.2.11}
+        - {network: service, through: sw-2-n}
     - name: node2
       place: rack-n2
       cores: 16
@@ -136,6 +159,8 @@ topology:
       ports:
         - {network: ring0, through: sw-1-n, address: 10.0.0.12}
         - {network: ring1, through: sw-2-n, address: 10.0.1.12}
+        - {network: service, through: sw-1-n, address: 10.0.2.12}
+        - {network: service, through: sw-2-n}
     - name: node3
       place: rack-s1
       cores: 16
@@ -147,6 +172,8 @@ topology:
       ports:
         - {network: ring0, through: sw-1-s, address: 10.0.0.13}
         - {network: ring1, through: sw-2-s, address: 10.0.1.13}
+        - {network: service, through: sw-1-s, address: 10.0.2.13}
+        - {network: service, through: sw-2-s}
     - name: node4
       place: rack-s2
       cores: 16
@@ -158,6 +185,8 @@ topology:
       ports:
         - {network: ring0, through: sw-1-s, address: 10.0.0.14}
         - {network: ring1, through: sw-2-s, address: 10.0.1.14}
+        - {network: service, through: sw-1-s, address: 10.0.2.14}
+        - {network: service, through: sw-2-s}
 
 cluster:
   name: stretched
@@ -173,7 +202,11 @@ cluster:
     - {node: node2, nodeId: 2, machine: node2, addresses: [10.0.0.12, 10.0.1.12]}
     - {node: node3, nodeId: 3, machine: node3, addresses: [10.0.0.13, 10.0.1.13]}
     - {node: node4, nodeId: 4, machine: node4, addresses: [10.0.0.14, 10.0.1.14]}
-  properties: {stonith-enabled: "true", stonith-watchdog-timeout: 70s, stonith-timeout: 120s}
+  properties:
+    stonith-enabled: "true"
+    concurrent-fencing: "true"
+    stonith-watchdog-timeout: 70s
+    stonith-timeout: 120s
   resourceDefaults: {resource-stickiness: 1}
   resources:
     - primitive: fence-node1
@@ -256,9 +289,16 @@ cluster:
       agent: stonith:fence_watchdog
       parameters: {pcmk_host_list: "node1,node2,node3,node4"}
       operations: [{name: monitor, interval: 60s}]
+    - primitive: fs-web1
+      agent: ocf:heartbeat:Filesystem
+      parameters: {device: /dev/disk/by-id/lun-web-part1, directory: /srv/web1, fstype: xfs}
+      operations:
+        - {name: start, timeout: 60s}
+        - {name: stop, timeout: 60s}
+        - {name: monitor, interval: 20s, timeout: 40s}
     - primitive: ip-web1
       agent: ocf:heartbeat:IPaddr2
-      parameters: {ip: 10.0.0.101, cidr_netmask: 24}
+      parameters: {ip: 10.0.2.101, cidr_netmask: 24}
       operations:
         - {name: start, timeout: 20s}
         - {name: stop, timeout: 20s}
@@ -270,10 +310,17 @@ cluster:
         - {name: start, timeout: 40s}
         - {name: stop, timeout: 60s}
         - {name: monitor, interval: 10s, timeout: 20s}
-    - {group: site1, members: [ip-web1, web1]}
+    - {group: site1, members: [fs-web1, ip-web1, web1]}
+    - primitive: fs-web2
+      agent: ocf:heartbeat:Filesystem
+      parameters: {device: /dev/disk/by-id/lun-web-part2, directory: /srv/web2, fstype: xfs}
+      operations:
+        - {name: start, timeout: 60s}
+        - {name: stop, timeout: 60s}
+        - {name: monitor, interval: 20s, timeout: 40s}
     - primitive: ip-web2
       agent: ocf:heartbeat:IPaddr2
-      parameters: {ip: 10.0.0.102, cidr_netmask: 24}
+      parameters: {ip: 10.0.2.102, cidr_netmask: 24}
       operations:
         - {name: start, timeout: 20s}
         - {name: stop, timeout: 20s}
@@ -285,15 +332,22 @@ cluster:
         - {name: start, timeout: 40s}
         - {name: stop, timeout: 60s}
         - {name: monitor, interval: 10s, timeout: 20s}
-    - {group: site2, members: [ip-web2, web2]}
+    - {group: site2, members: [fs-web2, ip-web2, web2]}
     - primitive: ping
       agent: ocf:pacemaker:ping
-      parameters: {host_list: 10.0.0.1, dampen: 5s}
+      parameters: {host_list: 10.0.2.1, dampen: 5s}
       operations:
         - {name: start, timeout: 60s}
         - {name: stop, timeout: 20s}
         - {name: monitor, interval: 10s, timeout: 60s}
     - {clone: ping-clone, of: ping, meta: {interleave: "true"}}
+  constraints:
+    - location: site1-connected
+      resource: site1
+      rules: [{score: -1000, expressions: [{attribute: pingd, operation: lt, value: 1}]}]
+    - location: site2-connected
+      resource: site2
+      rules: [{score: -1000, expressions: [{attribute: pingd, operation: lt, value: 1}]}]
   fencingLevels:
     - {level: fl-node1-1, node: node1, index: 1, devices: [fence-node1]}
     - {level: fl-node1-2, node: node1, index: 2, devices: [fence-pdu-n11, fence-pdu-n12]}

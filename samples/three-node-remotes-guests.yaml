@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../src/main/resources/schema/quorate-design-4.schema.json
 
-quorate: 1
+quorate: 4
 
 design:
   title: Three nodes with remote and guest nodes
@@ -9,8 +9,11 @@ design:
 
 intentions:
   survive: 1
-  failOver: 180
   liveMigration: true
+goals:
+  - {survive: [crash, host, network, power, storage, rack], within: 180}
+  - {services: [db-3], survive: [crash, host, network, power, storage, rack]}
+  - {services: [backup-1, backup-2], survive: [crash, host, network], within: 180}
 
 topology:
   sites:
@@ -69,9 +72,10 @@ topology:
     - {name: ring0, purpose: cluster, subnet: 10.0.0.0/24}
     - {name: ring1, purpose: cluster, subnet: 10.0.1.0/24}
     - {name: management, purpose: management, subnet: 10.0.9.0/24}
+    - {name: service, purpose: service, subnet: 10.0.2.0/24, bonded: true}
   switches:
-    - {name: sw-1, place: hall-1, networks: [ring0], supplies: [{source: feed-a}, {source: feed-b}]}
-    - {name: sw-2, place: hall-1, networks: [ring1], supplies: [{source: feed-a}, {source: feed-b}]}
+    - {name: sw-1, place: hall-1, networks: [ring0, service], supplies: [{source: feed-a}, {source: feed-b}]}
+    - {name: sw-2, place: hall-1, networks: [ring1, service], supplies: [{source: feed-a}, {source: feed-b}]}
     - {name: sw-m1, place: hall-1, networks: [management], supplies: [{source: feed-a}, {source: feed-b}]}
     - {name: sw-m2, place: hall-1, networks: [management], supplies: [{source: feed-a}, {source: feed-b}]}
   storage:
@@ -92,6 +96,8 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.11}
         - {network: ring1, through: sw-2, address: 10.0.1.11}
+        - {network: service, through: sw-1, address: 10.0.2.11}
+        - {network: service, through: sw-2}
     - name: node2
       place: rack-b
       cores: 16
@@ -103,6 +109,8 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.12}
         - {network: ring1, through: sw-2, address: 10.0.1.12}
+        - {network: service, through: sw-1, address: 10.0.2.12}
+        - {network: service, through: sw-2}
     - name: node3
       place: rack-c
       cores: 16
@@ -114,6 +122,8 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.13}
         - {network: ring1, through: sw-2, address: 10.0.1.13}
+        - {network: service, through: sw-1, address: 10.0.2.13}
+        - {network: service, through: sw-2}
     - name: remote1
       place: rack-a
       cores: 16
@@ -121,7 +131,7 @@ topology:
       watchdog: /dev/watchdog
       controller: {address: 10.0.9.61, port: {network: management, through: sw-m1}}
       supplies: [{source: pdu-a1, outlet: 2}, {source: pdu-a2, outlet: 2}]
-      ports: [{network: ring0, through: sw-1, address: 10.0.0.61}]
+      ports: [{network: service, through: sw-1, address: 10.0.2.61}, {network: service, through: sw-2}]
     - name: remote2
       place: rack-b
       cores: 16
@@ -129,7 +139,7 @@ topology:
       watchdog: /dev/watchdog
       controller: {address: 10.0.9.62, port: {network: management, through: sw-m1}}
       supplies: [{source: pdu-b1, outlet: 2}, {source: pdu-b2, outlet: 2}]
-      ports: [{network: ring0, through: sw-1, address: 10.0.0.62}]
+      ports: [{network: service, through: sw-1, address: 10.0.2.62}, {network: service, through: sw-2}]
   virtualMachines:
     - {name: guest1, cores: 2, memory: 8192, storage: [san-1]}
     - {name: guest2, cores: 2, memory: 8192, storage: [san-1]}
@@ -147,7 +157,7 @@ cluster:
     - {node: node1, nodeId: 1, machine: node1, addresses: [10.0.0.11, 10.0.1.11]}
     - {node: node2, nodeId: 2, machine: node2, addresses: [10.0.0.12, 10.0.1.12]}
     - {node: node3, nodeId: 3, machine: node3, addresses: [10.0.0.13, 10.0.1.13]}
-  properties: {stonith-enabled: "true", stonith-watchdog-timeout: 10s}
+  properties: {stonith-enabled: "true", stonith-watchdog-timeout: 10s, concurrent-fencing: "true"}
   resourceDefaults: {resource-stickiness: 1}
   resources:
     - primitive: fence-node1
@@ -232,7 +242,7 @@ cluster:
     - primitive: remote1
       agent: ocf:pacemaker:remote
       machine: remote1
-      parameters: {server: 10.0.0.61, reconnect_interval: 60s}
+      parameters: {server: 10.0.2.61, reconnect_interval: 60s}
       operations:
         - {name: start, timeout: 60s}
         - {name: stop, timeout: 60s}
@@ -240,7 +250,7 @@ cluster:
     - primitive: remote2
       agent: ocf:pacemaker:remote
       machine: remote2
-      parameters: {server: 10.0.0.62, reconnect_interval: 60s}
+      parameters: {server: 10.0.2.62, reconnect_interval: 60s}
       operations:
         - {name: start, timeout: 60s}
         - {name: stop, timeout: 60s}
@@ -249,7 +259,7 @@ cluster:
       agent: ocf:heartbeat:VirtualDomain
       machine: guest1
       parameters: {config: /etc/libvirt/qemu/guest1.xml, hypervisor: qemu:///system, migration_transport: ssh}
-      meta: {allow-migrate: "true", remote-node: guest1, remote-addr: 10.0.0.101, remote-connect-timeout: 60s}
+      meta: {allow-migrate: "true", remote-node: guest1, remote-addr: 10.0.2.101, remote-connect-timeout: 60s}
       operations:
         - {name: start, timeout: 90s}
         - {name: stop, timeout: 90s}
@@ -260,7 +270,7 @@ cluster:
       agent: ocf:heartbeat:VirtualDomain
       machine: guest2
       parameters: {config: /etc/libvirt/qemu/guest2.xml, hypervisor: qemu:///system, migration_transport: ssh}
-      meta: {allow-migrate: "true", remote-node: guest2, remote-addr: 10.0.0.102, remote-connect-timeout: 60s}
+      meta: {allow-migrate: "true", remote-node: guest2, remote-addr: 10.0.2.102, remote-connect-timeout: 60s}
       operations:
         - {name: start, timeout: 90s}
         - {name: stop, timeout: 90s}
@@ -271,7 +281,7 @@ cluster:
       agent: ocf:heartbeat:VirtualDomain
       machine: guest3
       parameters: {config: /etc/libvirt/qemu/guest3.xml, hypervisor: qemu:///system, migration_transport: ssh}
-      meta: {allow-migrate: "true", remote-node: guest3, remote-addr: 10.0.0.103, remote-connect-timeout: 60s}
+      meta: {allow-migrate: "true", remote-node: guest3, remote-addr: 10.0.2.103, remote-connect-timeout: 60s}
       operations:
         - {name: start, timeout: 90s}
         - {name: stop, timeout: 90s}
@@ -282,7 +292,7 @@ cluster:
       agent: ocf:heartbeat:VirtualDomain
       machine: guest4
       parameters: {config: /etc/libvirt/qemu/guest4.xml, hypervisor: qemu:///system, migration_transport: ssh}
-      meta: {allow-migrate: "true", remote-node: guest4, remote-addr: 10.0.0.104, remote-connect-timeout: 60s}
+      meta: {allow-migrate: "true", remote-node: guest4, remote-addr: 10.0.2.104, remote-connect-timeout: 60s}
       operations:
         - {name: start, timeout: 90s}
         - {name: stop, timeout: 90s}
@@ -360,6 +370,23 @@ cluster:
     - {level: fl-remote2-1, node: remote2, index: 1, devices: [fence-remote2]}
     - {level: fl-remote2-2, node: remote2, index: 2, devices: [fence-pdu-b1, fence-pdu-b2]}
     - {level: fl-remote2-3, node: remote2, index: 3, devices: [watchdog]}
+
+settings:
+  waivers:
+    - rule: GOAL-01
+      reason: All VM disks are on one array. A mirror would need a second array.
+      by: Service owner
+      failure: san-1
+    - rule: GOAL-01
+      object: backup-1
+      reason: This backup runs only on remote1. No other service depends on it.
+      by: Service owner
+      failure: host:remote1
+    - rule: GOAL-01
+      object: backup-2
+      reason: This backup runs only on remote2. No other service depends on it.
+      by: Service owner
+      failure: host:remote2
 scenarios:
   - scenario: A cluster node fails
     description: The node is fenced. Its guest nodes and their services restart on other nodes.

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../src/main/resources/schema/quorate-design-4.schema.json
 
-quorate: 1
+quorate: 4
 
 design:
   title: Two nodes and a quorum device
@@ -10,6 +10,8 @@ design:
 intentions:
   survive: 1
   failOver: 120
+goals:
+  - {survive: [crash, host, network, power, storage, rack]}
 
 topology:
   sites:
@@ -54,9 +56,10 @@ topology:
     - {name: ring0, purpose: cluster, subnet: 10.0.0.0/24}
     - {name: ring1, purpose: cluster, subnet: 10.0.1.0/24}
     - {name: management, purpose: management, subnet: 10.0.9.0/24}
+    - {name: service, purpose: service, subnet: 10.0.2.0/24, bonded: true}
   switches:
-    - {name: sw-1, place: hall-1, networks: [ring0], supplies: [{source: feed-a}, {source: feed-b}]}
-    - {name: sw-2, place: hall-1, networks: [ring1], supplies: [{source: feed-a}, {source: feed-b}]}
+    - {name: sw-1, place: hall-1, networks: [ring0, service], supplies: [{source: feed-a}, {source: feed-b}]}
+    - {name: sw-2, place: hall-1, networks: [ring1, service], supplies: [{source: feed-a}, {source: feed-b}]}
     - {name: sw-m1, place: hall-1, networks: [management], supplies: [{source: feed-a}, {source: feed-b}]}
     - {name: sw-m2, place: hall-1, networks: [management], supplies: [{source: feed-a}, {source: feed-b}]}
   storage:
@@ -77,6 +80,8 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.11}
         - {network: ring1, through: sw-2, address: 10.0.1.11}
+        - {network: service, through: sw-1, address: 10.0.2.11}
+        - {network: service, through: sw-2}
     - name: node2
       place: rack-b
       cores: 16
@@ -88,6 +93,8 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.12}
         - {network: ring1, through: sw-2, address: 10.0.1.12}
+        - {network: service, through: sw-1, address: 10.0.2.12}
+        - {network: service, through: sw-2}
 
 cluster:
   name: two-node
@@ -96,12 +103,15 @@ cluster:
     links: [{number: 0, network: ring0}, {number: 1, network: ring1}]
     totem: {crypto_cipher: aes256, crypto_hash: sha256}
   quorumDevices:
-    - {name: qnetd-1, place: office, net: {algorithm: ffsplit, host: 10.0.5.5}, options: {votes: 1}}
-  sbd: {options: {SBD_DELAY_START: "yes", SBD_WATCHDOG_DEV: /dev/watchdog, SBD_WATCHDOG_TIMEOUT: 35}}
+    - name: qnetd-1
+      place: office
+      net: {algorithm: ffsplit, host: 10.0.5.5}
+      options: {sync_timeout: 15000, timeout: 5000, votes: 1}
+  sbd: {options: {SBD_DELAY_START: "yes", SBD_WATCHDOG_DEV: /dev/watchdog, SBD_WATCHDOG_TIMEOUT: 20}}
   nodes:
     - {node: node1, nodeId: 1, machine: node1, addresses: [10.0.0.11, 10.0.1.11]}
     - {node: node2, nodeId: 2, machine: node2, addresses: [10.0.0.12, 10.0.1.12]}
-  properties: {stonith-enabled: "true", stonith-watchdog-timeout: 70s, stonith-timeout: 120s}
+  properties: {stonith-enabled: "true", stonith-watchdog-timeout: 40s, stonith-timeout: 90s}
   resourceDefaults: {resource-stickiness: 1}
   resources:
     - primitive: fence-node1
@@ -155,7 +165,7 @@ cluster:
         - {name: monitor, interval: 20s, timeout: 40s}
     - primitive: ip-db1
       agent: ocf:heartbeat:IPaddr2
-      parameters: {ip: 10.0.0.101, cidr_netmask: 24}
+      parameters: {ip: 10.0.2.101, cidr_netmask: 24}
       operations:
         - {name: start, timeout: 20s}
         - {name: stop, timeout: 20s}
@@ -175,6 +185,13 @@ cluster:
     - {level: fl-node2-1, node: node2, index: 1, devices: [fence-node2]}
     - {level: fl-node2-2, node: node2, index: 2, devices: [fence-pdu-b1, fence-pdu-b2]}
     - {level: fl-node2-3, node: node2, index: 3, devices: [watchdog]}
+
+settings:
+  waivers:
+    - rule: GOAL-01
+      reason: The data is on one array. A mirror would need a second array.
+      by: Service owner
+      failure: san-1
 scenarios:
   - scenario: A node fails
     description: The remaining node and the quorum device have two of three votes. The failed node is fenced before the database starts on the other node.

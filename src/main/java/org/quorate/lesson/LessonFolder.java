@@ -14,6 +14,7 @@ import org.quorate.designfile.yaml.Comments;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.platform.FileNames;
+import org.quorate.template.Edition;
 import org.quorate.template.Template;
 import org.quorate.template.Templates;
 
@@ -99,7 +100,7 @@ public record LessonFolder(String name, String place, Map<String, String> texts)
                     "start needs an existing template or a design. Use 'quorate new' to list the templates.");
         }
         try {
-            return template.get().create(start.set());
+            return template.get().create(start.set(), Edition.LESSON);
         } catch (IllegalArgumentException impossible) {
             throw text.unusable(text.place("start", "set"), String.valueOf(impossible.getMessage()));
         }

@@ -12,12 +12,14 @@ import org.quorate.fencing.SbdDefaults;
 import org.quorate.model.AgentName;
 import org.quorate.model.CibRule;
 import org.quorate.model.Cluster;
+import org.quorate.model.Components;
 import org.quorate.model.Corosync;
 import org.quorate.model.Design;
 import org.quorate.model.Diagram;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Elements;
+import org.quorate.model.FailureKind;
 import org.quorate.model.Foreign;
 import org.quorate.model.Group;
 import org.quorate.model.Info;
@@ -33,15 +35,21 @@ import org.quorate.model.Sbd;
 import org.quorate.model.Scenario;
 import org.quorate.model.Scenario.Expectation;
 import org.quorate.model.Score;
+import org.quorate.model.ServiceGoal;
 import org.quorate.model.Settings;
 import org.quorate.model.Topology;
 
 /// A design in the making: the cluster's side of it. What is put here is put in the order in which the CIB has it.
 final class Draft {
 
+    /// The kinds of failure that a cluster at one site can survive.
+    static final List<FailureKind> WITHIN_SITE = FailureKind.SINGLE.stream().filter(kind -> kind != FailureKind.SITE).toList();
+
     private final List<Element> elements = new ArrayList<>();
     private final Map<String, String> properties = new LinkedHashMap<>();
     private final List<Scenario> scenarios = new ArrayList<>();
+    private final List<ServiceGoal> goals = new ArrayList<>();
+    private final List<Settings.Waiver> risks = new ArrayList<>();
 
     Draft() {
         properties.put("stonith-enabled", "true");
@@ -66,6 +74,43 @@ final class Draft {
 
     void property(String name, String value) {
         properties.put(name, value);
+    }
+
+    /// Lets the nodes of a failed rack or site wait for their watchdogs at the same time.
+    void fenceConcurrently() {
+        property("concurrent-fencing", "true");
+    }
+
+    /// Makes the fence devices so far give up after one attempt, so that the next fencing level starts sooner.
+    void fenceWithoutRetries() {
+        elements.replaceAll(element -> element instanceof Primitive device && device.isFenceDevice() ? withoutRetries(device) : element);
+    }
+
+    /// A level with two PDUs uses `off` in place of `reboot`.
+    private static Primitive withoutRetries(Primitive device) {
+        List<NvSet> parameters = device.instanceAttributes();
+        for (String option : List.of("pcmk_reboot_retries", "pcmk_off_retries")) {
+            parameters = NvSet.with(parameters, option, Optional.of(Nv.of(option, "1").value()));
+        }
+        return Components.with(device, "instanceAttributes", parameters);
+    }
+
+    /// Adds the goal of all services that no other goal names.
+    void goal(List<FailureKind> kinds, Optional<Integer> within) {
+        goals.add(new ServiceGoal(List.of(), kinds, within));
+    }
+
+    /// Adds the goal of some services, unless there are none.
+    void goal(List<String> services, List<FailureKind> kinds, Optional<Integer> within) {
+        if (!services.isEmpty()) {
+            goals.add(new ServiceGoal(services, kinds, within));
+        }
+    }
+
+    /// @param service empty: all services
+    void acceptRisk(Optional<String> service, String failure, String reason) {
+        risks.add(new Settings.Waiver("GOAL-01", service.map(ElementId::of), reason, "Service owner", Optional.empty(),
+                Optional.of(failure)));
     }
 
     /// A test of the design, and a lesson for whoever plays it.
@@ -129,8 +174,21 @@ final class Draft {
                 new LocationConstraint.ByRules(List.of(rule)), Optional.of(discovery), Foreign.NONE));
     }
 
+    /// Moves a resource off nodes that cannot ping the gateway. A ban would stop it everywhere if the gateway itself failed.
+    void preferConnectedNodes(String resource) {
+        String name = resource + "-connected";
+        CibRule rule = new CibRule(Optional.empty(), Optional.of("1000"), Optional.empty(), Optional.empty(), Optional.empty(),
+                List.of(CibRule.NodeExpression.of("pingd", "gt", "0")));
+        add(new LocationConstraint(id(LocationConstraint.class, name), name, new LocationConstraint.Named(resource), Optional.empty(),
+                new LocationConstraint.ByRules(List.of(rule)), Optional.empty(), Foreign.NONE));
+    }
+
     void quorumDevice(String name, String address, ElementId place) {
-        add(new QuorumDevice(id(QuorumDevice.class, name), name, Optional.of(place), "net", Ordered.of("votes", "1"),
+        quorumDevice(name, address, place, Ordered.of("votes", "1"));
+    }
+
+    void quorumDevice(String name, String address, ElementId place, Map<String, String> options) {
+        add(new QuorumDevice(id(QuorumDevice.class, name), name, Optional.of(place), "net", options,
                 Ordered.of("algorithm", "ffsplit", "host", address), Map.of()));
     }
 
@@ -144,6 +202,7 @@ final class Draft {
                 Map.of());
         Cluster configuration = new Cluster(cluster, corosync, Optional.of(sbd), set(properties),
                 set(Ordered.of("resource-stickiness", "1")), List.of(), Optional.empty(), Map.of(), List.of());
-        return new Design(info, new Topology(Elements.of(elements), configuration, intentions), Diagram.EMPTY, Settings.DEFAULT, List.of()).withScenarios(scenarios);
+        return new Design(info, new Topology(Elements.of(elements), configuration, intentions), Diagram.EMPTY,
+                Settings.DEFAULT.withWaivers(risks), List.of()).withScenarios(scenarios).withGoals(goals);
     }
 }

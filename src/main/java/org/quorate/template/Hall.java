@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.fencing.DeviceLogin;
 import org.quorate.fencing.FenceDevices;
 import org.quorate.model.ClusterNode;
@@ -27,11 +28,27 @@ import org.quorate.model.Switch;
 final class Hall {
 
     /// what all halls of a design share
-    record Networks(ElementId ring0, ElementId ring1, ElementId management) {
+    record Networks(ElementId ring0, ElementId ring1, ElementId management, Optional<ElementId> service) {
 
         static Networks in(Draft draft) {
             return new Networks(add(draft, "ring0", Network.Purpose.CLUSTER, "10.0.0.0/24"), add(draft, "ring1", Network.Purpose.CLUSTER, "10.0.1.0/24"),
-                    add(draft, "management", Network.Purpose.MANAGEMENT, "10.0.9.0/24"));
+                    add(draft, "management", Network.Purpose.MANAGEMENT, "10.0.9.0/24"), Optional.empty());
+        }
+
+        /// Also creates a network for clients and remote connections. Each host has a bond to both cluster switches for it.
+        static Networks withService(Draft draft) {
+            Networks basic = in(draft);
+            Network service = new Network(ElementId.of("service"), "service", Network.Purpose.SERVICE, Optional.of("10.0.2.0/24"), true);
+            return new Networks(basic.ring0, basic.ring1, basic.management, Optional.of(draft.add(service)));
+        }
+
+        /// Returns an address on the service network, or else on the first ring.
+        String serviceAddress(int number) {
+            return (service.isPresent() ? "10.0.2." : "10.0.0.") + number;
+        }
+
+        private List<ElementId> sharingSwitchWith(ElementId network) {
+            return Stream.concat(Stream.of(network), service.filter(_ -> rings().contains(network)).stream()).toList();
         }
 
         private static ElementId add(Draft draft, String name, Network.Purpose purpose, String subnet) {
@@ -83,7 +100,8 @@ final class Hall {
     }
 
     private ElementId networkSwitch(String name, ElementId network) {
-        return draft.add(new Switch(ElementId.of(name + suffix), name + suffix, Optional.of(site), List.of(network), List.of(supply(feedA, 0), supply(feedB, 0))));
+        return draft.add(new Switch(ElementId.of(name + suffix), name + suffix, Optional.of(site), networks.sharingSwitchWith(network),
+                List.of(supply(feedA, 0), supply(feedB, 0))));
     }
 
     private static PowerSupply supply(ElementId source, int outlet) {
@@ -114,9 +132,9 @@ final class Hall {
                 List.of("10.0.0." + (10 + number), "10.0.1." + (10 + number)), Optional.empty(), List.of(), List.of(), Foreign.NONE));
     }
 
-    /// A host to be a remote node, reached over the first ring.
+    /// A host to be a remote node, reached over the service network, or else the first ring.
     ElementId remoteHost(String name, String rack, int number) {
-        return host(name, rack, 60 + number, 1, Optional.empty());
+        return host(name, rack, 60 + number, networks.service().isPresent() ? 0 : 1, Optional.empty());
     }
 
     private ElementId host(String name, String rack, int address, int rings, Optional<String> hypervisor) {
@@ -125,10 +143,16 @@ final class Hall {
         outlets.get(rack).put(name, outlet);
         rackOf.put(name, rack);
         List<Port> ports = new ArrayList<>();
-        ports.add(new Port(networks.ring0(), Optional.of(switch0), Optional.of("10.0.0." + address)));
+        if (rings > 0) {
+            ports.add(new Port(networks.ring0(), Optional.of(switch0), Optional.of("10.0.0." + address)));
+        }
         if (rings > 1) {
             ports.add(new Port(networks.ring1(), Optional.of(switch1), Optional.of("10.0.1." + address)));
         }
+        networks.service().ifPresent(service -> {
+            ports.add(new Port(service, Optional.of(switch0), Optional.of(networks.serviceAddress(address))));
+            ports.add(new Port(service, Optional.of(switch1), Optional.empty()));
+        });
         ManagementController controller = new ManagementController(Optional.of("10.0.9." + address),
                 Optional.of(new Port(networks.management(), Optional.of(controllers), Optional.empty())), Optional.empty());
         return draft.add(new Host(ElementId.of(name), name, Optional.of(ElementId.of(rack)),
@@ -136,12 +160,12 @@ final class Hall {
                 Optional.of("/dev/watchdog"), Optional.of(16), Optional.of(64 * 1024), hypervisor));
     }
 
-    ElementId storage(String name, String... luns) {
-        List<SharedStorage.Lun> volumes = new ArrayList<>();
-        for (String lun : luns) {
-            volumes.add(new SharedStorage.Lun(lun, Optional.of("/dev/disk/by-id/" + lun), Optional.of(2048), List.of()));
-        }
-        return draft.add(new SharedStorage(ElementId.of(name), name, Optional.of(site), Optional.of("iSCSI"), volumes,
+    static SharedStorage.Lun lun(String name) {
+        return new SharedStorage.Lun(name, Optional.of("/dev/disk/by-id/" + name), Optional.of(2048), List.of());
+    }
+
+    ElementId storage(String name, SharedStorage.Lun... luns) {
+        return draft.add(new SharedStorage(ElementId.of(name), name, Optional.of(site), Optional.of("iSCSI"), List.of(luns),
                 List.of(supply(feedA, 0), supply(feedB, 0)), List.of()));
     }
 

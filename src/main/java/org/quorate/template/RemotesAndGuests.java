@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
+import org.quorate.model.FailureKind;
 import org.quorate.model.Info;
 import org.quorate.model.Intentions;
 import org.quorate.model.Sbd;
@@ -13,6 +15,7 @@ import org.quorate.model.Sbd;
 /// Cluster nodes in racks of their own, remote nodes beside them, guest nodes with a service in each.
 final class RemotesAndGuests implements Template {
 
+    private static final Optional<Integer> DOWNTIME = Optional.of(180);
     private static final List<String> AGENTS = List.of("ocf:heartbeat:apache", "ocf:heartbeat:apache", "ocf:heartbeat:pgsql", "ocf:heartbeat:postfix");
     private static final List<String> NAMES = List.of("web", "web", "db", "mail");
 
@@ -33,13 +36,14 @@ final class RemotesAndGuests implements Template {
     }
 
     @Override
-    public Design build(Counts counts) {
+    public Design build(Counts counts, Edition edition) {
         int nodes = counts.get("nodes");
         if (nodes % 2 == 0) {
             throw new IllegalArgumentException("nodes is %d; expected an odd number. This template has no quorum device to break a tie.".formatted(nodes));
         }
         Draft draft = new Draft();
-        Hall.Networks networks = Hall.Networks.in(draft);
+        boolean isCurrent = edition == Edition.CURRENT;
+        Hall.Networks networks = isCurrent ? Hall.Networks.withService(draft) : Hall.Networks.in(draft);
         Hall hall = new Hall(draft, networks, "hall-1", "");
         List<String> racks = List.of("rack-a", "rack-b", "rack-c");
         for (int i = 0; i < racks.size(); i++) {
@@ -53,17 +57,20 @@ final class RemotesAndGuests implements Template {
             hall.remoteHost("remote" + i, racks.get((i - 1) % 3), i);
             remotes.add("remote" + i);
         }
-        ElementId storage = hall.storage("san-1", "lun-guests");
+        ElementId storage = hall.storage("san-1", Hall.lun("lun-guests"));
         Guests guests = new Guests(draft, storage);
         for (int i = 1; i <= counts.get("guests"); i++) {
             guests.machine("guest" + i);
         }
         hall.fenceDevices();
+        if (isCurrent) {
+            draft.fenceWithoutRetries();
+        }
         Sbd sbd = draft.watchdogs(hall.hosts(), 5);
         for (int i = 0; i < remotes.size(); i++) {
-            guests.connection(remotes.get(i), "10.0.0." + (61 + i));
+            guests.connection(remotes.get(i), networks.serviceAddress(61 + i));
         }
-        addServices(draft, guests, counts.get("guests"), remotes);
+        addServices(draft, networks, guests, counts.get("guests"), remotes);
         hall.levels();
         guests.keepOnClusterNodes();
         for (int i = 1; i <= counts.get("guests"); i++) {
@@ -73,9 +80,28 @@ final class RemotesAndGuests implements Template {
             draft.confine("backup-" + i, "remote" + i);
         }
         scenarios(draft, remotes);
+        if (isCurrent) {
+            draft.fenceConcurrently();
+            goals(draft, counts.get("guests"), remotes.size());
+        }
         return draft.design("three-node", new Info("Three nodes with remote and guest nodes", "", "1",
                 "Services run on guest nodes, and backups on remote nodes. The cluster nodes run the VMs of the guest nodes.", Optional.empty(), Optional.empty()),
-                new Intentions(Optional.of(nodes / 2), Optional.of(180), true, false), sbd, networks.rings());
+                new Intentions(Optional.of(nodes / 2), isCurrent ? Optional.empty() : DOWNTIME, true, false), sbd, networks.rings());
+    }
+
+    /// Databases have no time limit, because their own recovery time is unknown.
+    private static void goals(Draft draft, int guests, int remotes) {
+        List<String> databases = IntStream.rangeClosed(1, guests).mapToObj(RemotesAndGuests::service)
+                .filter(name -> name.startsWith("db-")).toList();
+        List<String> backups = IntStream.rangeClosed(1, remotes).mapToObj(i -> "backup-" + i).toList();
+        draft.goal(Draft.WITHIN_SITE, DOWNTIME);
+        draft.goal(databases, Draft.WITHIN_SITE, Optional.empty());
+        draft.goal(backups, List.of(FailureKind.CRASH, FailureKind.HOST, FailureKind.NETWORK), DOWNTIME);
+        draft.acceptRisk(Optional.empty(), "san-1", "All VM disks are on one array. A mirror would need a second array.");
+        for (int i = 1; i <= remotes; i++) {
+            draft.acceptRisk(Optional.of("backup-" + i), "host:remote" + i,
+                    "This backup runs only on remote%d. No other service depends on it.".formatted(i));
+        }
     }
 
     private static void scenarios(Draft draft, List<String> remotes) {
@@ -101,9 +127,9 @@ final class RemotesAndGuests implements Template {
         }
     }
 
-    private static void addServices(Draft draft, Guests guests, int count, List<String> remotes) {
+    private static void addServices(Draft draft, Hall.Networks networks, Guests guests, int count, List<String> remotes) {
         for (int i = 1; i <= count; i++) {
-            guests.resource("guest" + i, "10.0.0." + (100 + i));
+            guests.resource("guest" + i, networks.serviceAddress(100 + i));
         }
         for (int i = 1; i <= count; i++) {
             draft.service(service(i), AGENTS.get((i - 1) % AGENTS.size()), Map.of());

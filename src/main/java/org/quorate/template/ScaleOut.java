@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
+import org.quorate.model.FailureKind;
 import org.quorate.model.Info;
 import org.quorate.model.Intentions;
 import org.quorate.model.Sbd;
@@ -15,6 +16,8 @@ import org.quorate.model.Site;
 /// Many guest nodes on a full-size cluster: by default the deployment that Pacemaker's documentation names, 16 cluster
 /// nodes, 64 guest nodes, 64 services.
 final class ScaleOut implements Template {
+
+    private static final Optional<Integer> DOWNTIME = Optional.of(300);
 
     @Override
     public String name() {
@@ -33,7 +36,7 @@ final class ScaleOut implements Template {
     }
 
     @Override
-    public Design build(Counts counts) {
+    public Design build(Counts counts, Edition edition) {
         int nodes = counts.get("nodes");
         int racks = counts.get("racks");
         if (nodes % 2 != 0) {
@@ -48,7 +51,7 @@ final class ScaleOut implements Template {
         for (int i = 0; i < nodes; i++) {
             hall.clusterNode("node%02d".formatted(i + 1), rack(i * racks / nodes), i + 1);
         }
-        ElementId storage = hall.storage("san-1", "lun-guests");
+        ElementId storage = hall.storage("san-1", Hall.lun("lun-guests"));
         Guests guests = new Guests(draft, storage);
         int count = counts.get("guests");
         for (int i = 1; i <= count; i++) {
@@ -62,19 +65,32 @@ final class ScaleOut implements Template {
         addServices(draft, guests, count);
         hall.levels();
         addConstraints(draft, guests, count);
-        scenarios(draft, nodes, racks, count);
+        boolean isCurrent = edition == Edition.CURRENT;
+        if (isCurrent) {
+            draft.fenceConcurrently();
+            goals(draft, count);
+        }
+        scenarios(draft, nodes, racks, count, isCurrent);
         return draft.design("scale-out", new Info("16 cluster nodes, 64 guest nodes, 64 services", "", "1", """
                 The deployment size that Pacemaker's documentation describes as tested. Web servers run on any free guest node. \
                 Each database runs on the guest node that has its data.""", Optional.empty(), Optional.empty()),
-                new Intentions(Optional.of(nodes / racks), Optional.of(300), true, false), sbd, networks.rings());
+                new Intentions(Optional.of(nodes / racks), isCurrent ? Optional.empty() : DOWNTIME, true, false), sbd, networks.rings());
     }
 
-    private static void scenarios(Draft draft, int nodes, int racks, int guests) {
+    /// Databases have no time limit, because their own recovery time is unknown.
+    private static void goals(Draft draft, int guests) {
+        List<FailureKind> kinds = List.of(FailureKind.HOST, FailureKind.RACK);
+        draft.goal(kinds, DOWNTIME);
+        draft.goal(IntStream.rangeClosed(guests / 2 + 1, guests).mapToObj(i -> service(i, guests)).toList(), kinds, Optional.empty());
+    }
+
+    private static void scenarios(Draft draft, int nodes, int racks, int guests, boolean isConcurrent) {
         List<String> running = List.of("vm-" + guest(1), service(guests, guests));
         List<String> none = List.of();
         List<String> first = IntStream.range(0, nodes).filter(i -> i * racks / nodes == 0).mapToObj(i -> "node%02d".formatted(i + 1)).toList();
         draft.scenario("A host fails", "The host's guest nodes and their services restart on other hosts.", Draft.expect(true, running, none, List.of("node01")), List.of(List.of("host:node01")));
-        draft.scenario("A rack loses its power", "Hosts, BMCs and PDUs lose power together. Only watchdog fencing still works, one node at a time.",
+        draft.scenario("A rack loses its power", "Hosts, BMCs and PDUs lose power together. Only watchdog fencing still works, "
+                + (isConcurrent ? "for all nodes at once." : "one node at a time."),
                 Draft.expect(true, running, none, first), List.of(List.of("pdu-a1", "pdu-a2")));
         draft.scenario("A power feed fails", "Every host keeps running on its second power feed, but has no power redundancy left.", Draft.expect(true, running, none, none),
                 List.of(List.of("feed-a")));

@@ -18,9 +18,13 @@ public interface Template {
     /// @param values parameter name to value; what is missing has its default
     /// @throws IllegalArgumentException if a name is unknown or a value out of range; the message says what is possible
     default Design create(Map<String, Integer> values) {
-        return build(Counts.of(parameters(), values));
+        return create(values, Edition.CURRENT);
+    }
+
+    default Design create(Map<String, Integer> values, Edition edition) {
+        return build(Counts.of(parameters(), values), edition);
     }
 
     /// @param counts a valid value for each parameter
-    Design build(Counts counts);
+    Design build(Counts counts, Edition edition);
 }

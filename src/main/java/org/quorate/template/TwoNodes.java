@@ -29,23 +29,31 @@ final class TwoNodes implements Template {
     }
 
     @Override
-    public Design build(Counts counts) {
+    public Design build(Counts counts, Edition edition) {
         Draft draft = new Draft();
-        Hall.Networks networks = Hall.Networks.in(draft);
+        boolean isCurrent = edition == Edition.CURRENT;
+        Hall.Networks networks = isCurrent ? Hall.Networks.withService(draft) : Hall.Networks.in(draft);
         Hall hall = new Hall(draft, networks, "hall-1", "");
         hall.rack("rack-a", 1);
         hall.rack("rack-b", 2);
         hall.clusterNode("node1", "rack-a", 1);
         hall.clusterNode("node2", "rack-b", 2);
-        hall.storage("san-1", "lun-data");
+        hall.storage("san-1", Hall.lun("lun-data"));
         ElementId office = draft.add(new Site(ElementId.of("office"), "office"));
-        draft.quorumDevice("qnetd-1", "10.0.5.5", office);
+        if (isCurrent) {
+            // The watchdog timeout must exceed sync_timeout. With half the defaults, watchdog fencing fits the failover time.
+            draft.quorumDevice("qnetd-1", "10.0.5.5", office, Ordered.of("sync_timeout", "15000", "timeout", "5000", "votes", "1"));
+            draft.goal(Draft.WITHIN_SITE, Optional.empty());
+            draft.acceptRisk(Optional.empty(), "san-1", "The data is on one array. A mirror would need a second array.");
+        } else {
+            draft.quorumDevice("qnetd-1", "10.0.5.5", office);
+        }
         hall.fenceDevices();
-        Sbd sbd = draft.watchdogs(hall.hosts(), 35);
+        Sbd sbd = draft.watchdogs(hall.hosts(), isCurrent ? 20 : 35);
         for (int i = 1; i <= counts.get("services"); i++) {
             draft.service("fs-db" + i, "ocf:heartbeat:Filesystem", Ordered.of("device", "/dev/disk/by-id/lun-data-part" + i,
                     "directory", "/srv/db" + i, "fstype", "xfs"));
-            draft.service("ip-db" + i, "ocf:heartbeat:IPaddr2", Ordered.of("ip", "10.0.0." + (100 + i), "cidr_netmask", "24"));
+            draft.service("ip-db" + i, "ocf:heartbeat:IPaddr2", Ordered.of("ip", networks.serviceAddress(100 + i), "cidr_netmask", "24"));
             draft.service("db" + i, "ocf:heartbeat:pgsql", Ordered.of("pgdata", "/srv/db" + i + "/data", "pgport", Integer.toString(5431 + i)));
             draft.group("shop" + i, "fs-db" + i, "ip-db" + i, "db" + i);
         }

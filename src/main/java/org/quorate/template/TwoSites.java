@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import org.quorate.model.Clone;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
+import org.quorate.model.FailureKind;
 import org.quorate.model.Foreign;
 import org.quorate.model.Info;
 import org.quorate.model.Intentions;
@@ -18,6 +19,8 @@ import org.quorate.model.SiteLink;
 /// A cluster stretched over two near sites, with the quorum device at a third.
 final class TwoSites implements Template {
 
+    private static final Optional<Integer> DOWNTIME = Optional.of(180);
+
     @Override
     public String name() {
         return "stretched-two-site";
@@ -25,7 +28,7 @@ final class TwoSites implements Template {
 
     @Override
     public String summary() {
-        return "Two cluster nodes at each of two sites, and a quorum device at a third site";
+        return "Two cluster nodes at each of two sites, mirrored storage, and a quorum device at a third site";
     }
 
     @Override
@@ -34,9 +37,10 @@ final class TwoSites implements Template {
     }
 
     @Override
-    public Design build(Counts counts) {
+    public Design build(Counts counts, Edition edition) {
         Draft draft = new Draft();
-        Hall.Networks networks = Hall.Networks.in(draft);
+        boolean isCurrent = edition == Edition.CURRENT;
+        Hall.Networks networks = isCurrent ? Hall.Networks.withService(draft) : Hall.Networks.in(draft);
         Hall north = new Hall(draft, networks, "north", "-n");
         Hall south = new Hall(draft, networks, "south", "-s");
         Site third = new Site(ElementId.of("east"), "east");
@@ -56,7 +60,13 @@ final class TwoSites implements Template {
                 halls.get(hall).clusterNode("node" + number, rack, number);
             }
         }
-        return finished(draft, networks, halls, third.id(), counts);
+        if (isCurrent) {
+            north.storage("san-n", Hall.lun("lun-web").withMirrors(List.of(ElementId.of("san-s"))));
+            south.storage("san-s");
+            draft.fenceConcurrently();
+            draft.goal(FailureKind.SINGLE, DOWNTIME);
+        }
+        return finished(draft, networks, halls, third.id(), counts, isCurrent);
     }
 
     private static void link(Draft draft, ElementId from, ElementId to, double roundTrip) {
@@ -86,24 +96,33 @@ final class TwoSites implements Template {
                 List.of(List.of("host:" + south.getFirst()), List.of("return:host:" + south.getFirst())));
     }
 
-    private static Design finished(Draft draft, Hall.Networks networks, List<Hall> halls, ElementId third, Counts counts) {
+    private static Design finished(Draft draft, Hall.Networks networks, List<Hall> halls, ElementId third, Counts counts, boolean isCurrent) {
         draft.quorumDevice("qnetd-1", "10.0.5.5", third);
         halls.forEach(Hall::fenceDevices);
         List<String> hosts = new ArrayList<>();
         halls.forEach(hall -> hosts.addAll(hall.hosts()));
         Sbd sbd = draft.watchdogs(hosts, 35);
         for (int i = 1; i <= counts.get("services"); i++) {
-            draft.service("ip-web" + i, "ocf:heartbeat:IPaddr2", Ordered.of("ip", "10.0.0." + (100 + i), "cidr_netmask", "24"));
+            List<String> members = new ArrayList<>(List.of("ip-web" + i, "web" + i));
+            if (isCurrent) {
+                draft.service("fs-web" + i, "ocf:heartbeat:Filesystem",
+                        Ordered.of("device", "/dev/disk/by-id/lun-web-part" + i, "directory", "/srv/web" + i, "fstype", "xfs"));
+                members.addFirst("fs-web" + i);
+            }
+            draft.service("ip-web" + i, "ocf:heartbeat:IPaddr2", Ordered.of("ip", networks.serviceAddress(100 + i), "cidr_netmask", "24"));
             draft.service("web" + i, "ocf:heartbeat:apache", Ordered.of("configfile", "/etc/apache2/web" + i + ".conf"));
-            draft.group("site" + i, "ip-web" + i, "web" + i);
+            draft.group("site" + i, members.toArray(String[]::new));
         }
-        draft.service("ping", "ocf:pacemaker:ping", Ordered.of("host_list", "10.0.0.1", "dampen", "5s"));
+        draft.service("ping", "ocf:pacemaker:ping", Ordered.of("host_list", networks.serviceAddress(1), "dampen", "5s"));
         draft.add(new Clone(Draft.id(Clone.class, "ping-clone"), "ping-clone", Optional.empty(), "ping", List.of(),
                 Draft.set(Ordered.of("interleave", "true")), false, Foreign.NONE));
         halls.forEach(Hall::levels);
+        if (isCurrent) {
+            IntStream.rangeClosed(1, counts.get("services")).forEach(i -> draft.preferConnectedNodes("site" + i));
+        }
         scenarios(draft, counts.get("nodes"));
         return draft.design("stretched", new Info("A cluster across two sites", "", "1",
                 "The cluster survives the failure of either site. The quorum device at the third site gives its vote to the surviving site.", Optional.empty(), Optional.empty()),
-                new Intentions(Optional.of(1), Optional.of(180), false, true), sbd, networks.rings());
+                new Intentions(Optional.of(1), isCurrent ? Optional.empty() : DOWNTIME, false, true), sbd, networks.rings());
     }
 }

@@ -28,6 +28,7 @@ import org.quorate.model.Value;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
+import org.quorate.template.Edition;
 import org.quorate.template.Templates;
 
 /// What a change means, and which of its parts is the reason.
@@ -68,7 +69,8 @@ class ComparisonTest {
 
     @Test
     void amongManyDifferencesNoReasonIsGuessed() {
-        Design before = Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of("nodes", 8, "guests", 30));
+        Design before = Templates.named("scale-out-16-64-64").orElseThrow()
+                .create(Map.of("nodes", 8, "guests", 30), Edition.LESSON);
         Rack rack = before.topology().all(Rack.class).findFirst().orElseThrow();
         List<Primitive> described = before.topology().all(Primitive.class)
                 .map(each -> each.withMetaAttributes(NvSet.with(each.metaAttributes(), "owner", Optional.of(Value.of("storage")))))

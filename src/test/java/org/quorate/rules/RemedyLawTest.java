@@ -27,6 +27,7 @@ import org.quorate.model.FencingLevel;
 import org.quorate.model.Primitive;
 import org.quorate.model.Score;
 import org.quorate.simulate.schedule.CrmSimulate;
+import org.quorate.template.Edition;
 import org.quorate.template.Templates;
 
 /// Whatever a remedy is applied to, it never makes it worse.
@@ -95,7 +96,7 @@ class RemedyLawTest {
 
     @Test
     void aNewLevelGetsANameOfItsOwn() {
-        Design sample = FixedDesigns.named("stretched-pair-4");
+        Design sample = Templates.named("stretched-two-site").orElseThrow().create(Map.of("nodes", 1, "services", 4), Edition.LESSON);
         Design moved = Remedy.change("", sample.topology().named(FencingLevel.class, "fl-node2-3").orElseThrow().id(), FencingLevel.class,
                 level -> level.withIndex("10")).apply(sample);
         assertThat(RemedyLaw.broken(moved, CrmSimulate.find(60))).isEmpty();
@@ -103,14 +104,15 @@ class RemedyLawTest {
 
     @Test
     void aControllerGetsNoAddressOutsideItsNetwork() {
-        Design sample = FixedDesigns.named("stretched-pair-1");
+        Design sample = Templates.named("stretched-two-site").orElseThrow().create(Map.of("nodes", 1, "services", 1), Edition.LESSON);
         Primitive device = sample.topology().named(Primitive.class, "fence-node2").orElseThrow();
         assertThat(RemedyLaw.broken(ResourceRemedy.setParameter(device, "ip", "192.0.2.99").apply(sample), Optional.empty())).isEmpty();
     }
 
     @Test
     void guestsThatAreKeptApartOutliveTheirRack() {
-        Design sample = Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of("nodes", 4, "racks", 2, "guests", 5));
+        Design sample = Templates.named("scale-out-16-64-64").orElseThrow()
+                .create(Map.of("nodes", 4, "racks", 2, "guests", 5), Edition.LESSON);
         Design apart = ResourceRemedy.colocate("", "db05", "db03", Score.MINUS_INFINITY).apply(sample);
 
         assertThat(RemedyLaw.broken(apart, CrmSimulate.find(60))).isEmpty();

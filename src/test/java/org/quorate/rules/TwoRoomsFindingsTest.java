@@ -30,6 +30,7 @@ import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.impact.ServiceResult;
+import org.quorate.template.Edition;
 import org.quorate.template.Templates;
 
 /// Checks findings, fixes and predictions with the designs that a new user drew for two server rooms.
@@ -133,7 +134,8 @@ class TwoRoomsFindingsTest {
 
     @Test
     void aRackFailureThatMissesTheFailoverGoalNeedsAttention() {
-        Design sample = Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of("guests", 16));
+        Design sample = Templates.named("scale-out-16-64-64").orElseThrow()
+                .create(Map.of("guests", 16), Edition.LESSON);
         assertThat(impact(sample, "rack-b")).matches(ServiceImpact::isRecovered).matches(ServiceImpact::missesGoal)
                 .matches(ServiceImpact::needsAttention);
     }

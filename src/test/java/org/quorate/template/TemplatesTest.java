@@ -8,8 +8,11 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.FixedDesigns;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.designfile.DesignText;
+import org.quorate.designfile.yaml.Comments;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
@@ -69,5 +72,12 @@ class TemplatesTest {
         assertThatThrownBy(() -> template.create(Map.of("nodes", 99))).hasMessage("nodes is 99; expected a number from 4 to 32.");
         assertThatThrownBy(() -> template.create(Map.of("nodes", 5))).hasMessageContaining("even number");
         assertThatThrownBy(() -> template.create(Map.of("hosts", 5))).hasMessage("The template has no parameter 'hosts'. Use one of: nodes, racks, guests.");
+    }
+
+    @ParameterizedTest
+    @MethodSource("templates")
+    void theLessonEditionIsTheReleasedDesign(Template template) {
+        assertThat(DesignText.print(template.create(Map.of(), Edition.LESSON), Comments.NONE))
+                .isEqualTo(DesignText.print(FixedDesigns.named(template.name()), Comments.NONE));
     }
 }
