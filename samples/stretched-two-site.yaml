@@ -344,10 +344,10 @@ cluster:
   constraints:
     - location: site1-connected
       resource: site1
-      rules: [{score: -1000, expressions: [{attribute: pingd, operation: lt, value: 1}]}]
+      rules: [{score: 1000, expressions: [{attribute: pingd, operation: gt, value: 0}]}]
     - location: site2-connected
       resource: site2
-      rules: [{score: -1000, expressions: [{attribute: pingd, operation: lt, value: 1}]}]
+      rules: [{score: 1000, expressions: [{attribute: pingd, operation: gt, value: 0}]}]
   fencingLevels:
     - {level: fl-node1-1, node: node1, index: 1, devices: [fence-node1]}
     - {level: fl-node1-2, node: node1, index: 2, devices: [fence-pdu-n11, fence-pdu-n12]}
