@@ -46,7 +46,7 @@ use_package() {
 
 # Opens a design as the desktop does, by its type.
 open_window() {
-    inside sh -ec 'sed "s/^quorate: 1/quorate: 3/" /usr/lib/quorate/samples/two-node-qdevice.yaml > /tmp/shop.yaml
+    inside sh -ec 'cp /usr/lib/quorate/samples/two-node-qdevice.yaml /tmp/shop.yaml
         gio info -a standard::content-type /tmp/shop.yaml | grep application/x-quorate
         echo "hosts: all" > /tmp/other.yaml
         gio info -a standard::content-type /tmp/other.yaml | grep "content-type: .*yaml"

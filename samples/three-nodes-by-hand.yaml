@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../src/main/resources/schema/quorate-design-4.schema.json
 
-quorate: 2
+quorate: 4
 
 design:
   title: Three nodes in short forms
@@ -8,6 +8,8 @@ design:
 
 intentions:
   survive: 1
+goals:
+  - {survive: [crash, host, power, rack], within: 300}
 
 topology:
   sites:

@@ -12,6 +12,7 @@
       <match type="string" offset="0:512" value="quorate: 1"/>
       <match type="string" offset="0:512" value="quorate: 2"/>
       <match type="string" offset="0:512" value="quorate: 3"/>
+      <match type="string" offset="0:512" value="quorate: 4"/>
     </magic>
   </mime-type>
 </mime-info>

@@ -8,6 +8,11 @@ parameters:
 values:
   letters: [a, b, c]
   node-attributes: ""
+  # With fewer zones than sites, or four nodes in three zones, one zone has too many votes.
+  failure-kinds:
+    - crash
+    - host
+    - {unless: $(adding), do: {if: $(zones.count) = $(sites.count), do: {unless: $(members.count) = 4, do: site}}}
 
 newCluster:
   topology:

@@ -21,6 +21,7 @@ values:
   floating: $(subnet)
   address-parts: [ip]
   priority-delay: 30s
+  failure-kinds: [crash, host]
   # Derived values
   machines: [{do: $(members)}, {for: node in $(remotes), name: $(node), site: $(#node)}]
   pair: {if: $(members.count) = 2, do: true}

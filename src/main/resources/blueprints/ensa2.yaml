@@ -38,6 +38,7 @@ newCluster:
       expect: {runs: {ascs: $(nodes.2), ers: $(nodes.1)}}
 
 design:
+  goals: [{survive: $(failure-kinds)}]
   cluster:
     resourceDefaults: {resource-stickiness: 1, migration-threshold: 3, failure-timeout: 86400}
     resources:

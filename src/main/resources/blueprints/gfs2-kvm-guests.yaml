@@ -36,6 +36,7 @@ newCluster:
     properties: {migration-limit: 2}
 
 design:
+  goals: [{survive: $(failure-kinds)}]
   topology:
     virtualMachines:
       - {for: guest in $(guests), name: $(guest), storage: {unless: $(adding), do: [san]}, disks: [$(directory)/$(guest).qcow2]}

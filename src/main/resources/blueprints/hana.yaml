@@ -25,6 +25,7 @@ outside:
   - Disable the start of HANA at boot.
 
 design:
+  goals: [{survive: $(failure-kinds)}]
   cluster:
     resources:
       - {clone: topology-clone, of: topology, meta: {clone-max: $(hana-nodes.count), clone-node-max: 1, interleave: "true"}}

@@ -44,6 +44,7 @@ newCluster:
         rules: [{score: 0, expressions: [{attribute: "#kind", operation: eq, value: cluster}]}]
 
 design:
+  goals: [{survive: $(failure-kinds)}]
   cluster:
     resources:
       - for: target in $(targets)

@@ -29,6 +29,7 @@ outside:
   - Disable the systemd units of DRBD and the NFS server.
 
 design:
+  goals: [{survive: $(failure-kinds)}]
   cluster:
     resourceDefaults: {resource-stickiness: 100}
     resources:

@@ -29,6 +29,7 @@ newCluster:
     properties: {concurrent-fencing: "true"}
 
 design:
+  goals: [{survive: $(failure-kinds)}]
   cluster:
     nodes: [{for: node in $(computes), entry: $(node), attributes: {compute-instanceha-role: "true"}}]
     properties: {cluster-recheck-interval: 60s}

@@ -38,6 +38,7 @@ outside:
   - Stop PostgreSQL cleanly, and disable its systemd unit.
 
 design:
+  goals: [{survive: $(failure-kinds)}]
   cluster:
     resourceDefaults: {resource-stickiness: 10, migration-threshold: 5}
     resources:

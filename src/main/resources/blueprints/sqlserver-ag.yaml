@@ -26,6 +26,7 @@ outside:
   - Install mssql-server-ha, and store the agent's login in /var/opt/mssql/secrets/passwd.
 
 design:
+  goals: [{survive: $(failure-kinds)}]
   cluster:
     properties: {start-failure-is-fatal: "true", cluster-recheck-interval: 2min}
     resources:

@@ -55,7 +55,8 @@ final class WorkloadMerge {
         requireAddable(expanded, blueprint);
         Design workload = renamed(expanded);
         workload.topology().all(Primitive.class).forEach(this::reportDuplicate);
-        List<Resource> top = Facts.of(workload.topology()).resources().topLevel().toList();
+        Facts own = Facts.of(workload.topology());
+        List<Resource> top = own.resources().topLevel().toList();
         for (Element element : workload.topology().elements()) {
             switch (element) {
                 case RemoteNodeEntry entry -> addAttributes(entry);
@@ -72,10 +73,11 @@ final class WorkloadMerge {
         result = Changes.cluster(result, cluster -> cluster
                 .withProperties(overlaid(cluster.properties(), workload.topology().cluster().properties(), "cluster property")));
         Stream<Scenario> scenarios = workload.scenarios().stream().map(each -> Components.with(each, "name", tag + ": " + each.name()));
-        // A waiver without an object would also hide findings of the existing design.
-        Stream<Settings.Waiver> waivers = workload.settings().waivers().stream().filter(each -> each.object().isPresent())
+        WorkloadGoals goals = new WorkloadGoals(workload, own);
+        Stream<Settings.Waiver> waivers = goals.waivers()
                 .map(each -> Components.with(each, "object", each.object().map(id -> ids.getOrDefault(id, id))));
         return new Addition(result.withScenarios(joined(result.scenarios(), scenarios))
+                .withGoals(joined(result.goals(), goals.goals(result.goals(), tag).stream()))
                 .withSettings(result.settings().withWaivers(joined(result.settings().waivers(), waivers)))
                 .withInfo(result.info().withOutside(joined(result.info().outside(), workload.info().outside().stream()))),
                 List.copyOf(changes));

@@ -12,7 +12,6 @@ import org.quorate.fencing.SbdDefaults;
 import org.quorate.model.AgentName;
 import org.quorate.model.CibRule;
 import org.quorate.model.Cluster;
-import org.quorate.model.Components;
 import org.quorate.model.Corosync;
 import org.quorate.model.Design;
 import org.quorate.model.Diagram;
@@ -92,7 +91,7 @@ final class Draft {
         for (String option : List.of("pcmk_reboot_retries", "pcmk_off_retries")) {
             parameters = NvSet.with(parameters, option, Optional.of(Nv.of(option, "1").value()));
         }
-        return Components.with(device, "instanceAttributes", parameters);
+        return device.withInstanceAttributes(parameters);
     }
 
     /// Adds the goal of all services that no other goal names.

@@ -29,6 +29,7 @@ import org.quorate.simulate.whatif.ScenarioRun;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.UnclearEventException;
 import org.quorate.simulate.whatif.placement.Engine;
+import org.quorate.template.ShippedGoalsTest;
 
 class BundledBlueprintsTest {
 
@@ -114,5 +115,6 @@ class BundledBlueprintsTest {
                     .forEach(check -> faults.add(scenario.name() + ": " + check));
         }
         assertThat(faults).isEmpty();
+        ShippedGoalsTest.assertGoalsHold(design);
     }
 }
