@@ -9,7 +9,7 @@ design:
 intentions:
   survive: 1
 goals:
-  - {survive: [crash, host, power, rack], within: 300}
+  - {survive: [crash, host, power, rack], within: 180}
 
 topology:
   sites:

@@ -31,9 +31,7 @@ record EventEffects(Facts facts, Hardware hardware, ResourceStandIns resources) 
                 hardware.updateUnreachable(event);
             }, primitives(part), commands);
             case Event.Split(List<Set<String>> groups) -> hardware.split(groups);
-            case Event.Move(String resource, String node) -> commands.addAll(List.of(
-                    anywhere("crm_resource", "--resource=" + resource, "--move", "--node=" + node), anywhere("crm_resource", "--wait"),
-                    anywhere("crm_resource", "--resource=" + resource, "--clear")));
+            case Event.Move move -> commands.add(new MoveConstraint(facts, move).create());
             case Event.Join _ -> hardware.split(List.of());
             case Event.Standby(String node, boolean on) -> commands.add(attribute(node, "standby", on));
             case Event.Maintenance(String node, boolean on) -> commands.add(attribute(node, "maintenance", on));
@@ -54,6 +52,10 @@ record EventEffects(Facts facts, Hardware hardware, ResourceStandIns resources) 
 
     /// Returns the reason why the lab cannot apply an event.
     static Optional<String> unsupported(Facts facts, Event event) {
+        if (event instanceof Event.Move move) {
+            return facts.resources().find(move.resource()).map(facts.resources()::outermost).filter(Bundle.class::isInstance)
+                    .map(bundle -> "The lab cannot move %s, because it runs no bundles.".formatted(bundle.name()));
+        }
         Optional<Resource> subject = switch (event) {
             case Event.StartFails start -> facts.resources().find(start.resource());
             case Event.StopFails stop -> facts.resources().find(stop.resource());

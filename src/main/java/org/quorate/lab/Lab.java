@@ -153,7 +153,17 @@ public final class Lab implements AutoCloseable {
         if (unsupported.isPresent()) {
             throw new IOException(unsupported.get());
         }
-        for (EventEffects.NodeCommand command : cluster.apply(events)) {
+        runAll(cluster.apply(events));
+        List<EventEffects.NodeCommand> afterMoves = events.stream().filter(Event.Move.class::isInstance)
+                .map(move -> new MoveConstraint(facts, (Event.Move) move).delete()).toList();
+        if (!afterMoves.isEmpty()) {
+            awaitStable(_ -> {});
+            runAll(afterMoves);
+        }
+    }
+
+    private void runAll(List<EventEffects.NodeCommand> commands) throws IOException {
+        for (EventEffects.NodeCommand command : commands) {
             Optional<Integer> boot = command.node().isPresent() ? cluster.boot(command.node().get()) : Optional.of(anyClusterNode());
             if (boot.isPresent()) {
                 namespaces.run(boot.get(), command.words().toArray(String[]::new)).orThrow(String.join(" ", command.words()) + " failed");
