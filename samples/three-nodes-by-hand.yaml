@@ -15,13 +15,13 @@ topology:
   sites:
     - {name: hall}
   racks:
-    - {name: rack1..rack3, site: hall}
+    - {name: rack1..rack4, site: hall}
   feeds:
     - {name: feed-a, letter: A}
     - {name: feed-b, letter: B}
   pdus:
-    - {name: pdu-a1..pdu-a3, rack: "rack{n}", feed: feed-a, address: "10.0.9.{n+20}"}
-    - {name: pdu-b1..pdu-b3, rack: "rack{n}", feed: feed-b, address: "10.0.9.{n+30}"}
+    - {name: pdu-a1..pdu-a4, rack: "rack{n}", feed: feed-a, address: "10.0.9.{n+20}"}
+    - {name: pdu-b1..pdu-b4, rack: "rack{n}", feed: feed-b, address: "10.0.9.{n+30}"}
   networks:
     - {name: ring0, purpose: cluster, subnet: 10.0.0.0/24}
     - {name: ring1, purpose: cluster, subnet: 10.0.1.0/24}
@@ -34,9 +34,9 @@ topology:
       supplies: [{source: "pdu-a{n}", outlet: 1}, {source: "pdu-b{n}", outlet: 1}]
       ports: [{network: ring0, address: "10.0.0.{n+10}"}, {network: ring1, address: "10.0.1.{n+10}"}]
     - name: backup # the tape library is connected to this host
-      place: rack1
+      place: rack4
       controller: {address: 10.0.9.14}
-      supplies: [{source: pdu-a1, outlet: 2}, {source: pdu-b1, outlet: 2}]
+      supplies: [{source: pdu-a4, outlet: 1}, {source: pdu-b4, outlet: 1}]
       ports: [{network: ring0, address: 10.0.0.14}]
   virtualMachines:
     - {name: guest1..guest2, cores: 2, memory: 8192}

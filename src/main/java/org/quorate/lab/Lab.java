@@ -146,7 +146,7 @@ public final class Lab implements AutoCloseable {
         return end.isDone() ? Optional.of(Objects.toString(end.join().getMessage(), end.join().toString())) : Optional.empty();
     }
 
-    /// Applies events at the same time, and restarts the clock and the observations. Does not wait for the cluster's reaction.
+    /// Applies events at the same time, and restarts the clock and the observations. Waits for the cluster's reaction only to a move.
     public void apply(List<Event> events) throws IOException {
         requireRunning();
         Optional<String> unsupported = events.stream().flatMap(event -> EventEffects.unsupported(facts, event).stream()).findFirst();
