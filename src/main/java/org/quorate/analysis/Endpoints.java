@@ -154,4 +154,10 @@ public final class Endpoints {
         return new Endpoint(name, Optional.empty(), List.of(part), ports.map(port -> Attachment.of(port, List.of())).toList(),
                 SiteGraph.site(topology, part.element()), Optional.empty(), Optional.empty());
     }
+
+    /// Whether a resource of the cluster starts this part, which is a VM.
+    public boolean isManagedVm(Part part) {
+        return part.aspect() == Part.Aspect.WHOLE && facts.topology().find(part.element(), VirtualMachine.class).isPresent()
+                && of(part).resource().isPresent();
+    }
 }

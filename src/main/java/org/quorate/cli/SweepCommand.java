@@ -15,6 +15,7 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
 import org.quorate.simulate.StartState;
+import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.headroom.GuestSize;
 import org.quorate.simulate.headroom.Headroom;
 import org.quorate.simulate.sweep.NodeReturn;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `quorate sweep`
-@Command(name = "sweep", description = "Simulate the failure of every component, and list the failures that stop services, lose quorum or prevent fencing.",
+@Command(name = "sweep", description = "Show which service survives what, and list the failures that stop services, lose quorum or prevent fencing.",
         mixinStandardHelpOptions = true)
 final class SweepCommand implements Callable<Integer> {
 
@@ -92,7 +93,7 @@ final class SweepCommand implements Callable<Integer> {
         if (format == Format.json) {
             report.json(result, streams.out());
         } else {
-            report.text(result, streams.text());
+            report.text(result, whatIf.refusal().isEmpty() ? checker.allGoals(design, facts) : GoalMatrix.EMPTY, streams.text());
         }
         return ExitCode.FINE;
     }

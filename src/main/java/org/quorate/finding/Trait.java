@@ -31,6 +31,8 @@ public enum Trait {
     UNCLASSIFIED,
     /// Quorum tolerates fewer node failures than required. Goals that are missed for this reason appear under the finding.
     TOO_FEW_VOTES,
+    /// The objects fail together, which can cause loss of quorum. The same applies.
+    VOTES_FAIL_TOGETHER,
     /// Some of the objects are resources, which have no eligible node when another one fails. Their missed goals appear under the finding.
     NO_FAILOVER_NODE
 }

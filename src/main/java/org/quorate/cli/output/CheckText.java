@@ -10,6 +10,7 @@ import org.quorate.model.ClusterPart;
 import org.quorate.rules.Cause;
 import org.quorate.rules.GoalSummary;
 import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.goal.Requirement;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -65,8 +66,8 @@ public final class CheckText {
             new FindingsText(design, out).print();
             design.ifNothingElse().ifPresent(whole -> printConditional(design, whole));
             out.paragraph();
-            if (design.goals().required().isEmpty()) {
-                out.line(Style.DIM, "Survival of failures was not checked: no service has a goal. Run quorate sweep to see it.");
+            if (design.goals().cells().stream().flatMap(cell -> cell.requirement().stream()).noneMatch(Requirement::mustSurvive)) {
+                out.line(Style.DIM, "Survival was not checked, because no goal requires it. Run quorate sweep to simulate each failure.");
             }
             new SkippedRulesText(design, hasUnreadInput, out).printUnknownGoals();
             skipped(design).printRoutine();

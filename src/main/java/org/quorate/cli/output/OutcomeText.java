@@ -11,11 +11,13 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.model.ElementId;
+import org.quorate.simulate.goal.StepGoals;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.ScenarioRun;
 import org.quorate.simulate.whatif.ScenarioRun.Check;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.membership.PartitionOutcome;
@@ -33,10 +35,12 @@ public final class OutcomeText {
 
     private final Facts facts;
     private final WhatIf whatIf;
+    private final StepGoals goals;
     private final Caveats caveats;
     private final TextOutput out;
 
-    public OutcomeText(Facts facts, WhatIf whatIf, Caveats caveats, TextOutput out) {
+    public OutcomeText(Facts facts, WhatIf whatIf, StepGoals goals, Caveats caveats, TextOutput out) {
+        this.goals = goals;
         this.facts = facts;
         this.whatIf = whatIf;
         this.caveats = caveats;
@@ -112,17 +116,17 @@ public final class OutcomeText {
             return;
         }
         ServiceImpact impact = ServiceImpact.of(whatIf, outcome);
-        Style recovered = impact.needsAttention() || impact.neverRunning().isPresent() ? Style.WARNING : Style.GOOD;
+        List<ServiceImpact.Goal> results = goals.of(impact, past, outcome);
+        boolean hasOpenGoal = !results.stream().allMatch(ServiceImpact.Goal::isMet);
+        Style recovered = hasOpenGoal || impact.needsAttention() || impact.neverRunning().isPresent() ? Style.WARNING : Style.GOOD;
         out.line(impact.isRecovered() ? recovered : Style.BAD, prefix + impact.verdict(past));
+        destroyedVms(outcome);
         impact.neverRunning().filter(_ -> past.isEmpty()).ifPresent(text -> Caveats.warn(out, text));
         warnings.run();
         if (impact.isRecovered() || out.isVerbose()) {
             impact.lostRedundancy().forEach(out::line);
         }
-        // A service that stays stopped misses every goal, so the verdict has said it already.
-        if (impact.down().isEmpty() || out.isVerbose()) {
-            impact.goals().forEach(goal -> out.field("Goal:   ", goal.text()));
-        }
+        results.forEach(goal -> out.field("Goal:   ", goal.text()));
         quorum(outcome, past.isEmpty() || past.getLast().isQuorate() ? "kept by " : "regained by ");
         down(outcome);
         if (!impact.hanging().isEmpty()) {
@@ -131,6 +135,15 @@ public final class OutcomeText {
         MissingMonitor.of(facts, outcome.after(), outcome.unavailable()).stream().limit(out.isVerbose() ? Long.MAX_VALUE : NAMED)
                 .forEach(missing -> out.field("Fix:    ", missing.fix() + "."));
         new OutcomeTables(whatIf, outcome, impact, out).print();
+    }
+
+    private void destroyedVms(Outcome outcome) {
+        List<String> names = outcome.events().stream()
+                .filter(event -> event instanceof Event.Fail(Part part) && facts.endpoints().isManagedVm(part)).map(whatIf.words()::of).toList();
+        if (!names.isEmpty()) {
+            out.line("%s %s destroyed and cannot restart. To simulate a crash, use --do crash:%s.".formatted(Ranges.of(names),
+                    Count.form(names.size(), "is", "are"), names.getFirst()));
+        }
     }
 
     private void warnings(String prefix, Outcome outcome) {

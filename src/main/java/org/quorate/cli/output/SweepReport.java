@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
+import org.quorate.simulate.StartState;
+import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.headroom.Headroom;
 import org.quorate.simulate.sweep.NodeReturn;
 import org.quorate.simulate.sweep.Pinged;
@@ -45,7 +47,14 @@ public final class SweepReport {
         fencing = new FencingReport(facts.fencingMatrix());
     }
 
-    public void text(SweepResult result, TextOutput out) {
+    /// @param goals the matrix, which always begins with a fresh start
+    public void text(SweepResult result, GoalMatrix goals, TextOutput out) {
+        if (caveats.refusal().isEmpty()) {
+            new GoalMatrixText(facts.withoutStatus(), goals, out).print();
+            if (StartState.of(facts).isImported() && !goals.cells().isEmpty()) {
+                out.line(Style.DIM, "The results above are for a fresh start. Those below begin with the imported status.");
+            }
+        }
         new SweepText(facts, whatIf, result, out).print(caveats, sizing, pinged, returns, headroom);
     }
 

@@ -1,7 +1,6 @@
 package org.quorate.cli.output;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,10 +15,10 @@ import org.quorate.simulate.sweep.SweepResult;
 import org.quorate.simulate.sweep.SweepResult.Failure;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.impact.Services;
-import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
 import org.quorate.text.MemorySize;
 import org.quorate.text.Names;
+import org.quorate.text.Ranges;
 
 /// Prints the result of `sweep`: the verdict, the warnings that affect it, the harmful failures, and the cluster's reserves.
 final class SweepText {
@@ -31,13 +30,17 @@ final class SweepText {
     private final SweepResult result;
     private final TextOutput out;
     private final List<Failure> singles;
+    /// The cluster restarts a VM that crashes, so the lasting loss of one is no single point of failure.
+    private final List<Failure> destroyedVms;
 
     SweepText(Facts facts, WhatIf whatIf, SweepResult result, TextOutput out) {
         this.facts = facts;
         this.whatIf = whatIf;
         this.result = result;
         this.out = out;
-        singles = result.failures().stream().filter(failure -> failure.failed().size() == 1).toList();
+        List<Failure> all = result.failures().stream().filter(failure -> failure.failed().size() == 1).toList();
+        singles = all.stream().filter(failure -> !facts.endpoints().isManagedVm(failure.failed().getFirst())).toList();
+        destroyedVms = all.stream().filter(failure -> facts.endpoints().isManagedVm(failure.failed().getFirst())).toList();
     }
 
     /// @param returns empty if they were not simulated
@@ -50,14 +53,16 @@ final class SweepText {
         QuorumReport quorum = new QuorumReport(facts);
         List<NodeReturn> interrupting = returns.stream().filter(each -> !each.interrupted().isEmpty()).toList();
         List<Failure> failovers = singles.stream().filter(each -> each.times().flatMap(RecoveryTimes::downtime).isPresent()).toList();
-        List<String> warnings = warnings(fencing, failovers);
+        List<String> warnings = warnings(fencing);
         List<String> assumptions = assumptions();
         boolean isCertain = warnings.isEmpty() && assumptions.isEmpty() && caveats.isEmpty();
         out.line(!singles.stream().allMatch(Failure::isHarmless) ? Style.BAD : isCertain ? Style.GOOD : Style.WARNING, verdict());
-        if (result.tried() > singles.size()) {
+        if (result.tried() > singles.size() + destroyedVms.size()) {
             out.line(Style.BOLD, cuts.verdict());
         }
-        printSlowest(failovers);
+        if (!failovers.isEmpty()) {
+            out.line(Count.of(failovers.size(), "single failure interrupts", "single failures interrupt") + " services during failover.");
+        }
         if (!returns.isEmpty()) {
             out.line(Style.BOLD, "%d of %s resources.".formatted(interrupting.size(),
                     Count.of(returns.size(), "node return") + Count.form(interrupting.size(), " interrupts", " interrupt")));
@@ -67,6 +72,7 @@ final class SweepText {
         caveats.printWarnings(out);
         out.paragraph();
         new FailureTable(facts, whatIf.words(), result.services().keySet(), out).print(singles);
+        printDestroyedVms();
         out.paragraph();
         cuts.print();
         out.paragraph();
@@ -121,31 +127,18 @@ final class SweepText {
         return count == 0 ? "" : " %s %s.".formatted(Count.of(count, singular, plural), object);
     }
 
-    /// A failure whose downtime is partly unknown may be slower than the slowest.
-    private void printSlowest(List<Failure> failovers) {
-        Comparator<Failure> order = Comparator.comparing(each -> each.times().orElseThrow(), RecoveryTimes.BY_DOWNTIME);
-        failovers.stream().max(order).ifPresent(slowest -> {
-            out.line("%s services during failover, for up to %s."
-                    .formatted(Count.of(failovers.size(), "single failure interrupts", "single failures interrupt"), duration(slowest)));
-            failovers.stream().filter(each -> downtime(each).isPartial()).max(order).filter(other -> !other.equals(slowest))
-                    .ifPresent(other -> out.line("Possibly slower: %s.".formatted(duration(other))));
-        });
-    }
-
-    private static Downtime downtime(Failure failover) {
-        return failover.times().flatMap(RecoveryTimes::downtime).orElseThrow();
-    }
-
-    private String duration(Failure failover) {
-        Downtime time = downtime(failover);
-        return "about %d s (%s)%s".formatted(time.seconds(), name(failover), time.addition());
+    private void printDestroyedVms() {
+        List<String> names = destroyedVms.stream().filter(failure -> !failure.isHarmless()).map(this::name).toList();
+        if (!names.isEmpty()) {
+            out.line(Style.DIM, "Not counted: a destroyed VM cannot restart (%s).".formatted(Ranges.sorted(names)));
+        }
     }
 
     private boolean stopsServices(Failure failure) {
         return failure.down().stream().anyMatch(Services.of(facts).names()::contains);
     }
 
-    private List<String> warnings(FencingReport fencing, List<Failure> failovers) {
+    private List<String> warnings(FencingReport fencing) {
         List<String> warnings = new ArrayList<>();
         if (facts.fencing().isEnabled()) {
             fencing.unfenceable().ifPresent(warnings::add);
@@ -153,12 +146,6 @@ final class SweepText {
             warnings.add("Fencing is disabled. An isolated node may keep running resources that start elsewhere, which corrupts data. "
                     + "These results do not count that risk.");
         }
-        facts.topology().intentions().failOver().ifPresent(goal -> {
-            List<String> slow = failovers.stream().filter(each -> downtime(each).seconds() > goal).map(this::name).toList();
-            if (!slow.isEmpty()) {
-                warnings.add("Failover misses the goal of %d s after the failure of: %s.".formatted(goal, some(slow)));
-            }
-        });
         Services.of(facts).neverRunning(whatIf.running()).ifPresent(warnings::add);
         return warnings;
     }

@@ -22,6 +22,10 @@ public final class TextOutput {
         this.display = display;
     }
 
+    int width() {
+        return display.width();
+    }
+
     public boolean isVerbose() {
         return display.isVerbose();
     }

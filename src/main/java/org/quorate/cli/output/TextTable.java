@@ -57,7 +57,11 @@ public final class TextTable {
     }
 
     private int width(int column) {
-        return rows.stream().mapToInt(row -> row.cells().get(column).length()).filter(size -> size <= WIDEST_COLUMN).max().orElse(0);
+        return rows.stream().mapToInt(row -> row.cells().get(column).length()).filter(TextTable::widensColumn).max().orElse(0);
+    }
+
+    static boolean widensColumn(int size) {
+        return size <= WIDEST_COLUMN;
     }
 
     private void print(Row row, int[] widths, TextOutput out) {

@@ -38,7 +38,8 @@ record ReportedCause(Facts facts, GoalCause cause) {
         boolean isDown = !Collections.disjoint(finding.subjects(), down);
         boolean isNodeLoss = cause.misses().stream().anyMatch(miss -> miss.kind() == FailureKind.NODES);
         return switch (cause.chain().root().kind()) {
-            case QUORUM -> (coverage == Coverage.QUORUM && isDown) || (finding.has(Trait.TOO_FEW_VOTES) && isNodeLoss);
+            case QUORUM -> (coverage == Coverage.QUORUM && isDown) || (finding.has(Trait.TOO_FEW_VOTES) && isNodeLoss)
+                    || (finding.has(Trait.VOTES_FAIL_TOGETHER) && down.containsAll(finding.subjects()));
             case FENCING -> coverage == Coverage.FENCING && finding.subjects().stream().limit(1).allMatch(id -> down.contains(id) || isLink(id));
             case TWO_WRITERS -> coverage == Coverage.DANGER
                     || (concernsService(finding) && rule.page().harm().equals(Optional.of(Harm.DATA_DAMAGED)));

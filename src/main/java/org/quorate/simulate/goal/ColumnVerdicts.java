@@ -139,9 +139,7 @@ final class ColumnVerdicts {
     }
 
     private Optional<Settings.Waiver> waiver(GoalService service, GoalFailure failure) {
-        return waivers.stream().filter(each -> each.covers(service.resource().id()))
-                .filter(each -> each.failure().map(name -> name.equals(failure.name()) || name.equals(failure.label())).orElse(true))
-                .findFirst();
+        return waivers.stream().filter(each -> failure.isAccepted(service, each)).findFirst();
     }
 
     private static <T> List<T> firstOfEachFailure(Stream<T> items, Function<T, GoalTrial> trial) {

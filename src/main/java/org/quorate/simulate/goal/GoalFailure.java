@@ -3,6 +3,7 @@ package org.quorate.simulate.goal;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Part;
+import org.quorate.model.Settings;
 import org.quorate.simulate.whatif.event.Event;
 
 /// One failure that goals are checked against.
@@ -30,5 +31,11 @@ public record GoalFailure(List<Event> events, List<String> words, String phrase)
             case Event.Crash crash -> Stream.of(crash.part());
             default -> Stream.<Part>empty();
         }).toList();
+    }
+
+    /// Whether a waiver accepts that this failure makes the service miss its goals.
+    boolean isAccepted(GoalService service, Settings.Waiver waiver) {
+        return waiver.rule().equals(GoalMiss.RULE) && waiver.covers(service.resource().id())
+                && waiver.failure().map(written -> written.equals(name()) || written.equals(label())).orElse(true);
     }
 }

@@ -71,7 +71,21 @@ final class GoalFailures {
         return new Event.Fail(Part.of(topology.find(node.machine(), Machine.class).map(Machine::id).orElse(node.element())));
     }
 
-    private GoalFailure failure(List<Event> events) {
+    /// Whether a failure is one of a kind, wherever the resources run.
+    boolean includes(FailureKind kind, GoalFailure failure) {
+        List<Event> events = failure.events();
+        int most = kind == FailureKind.NODES ? topology.intentions().survive().orElse(0) : 1;
+        if (events.isEmpty() || events.size() > most) {
+            return false;
+        }
+        if (kind == FailureKind.CRASH && events.getFirst() instanceof Event.Crash crash) {
+            return crash.at().isPresent() || facts.endpoints().isManagedVm(crash.part())
+                    || of(kind, whatIf.running()).stream().anyMatch(each -> each.events().equals(events));
+        }
+        return of(kind, whatIf.running()).stream().flatMap(each -> each.events().stream()).toList().containsAll(events);
+    }
+
+    GoalFailure failure(List<Event> events) {
         return new GoalFailure(events, events.stream().map(whatIf.words()::of).toList(),
                 Names.listed(events.stream().map(whatIf.words()::phrase).toList()));
     }

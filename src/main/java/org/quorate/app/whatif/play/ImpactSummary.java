@@ -2,6 +2,7 @@ package org.quorate.app.whatif.play;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.quorate.simulate.goal.StepGoals;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
@@ -15,13 +16,14 @@ public record ImpactSummary(String verdict, List<String> details, boolean isReco
         details = List.copyOf(details);
     }
 
-    public static ImpactSummary of(WhatIf whatIf, List<Outcome> past, Outcome outcome) {
+    public static ImpactSummary of(WhatIf whatIf, StepGoals goals, List<Outcome> past, Outcome outcome) {
         ServiceImpact impact = ServiceImpact.of(whatIf, outcome);
+        List<ServiceImpact.Goal> results = goals.of(impact, past, outcome);
         List<String> redundancy = impact.isRecovered() ? impact.lostRedundancy() : List.of();
         List<String> details = Stream.of(impact.longest().map(time -> "Worst-case downtime: %d s.".formatted(time.worstSeconds())).stream(),
                 impact.neverRunning().stream(),
-                impact.goals().stream().map(ServiceImpact.Goal::text), redundancy.stream()).flatMap(each -> each).toList();
+                results.stream().map(ServiceImpact.Goal::text), redundancy.stream()).flatMap(each -> each).toList();
         return new ImpactSummary(impact.verdict(past), details, impact.isRecovered(),
-                impact.needsAttention() || impact.neverRunning().isPresent());
+                impact.needsAttention() || impact.neverRunning().isPresent() || !results.stream().allMatch(ServiceImpact.Goal::isMet));
     }
 }

@@ -1,5 +1,7 @@
 package org.quorate.app.whatif.play;
 
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +14,9 @@ import org.quorate.analysis.Gap;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
+import org.quorate.model.Design;
 import org.quorate.simulate.StartState;
+import org.quorate.simulate.goal.StepGoals;
 import org.quorate.simulate.maintenance.RollingUpdate;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
@@ -220,7 +224,8 @@ public final class Playthrough {
     private void run(Runnable then) {
         List<List<Event>> asked = instants;
         DesignEngine answering = engine();
-        plays.run(() -> Played.of(answering.get(), asked), played -> {
+        Design design = session.design();
+        plays.run(() -> Played.of(answering.get(), design, asked), played -> {
             outcomes = List.copyOf(played.outcomes());
             condition = Optional.of(played.after());
             gaps = played.gaps();
@@ -238,10 +243,11 @@ public final class Playthrough {
     private record Played(List<Outcome> outcomes, ClusterCondition after, List<Gap> gaps, List<ImpactSummary> summaries,
                           List<List<CutFlow>> cutFlows) {
 
-        static Played of(WhatIf engine, List<List<Event>> instants) {
+        static Played of(WhatIf engine, Design design, List<List<Event>> instants) {
+            StepGoals goals = new StepGoals(engine, design, LocalDate.now(ZoneId.systemDefault()));
             List<Outcome> outcomes = engine.play(instants);
             return new Played(outcomes, outcomes.isEmpty() ? engine.running() : outcomes.getLast().after(), engine.gaps(outcomes),
-                    IntStream.range(0, outcomes.size()).mapToObj(i -> ImpactSummary.of(engine, outcomes.subList(0, i), outcomes.get(i))).toList(),
+                    IntStream.range(0, outcomes.size()).mapToObj(i -> ImpactSummary.of(engine, goals, outcomes.subList(0, i), outcomes.get(i))).toList(),
                     outcomes.stream().map(outcome -> outcome.cutFlows(engine.facts())).toList());
         }
     }

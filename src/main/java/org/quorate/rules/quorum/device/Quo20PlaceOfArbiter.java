@@ -1,11 +1,13 @@
 package org.quorate.rules.quorum.device;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Node;
 import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
 import org.quorate.model.Primitive;
@@ -39,6 +41,11 @@ final class Quo20PlaceOfArbiter implements Rule {
         return facts.topology().quorumDevice()
                 .filter(device -> facts.endpoints().place(device).isEmpty() && onClusterNode(facts, device).isEmpty())
                 .map(device -> "The design does not specify the location of the qnetd host of %s.".formatted(device.name()));
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.VOTES_FAIL_TOGETHER);
     }
 
     @Override

@@ -8,11 +8,13 @@ import org.quorate.analysis.Part;
 import org.quorate.model.Intentions;
 import org.quorate.model.Primitive;
 import org.quorate.model.Site;
+import org.quorate.model.SiteLink;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.RecoveryCaveats;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.Prose;
 import org.quorate.simulate.whatif.impact.ServiceImpact.Goal;
+import org.quorate.simulate.whatif.outage.Death;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.timeline.Downtime;
@@ -29,12 +31,10 @@ record GoalCheck(Facts facts, Outcome outcome, ServiceImpact impact) {
                 goals.liveMigration() ? liveMigration() : Optional.<Goal>empty()).flatMap(Optional::stream).toList();
     }
 
+    /// The limit applies to each recovery that succeeds. It is never shown as met while a service stays down.
     private Optional<Goal> failover(int seconds) {
         String goal = "Failover within %d s".formatted(seconds);
-        if (!impact.down().isEmpty()) {
-            return Optional.of(missed(goal, impact.endState()));
-        }
-        return impact.longest().map(time -> compared(goal, seconds, time));
+        return impact.longest().map(time -> compared(goal, seconds, time)).filter(result -> !result.isMet() || impact.down().isEmpty());
     }
 
     /// A partial time is a lower bound: it can miss the goal, but cannot meet it.
@@ -51,18 +51,35 @@ record GoalCheck(Facts facts, Outcome outcome, ServiceImpact impact) {
                 grace > 0 ? " Clients may wait up to %d s longer.".formatted(grace) : ""));
     }
 
-    /// A split, or the loss of more nodes than the design must tolerate, is outside this goal.
+    /// A split, the failure of other hardware, or the loss of more nodes than the design must tolerate, is outside this goal.
     private Optional<Goal> nodeFailures(int tolerated) {
         int down = facts.nodes().clusterNodes().size() - outcome.partitions().stream().mapToInt(each -> each.nodes().size()).sum();
+        if (down == 0 || down > tolerated || !failed().allMatch(this::isClusterNode)) {
+            return Optional.empty();
+        }
+        String goal = "Tolerance of " + Count.of(tolerated, "node failure");
+        if (outcome.isQuorate()) {
+            boolean isLossAlone = outcome.events().stream().allMatch(Event.Fail.class::isInstance);
+            return isLossAlone && impact.stopsServices() ? Optional.of(missed(goal, impact.endState())) : Optional.empty();
+        }
         String device = facts.topology().quorumDevice().filter(each -> outcome.isDown(Part.of(each.id())))
                 .map(_ -> " and the quorum device").orElse("");
-        return outcome.isQuorate() || outcome.partitions().size() > 1 || down == 0 || down > tolerated ? Optional.empty()
-                : Optional.of(missed("Tolerance of " + Count.of(tolerated, "node failure"),
-                        "the cluster has no quorum with %s%s down".formatted(Count.of(down, "node"), device)));
+        return outcome.partitions().size() > 1 ? Optional.empty()
+                : Optional.of(missed(goal, "the cluster has no quorum with %s%s down".formatted(Count.of(down, "node"), device)));
+    }
+
+    private Stream<Part> failed() {
+        return outcome.dead().stream().filter(death -> death.cause().isEmpty()).map(Death::part);
+    }
+
+    private boolean isClusterNode(Part part) {
+        return part.aspect() == Part.Aspect.WHOLE && facts.nodes().clusterNodes().stream()
+                .anyMatch(node -> node.element().equals(part.element()) || node.machine().equals(Optional.of(part.element())));
     }
 
     private Optional<Goal> siteFailover() {
-        long sites = outcome.dead().stream().filter(death -> facts.topology().find(death.part().element(), Site.class).isPresent()).count();
+        long sites = failed().flatMap(part -> facts.topology().find(part.element()).stream())
+                .filter(each -> each instanceof Site || each instanceof SiteLink).count();
         return sites != 1 || impact.isRecovered() ? Optional.empty() : Optional.of(missed("Automatic site failover", impact.endState()));
     }
 

@@ -1,0 +1,152 @@
+package org.quorate.cli.output;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.simulate.goal.ClusterRows;
+import org.quorate.simulate.goal.GoalCause;
+import org.quorate.simulate.goal.GoalCell;
+import org.quorate.simulate.goal.GoalColumn;
+import org.quorate.simulate.goal.GoalGap;
+import org.quorate.simulate.goal.GoalMatrix;
+import org.quorate.simulate.goal.GoalMiss;
+import org.quorate.simulate.goal.GoalRow;
+import org.quorate.simulate.goal.GoalTrial;
+import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.whatif.timeline.Downtime;
+import org.quorate.text.Count;
+
+/// Prints the matrix of services and kinds of failure. Columns that do not fit continue in a further table.
+record GoalMatrixText(Facts facts, GoalMatrix matrix, TextOutput out) {
+
+    private static final int MOST_ROWS = 8;
+    private static final int GAP = 2;
+
+    /// One line of the table.
+    private record Line(String label, Function<GoalColumn, String> cell) {
+    }
+
+    void print() {
+        if (matrix.cells().isEmpty()) {
+            return;
+        }
+        out.line(style(), matrix.headline() + ".");
+        List<GoalRow> rows = matrix.rows().stream().sorted(Comparator.comparing(GoalMatrixText::verdict)).toList();
+        int shown = out.isVerbose() ? rows.size() : Math.min(rows.size(), MOST_ROWS);
+        List<Line> lines = lines(rows.subList(0, shown));
+        blocks(lines).forEach(columns -> printTable(lines, columns));
+        if (shown < rows.size()) {
+            int hidden = rows.stream().skip(shown).mapToInt(row -> row.services().size()).sum();
+            out.line(Style.DIM, "Use --verbose to list %s.".formatted(Count.of(hidden, "more service")));
+        }
+        List<String> absent = matrix.columns().stream().filter(column -> !isShown(column)).map(column -> column.kind().word()).toList();
+        if (!absent.isEmpty()) {
+            out.line(Style.DIM, "Not simulated, because the design has no such objects: %s.".formatted(String.join(", ", absent)));
+        }
+        out.paragraph();
+        printMisses();
+        printSlowest();
+        out.paragraph();
+    }
+
+    private Style style() {
+        return matrix.verdict().map(verdict -> switch (verdict) {
+            case NOT_MET -> Style.BAD;
+            case UNKNOWN, ACCEPTED -> Style.WARNING;
+            case MET -> matrix.required().isEmpty() ? Style.BOLD : Style.GOOD;
+        }).orElse(Style.BOLD);
+    }
+
+    private static GoalVerdict verdict(GoalRow row) {
+        return row.cells().stream().flatMap(cell -> cell.verdict().stream()).min(Comparator.naturalOrder()).orElse(GoalVerdict.MET);
+    }
+
+    private List<Line> lines(List<GoalRow> rows) {
+        List<Line> lines = new ArrayList<>(List.of(new Line("SERVICE", column -> column.kind().name())));
+        for (GoalRow row : rows) {
+            lines.add(new Line(row.label(), column -> row.cell(column.kind()).value()));
+            lines.add(new Line("  failure", column -> failure(row.cell(column.kind()))));
+            lines.add(new Line("  data", column -> row.cell(column.kind()).mayLoseData() ? "may be lost" : ""));
+            lines.add(new Line("  goal", column -> row.cell(column.kind()).verdict().map(GoalMatrixText::text).orElse("")));
+        }
+        ClusterRows cluster = new ClusterRows(facts);
+        lines.add(new Line(cluster.quorumHeading().value(), column -> cluster.quorum(column).value()));
+        lines.add(new Line(cluster.fencingHeading().value(), column -> cluster.fencing(column).value()));
+        return lines;
+    }
+
+    private static String failure(GoalCell cell) {
+        return cell.worst().map(trial -> trial.failure().label()).orElseGet(cell::detail);
+    }
+
+    private static String text(GoalVerdict verdict) {
+        return verdict == GoalVerdict.NOT_MET ? "NOT MET" : verdict.text();
+    }
+
+    private boolean isShown(GoalColumn column) {
+        return !column.failures().isEmpty() || matrix.required().stream().anyMatch(cell -> cell.kind() == column.kind());
+    }
+
+    private List<List<GoalColumn>> blocks(List<Line> lines) {
+        int room = out.width() - lines.stream().mapToInt(line -> line.label().length()).filter(TextTable::widensColumn).max().orElse(0);
+        List<List<GoalColumn>> blocks = new ArrayList<>();
+        int left = 0;
+        for (GoalColumn column : matrix.columns().stream().filter(this::isShown).toList()) {
+            int width = GAP + lines.stream().mapToInt(line -> line.cell().apply(column).length()).max().orElse(0);
+            if (width > left) {
+                blocks.add(new ArrayList<>());
+                left = room;
+            }
+            blocks.getLast().add(column);
+            left -= width;
+        }
+        return blocks;
+    }
+
+    private void printTable(List<Line> lines, List<GoalColumn> columns) {
+        List<String[]> rows = lines.stream().filter(line -> !columns.stream().map(line.cell()).allMatch(String::isEmpty))
+                .map(line -> Stream.concat(Stream.of(line.label()), columns.stream().map(line.cell())).toArray(String[]::new)).toList();
+        TextTable table = new TextTable(rows.getFirst());
+        rows.stream().skip(1).forEach(table::row);
+        out.paragraph();
+        table.print(out);
+    }
+
+    private void printMisses() {
+        List<GoalCause> causes = GoalCause.of(facts, matrix.misses().stream().filter(GoalMiss::isOpen).toList());
+        int shown = out.isVerbose() ? causes.size() : Math.min(causes.size(), MOST_ROWS);
+        causes.subList(0, shown).forEach(cause -> out.field("Not met: ", cause.title() + "."));
+        if (shown < causes.size()) {
+            out.line(Style.DIM, "Use --verbose to list %s.".formatted(Count.of(causes.size() - shown, "more cause")));
+        }
+        matrix.scenarios().stream().filter(each -> each.verdict() != GoalVerdict.MET)
+                .forEach(each -> out.line("Scenario \"%s\": %s.".formatted(each.scenario().name(), each.verdict().text())));
+        matrix.cells().stream().filter(cell -> cell.is(GoalVerdict.UNKNOWN)).flatMap(cell -> cell.gap().stream())
+                .collect(Collectors.toMap(GoalGap::label, GoalGap::text, (first, _) -> first, LinkedHashMap::new)).values()
+                .forEach(text -> out.field("Unknown: ", text));
+    }
+
+    /// A recovery whose time is partly unknown may be slower than the slowest.
+    private void printSlowest() {
+        matrix.slowest().ifPresent(slowest -> {
+            out.line("Slowest failover: %s.".formatted(duration(slowest)));
+            matrix.cells().stream().flatMap(cell -> cell.trials().stream()).filter(trial -> isPartial(trial) && !isPartial(slowest))
+                    .max(GoalTrial.BY_IMPACT).ifPresent(other -> out.line("Possibly slower: %s.".formatted(duration(other))));
+        });
+    }
+
+    private static boolean isPartial(GoalTrial trial) {
+        return trial.effect().downtime().filter(Downtime::isPartial).isPresent();
+    }
+
+    private static String duration(GoalTrial trial) {
+        Downtime time = trial.effect().downtime().orElseThrow();
+        return "about %d s%s (%s, if %s%s)".formatted(time.seconds(), time.addition(), trial.service(), trial.failure().phrase(),
+                trial.condition());
+    }
+}
