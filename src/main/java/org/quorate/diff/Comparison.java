@@ -1,5 +1,6 @@
 package org.quorate.diff;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -252,7 +253,11 @@ public final class Comparison {
     /// @param unwanted whether nobody waits for them any more; the rest is left out then
     public Map<Consequence, List<ObjectChange>> causes(BooleanSupplier unwanted) {
         int trials = Math.clamp(MOST_WORK_ON_SETS / Math.max(1, after.topology().elements().size()), MOST / 2, MOST * 10);
-        return new Causes(all(), this::remaining, trials, unwanted).of(consequences(), suspects());
+        List<ObjectChange> suspects = new ArrayList<>(suspects());
+        if (consequences.stream().anyMatch(Consequence::isOfGoals)) {
+            paperwork.stream().limit(MOST).forEach(suspects::add);
+        }
+        return new Causes(all(), this::remaining, trials, unwanted).of(consequences, suspects);
     }
 
     /// The differences that are taken back one by one: all, or some of those that consequences speak of.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,6 +27,7 @@ import org.quorate.designfile.yaml.Comments;
 import org.quorate.model.Design;
 import org.quorate.model.Settings;
 import org.quorate.rules.Rules;
+import org.quorate.simulate.goal.StepGoals;
 import org.quorate.simulate.sweep.FailureTrials;
 import org.quorate.simulate.sweep.SingleFailure;
 import org.quorate.simulate.whatif.Outcome;
@@ -85,7 +87,8 @@ class OneFigureLawTest {
         WhatIf whatIf = Play.engine(design);
         int slowest = 0;
         for (Part part : new FailureTrials(whatIf.facts(), whatIf).candidates()) {
-            String verdict = ImpactSummary.of(whatIf, List.of(), SingleFailure.of(whatIf, part).outcome()).verdict();
+            StepGoals goals = new StepGoals(whatIf, Design.of(whatIf.facts().topology()), LocalDate.EPOCH);
+            String verdict = ImpactSummary.of(whatIf, goals, List.of(), SingleFailure.of(whatIf, part).outcome()).verdict();
             int seconds = figure(verdict, "down for about (?:\\d+ to )?(\\d+)");
             if (seconds > slowest) {
                 slowest = seconds;

@@ -16,16 +16,19 @@ import org.quorate.simulate.goal.GoalGap;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalRow;
+import org.quorate.simulate.goal.GoalService;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
+import org.quorate.text.Ranges;
 
 /// Prints the matrix of services and kinds of failure. Columns that do not fit continue in a further table.
 record GoalMatrixText(Facts facts, GoalMatrix matrix, TextOutput out) {
 
     private static final int MOST_ROWS = 8;
     private static final int GAP = 2;
+    private static final int LONG_LABEL = 16;
 
     /// One line of the table.
     private record Line(String label, Function<GoalColumn, String> cell) {
@@ -69,7 +72,7 @@ record GoalMatrixText(Facts facts, GoalMatrix matrix, TextOutput out) {
     private List<Line> lines(List<GoalRow> rows) {
         List<Line> lines = new ArrayList<>(List.of(new Line("SERVICE", column -> column.kind().name())));
         for (GoalRow row : rows) {
-            lines.add(new Line(row.label(), column -> row.cell(column.kind()).value()));
+            lines.add(new Line(label(row), column -> row.cell(column.kind()).value()));
             lines.add(new Line("  failure", column -> failure(row.cell(column.kind()))));
             lines.add(new Line("  data", column -> row.cell(column.kind()).mayLoseData() ? "may be lost" : ""));
             lines.add(new Line("  goal", column -> row.cell(column.kind()).verdict().map(GoalMatrixText::text).orElse("")));
@@ -78,6 +81,11 @@ record GoalMatrixText(Facts facts, GoalMatrix matrix, TextOutput out) {
         lines.add(new Line(cluster.quorumHeading().value(), column -> cluster.quorum(column).value()));
         lines.add(new Line(cluster.fencingHeading().value(), column -> cluster.fencing(column).value()));
         return lines;
+    }
+
+    private String label(GoalRow row) {
+        List<String> names = row.services().stream().map(GoalService::name).toList();
+        return names.size() > 1 && row.label().length() > LONG_LABEL && !out.isVerbose() ? Ranges.compact(names) : row.label();
     }
 
     private static String failure(GoalCell cell) {

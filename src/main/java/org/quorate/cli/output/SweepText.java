@@ -15,6 +15,7 @@ import org.quorate.simulate.sweep.SweepResult;
 import org.quorate.simulate.sweep.SweepResult.Failure;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.impact.Services;
+import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
 import org.quorate.text.MemorySize;
 import org.quorate.text.Names;
@@ -60,9 +61,7 @@ final class SweepText {
         if (result.tried() > singles.size() + destroyedVms.size()) {
             out.line(Style.BOLD, cuts.verdict());
         }
-        if (!failovers.isEmpty()) {
-            out.line(Count.of(failovers.size(), "single failure interrupts", "single failures interrupt") + " services during failover.");
-        }
+        printFailovers(failovers);
         if (!returns.isEmpty()) {
             out.line(Style.BOLD, "%d of %s resources.".formatted(interrupting.size(),
                     Count.of(returns.size(), "node return") + Count.form(interrupting.size(), " interrupts", " interrupt")));
@@ -125,6 +124,14 @@ final class SweepText {
 
     private static String sentence(long count, String singular, String plural, String object) {
         return count == 0 ? "" : " %s %s.".formatted(Count.of(count, singular, plural), object);
+    }
+
+    /// The matrix gives the slowest failover, unless the design has only guest VMs.
+    private void printFailovers(List<Failure> failovers) {
+        Optional<Downtime> longest = failovers.stream().flatMap(each -> each.times().flatMap(RecoveryTimes::downtime).stream())
+                .reduce(Downtime::max);
+        longest.ifPresent(time -> out.line("%s %s.".formatted(Count.of(failovers.size(), "single failure interrupts", "single failures interrupt"),
+                Services.of(facts).names().isEmpty() ? "guest VMs for up to about %d s".formatted(time.seconds()) : "services during failover")));
     }
 
     private void printDestroyedVms() {

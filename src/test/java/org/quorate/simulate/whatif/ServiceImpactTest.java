@@ -64,7 +64,8 @@ class ServiceImpactTest {
                 .containsExactly(new Goal(Goal.Result.MISSED, "Failover within 20 s is not met: failover takes about 23 s."));
         assertThat(after(web().failOver(30), "host1").goals()).singleElement().matches(Goal::isMet).extracting(Goal::text).asString()
                 .contains("not in the worst case");
-        assertThat(after(web().confine("web", "node1").failOver(600), "host1").missesGoal()).isTrue();
+        assertThat(after(web().confine("web", "node1").failOver(600), "host1").goals()).as("limits only recoveries").isEmpty();
+        assertThat(after(web().confine("web", "node1").survive(1), "host1").missesGoal()).isTrue();
         assertThat(after(web().failOver(1), "host2").goals()).as("no service was there").isEmpty();
     }
 

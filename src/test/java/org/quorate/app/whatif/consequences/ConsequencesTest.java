@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -24,6 +25,7 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
 import org.quorate.model.Design;
+import org.quorate.simulate.goal.StepGoals;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.ScenarioRun;
 import org.quorate.simulate.whatif.WhatIf;
@@ -49,7 +51,9 @@ class ConsequencesTest {
     }
 
     private static List<Row> rows(Snapshot snapshot, boolean unfolded) {
-        return new Consequences(snapshot, Optional.of(ImpactSummary.of(WhatIf.of(snapshot.facts()), snapshot.past(), snapshot.outcome())), Optional.empty(), Optional.empty(), unfolded).rows();
+        WhatIf whatIf = WhatIf.of(snapshot.facts());
+        StepGoals goals = new StepGoals(whatIf, Design.of(snapshot.facts().topology()), LocalDate.EPOCH);
+        return new Consequences(snapshot, Optional.of(ImpactSummary.of(whatIf, goals, snapshot.past(), snapshot.outcome())), Optional.empty(), Optional.empty(), unfolded).rows();
     }
 
     private static <R extends Row> List<R> all(List<Row> rows, Class<R> kind) {
