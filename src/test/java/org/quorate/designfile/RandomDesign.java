@@ -22,6 +22,7 @@ import org.quorate.model.Diagram;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Elements;
+import org.quorate.model.FailureKind;
 import org.quorate.model.Host;
 import org.quorate.model.Info;
 import org.quorate.model.Intentions;
@@ -33,6 +34,7 @@ import org.quorate.model.Pdu;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.Rack;
 import org.quorate.model.Scenario;
+import org.quorate.model.ServiceGoal;
 import org.quorate.model.Settings;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Site;
@@ -100,7 +102,8 @@ final class RandomDesign {
             ElementId excessive = Limits.exceededBy(topology).getFirst().element().orElseThrow();
             topology = topology.withElements(topology.elements().with(element(topology.find(excessive).orElseThrow().getClass(), excessive)));
         }
-        return new Design(record(Info.class), topology, diagram(), record(Settings.class), List.of(record(Scenario.class), record(Scenario.class)));
+        return new Design(record(Info.class), topology, diagram(), record(Settings.class), List.of(record(Scenario.class), record(Scenario.class)),
+                List.of(record(ServiceGoal.class), record(ServiceGoal.class)));
     }
 
     private static Stream<Class<? extends Element>> concrete(Class<? extends Element> type) {
@@ -202,6 +205,8 @@ final class RandomDesign {
             return LocalDate.ofEpochDay(random.nextInt(100_000));
         } else if (type == Boolean.class || type == boolean.class) {
             return random.nextBoolean();
+        } else if (type == FailureKind.class) {
+            return FailureKind.SINGLE.get(random.nextInt(FailureKind.SINGLE.size()));
         } else if (type.isEnum()) {
             return type.getEnumConstants()[random.nextInt(type.getEnumConstants().length)];
         } else if (type.isSealed()) {

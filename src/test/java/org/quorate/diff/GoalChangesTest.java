@@ -22,7 +22,7 @@ class GoalChangesTest {
 
     private static GoalMatrix matrix(boolean mayLoseData) {
         Resource app = GoalCases.parsed(GoalCases.text("base")).topology().named(Primitive.class, "app").orElseThrow();
-        ServiceEffect effect = new ServiceEffect(ServiceEffect.State.SERVES, Optional.empty(), 1, mayLoseData, Optional.empty());
+        ServiceEffect effect = new ServiceEffect(ServiceEffect.State.SERVES, Optional.empty(), 1, List.of(), mayLoseData, Optional.empty());
         GoalTrial trial = new GoalTrial("app", List.of(), "", new GoalFailure(List.of(), List.of("n1"), "n1 fails"), effect);
         GoalCell cell = new GoalCell(new GoalService(app, "resource", 1), FailureKind.HOST, Optional.empty(), Optional.empty(),
                 Optional.of(trial), List.of(), List.of(trial), Optional.empty());

@@ -173,6 +173,7 @@ final class DesignForms {
                 Field.inRow("rule", "Rule", Editors.line(Codec.TEXT, "rule")),
                 Field.inRow("reason", "Reason", Editors.line(Codec.TEXT, "reason")),
                 Field.of("object", "Object", Controls.reference("all objects", Element.class)),
+                Field.of("failure", "Failure or scenario", Editors.optionalText("any")),
                 Field.of("by", "Accepted by", Editors.line(Codec.TEXT, "not set")),
                 Field.of("until", "Expiry date", Editors.optional(DAY, "never")));
     }
