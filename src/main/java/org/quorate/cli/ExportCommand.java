@@ -25,7 +25,6 @@ import org.quorate.export.Exporter;
 import org.quorate.export.HardwarePicture;
 import org.quorate.export.Needs;
 import org.quorate.export.UnknownParts;
-import org.quorate.export.ansible.AnsibleExporter;
 import org.quorate.export.cib.PacemakerTarget;
 import org.quorate.export.formats.Exporters;
 import org.quorate.export.pcs.PcsExporter;
@@ -158,7 +157,7 @@ final class ExportCommand implements Callable<Integer> {
         Design design = checker.described(targeted(named.design()));
         Facts facts = Facts.of(design.topology());
         // only scripts and playbooks have a header for the verdict
-        GoalMatrix goals = exporter instanceof PcsExporter || exporter instanceof AnsibleExporter ? checker.goals(design, facts) : GoalMatrix.EMPTY;
+        GoalMatrix goals = List.of(PCS, "ansible").contains(format) ? checker.goals(design, facts) : GoalMatrix.EMPTY;
         CheckResult checked = checker.withGoals(checker.check(design, facts), design, facts, goals);
         List<String> errors = UnknownParts.before(checked.errors(), design);
         ExportOptions options = options(design, checker, errors).withGoals(GoalSummary.lines(goals, checked));

@@ -101,7 +101,7 @@ class GoalKeysTest {
     void anImportKeepsBoth(@TempDir Path folder) throws IOException, UnusableFileException {
         Path file = Files.writeString(folder.resolve("shop.yaml"), TEXT);
         Path cib = Files.writeString(folder.resolve("cib.xml"), Answer.to("export", file.toString(), "--format", "cib").out());
-        assertThat(Answer.to("import", cib.toString(), "--into", file.toString()).code()).isZero();
+        assertThat(Answer.to("import", cib.toString(), "-o", file.toString()).code()).isZero();
         assertThat(DesignFile.read(file).design()).matches(each -> each.goals().equals(design.goals()))
                 .matches(each -> each.settings().equals(design.settings()));
     }
