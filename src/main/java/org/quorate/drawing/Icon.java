@@ -34,6 +34,7 @@ public enum Icon {
     INFO("information", 0xF02FC),
     OK("check-circle", 0xF05E0),
     FAILED("close-circle", 0xF0159),
+    ACCEPTED("alert-circle", 0xF0028),
     FENCED("lightning-bolt", 0xF140B),
     RECOVERED("restart", 0xF0709),
     UNDER_WAY("sync", 0xF04E6),

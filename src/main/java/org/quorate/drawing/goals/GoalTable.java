@@ -1,0 +1,84 @@
+package org.quorate.drawing.goals;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.model.FailureKind;
+import org.quorate.simulate.goal.ClusterRows;
+import org.quorate.simulate.goal.ClusterRows.Entry;
+import org.quorate.simulate.goal.GoalCell;
+import org.quorate.simulate.goal.GoalColumn;
+import org.quorate.simulate.goal.GoalMatrix;
+import org.quorate.simulate.goal.GoalRow;
+import org.quorate.simulate.goal.GoalVerdict;
+
+/// The texts of a goal matrix in lines and columns, for the window and for pictures.
+///
+/// @param lines the folded services, then quorum and fencing
+public record GoalTable(List<FailureKind> kinds, List<Entry> headings, List<Line> lines) {
+
+    public static final String CORNER = "Service and goal";
+    public static final String DATA_LOSS = "may lose data";
+    public static final String NOTE = "Each cell shows the worst failure of its kind. Plain cells are not required by a goal";
+
+    private static final Box PENDING = Box.plain(new Entry("…", ""));
+
+    /// @param row empty for quorum and fencing
+    public record Line(Entry heading, List<Box> boxes, Optional<GoalRow> row) {
+    }
+
+    public record Box(Entry text, Optional<GoalVerdict> verdict, boolean mayLoseData) {
+
+        private static Box plain(Entry text) {
+            return new Box(text, Optional.empty(), false);
+        }
+
+        private static Box of(GoalCell cell) {
+            return new Box(new Entry(cell.value(), cell.detail()), cell.verdict(), cell.mayLoseData());
+        }
+    }
+
+    /// Kinds that are not yet in the matrix get placeholders.
+    public static GoalTable of(GoalMatrix matrix, Facts facts) {
+        Map<FailureKind, Optional<GoalColumn>> columns = new EnumMap<>(FailureKind.class);
+        FailureKind.SINGLE.forEach(kind -> columns.put(kind, Optional.empty()));
+        matrix.columns().forEach(column -> columns.put(column.kind(), Optional.of(column)));
+        ClusterRows cluster = new ClusterRows(facts);
+        List<Entry> headings = new ArrayList<>();
+        columns.forEach((kind, column) -> headings.add(column.map(cluster::heading).orElse(new Entry(kind.label(), ""))));
+        List<Line> lines = new ArrayList<>();
+        for (GoalRow row : matrix.rows()) {
+            List<Box> boxes = boxes(columns.values(), column -> Box.of(row.cell(column.kind())));
+            lines.add(new Line(new Entry(row.label(), row.description()), boxes, Optional.of(row)));
+        }
+        lines.add(new Line(cluster.quorumHeading(), boxes(columns.values(), each -> Box.plain(cluster.quorum(each))), Optional.empty()));
+        lines.add(new Line(cluster.fencingHeading(), boxes(columns.values(), each -> Box.plain(cluster.fencing(each))), Optional.empty()));
+        return new GoalTable(List.copyOf(columns.keySet()), List.copyOf(headings), List.copyOf(lines));
+    }
+
+    private static List<Box> boxes(Collection<Optional<GoalColumn>> columns, Function<GoalColumn, Box> box) {
+        return columns.stream().map(column -> column.map(box).orElse(PENDING)).toList();
+    }
+
+    /// Returns the index of the first line after the services.
+    public int quorumLine() {
+        return lines.size() - 2;
+    }
+
+    /// Returns a cell for a screen reader: `shop, Network: Stops, sw-san, goal not met`.
+    public String spoken(int line, int column) {
+        Line own = lines.get(line);
+        Box box = own.boxes().get(column);
+        String verdict = box.verdict().map(each -> "goal " + each.text()).orElse(own.row().isPresent() ? "not required" : "");
+        String result = Stream.of(box.text().value(), box.text().detail(), box.mayLoseData() ? DATA_LOSS : "", verdict)
+                .filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
+        return "%s, %s: %s".formatted(own.heading().value(), kinds.get(column).label(), box.equals(PENDING) ? "computing" : result);
+    }
+}
