@@ -102,7 +102,7 @@ public final class DesignerWindow {
     /// Whether work is under way whose result will change what is shown.
     boolean isBusy() {
         return parts.modes().all().isBusy() || !work.tasks().running().isEmpty() || work.check().isStale() || work.matrix().isStale() || work.quorum().isStale() || parts.area().panels().isBusy()
-                || parts.area().views().shown().isBusy();
+                || work.goals().isBusy() || parts.area().views().shown().isBusy();
     }
 
     /// Whether the design that is being opened, or its panels, are still to come.

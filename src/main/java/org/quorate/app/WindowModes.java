@@ -1,6 +1,7 @@
 package org.quorate.app;
 
 import java.util.List;
+import org.quorate.app.action.Command;
 import org.quorate.app.compare.CompareMode;
 import org.quorate.app.compare.Version;
 import org.quorate.app.dialog.Dialogs;
@@ -43,9 +44,16 @@ final class WindowModes {
                 new LessonMode.Window(area.frame(), area.canvas(), whatIf, dialogs, requests.showStartPage(), this::compareWithSolution,
                         this::showFindings, area.panels().inspector()::showLocks, requests.edits()::mayDropCut),
                 program.attempts());
+        area.playWith(whatIf::play);
+        area.views().shownProperty().subscribe((_, view) -> {
+            if (view.command() == Command.VIEW_GOALS) {
+                whatIf.leave();
+            }
+        });
         compare.listen(() -> area.views().pin(compare.isOn()));
         lesson.listen(() -> {
-            if (lesson.isOn() && !inLesson) {
+            boolean isHidden = !work.actions().get(area.views().shown().command()).enabledProperty().get();
+            if (lesson.isOn() && (!inLesson || isHidden)) {
                 area.views().show(area.canvas());
             }
             inLesson = lesson.isOn();

@@ -21,6 +21,7 @@ import org.quorate.app.shell.Enlarged;
 import org.quorate.app.shell.StatusBar;
 import org.quorate.app.shell.Toolbar;
 import org.quorate.app.shell.ViewSwitch;
+import org.quorate.app.status.GoalStatus;
 import org.quorate.app.status.StartStateSwitch;
 import org.quorate.app.status.StatusItems;
 import org.quorate.app.theme.Themes;
@@ -90,7 +91,8 @@ final class WindowScene {
         Workspace work = parts.work();
         WorkArea area = parts.area();
         StatusItems status = new StatusItems(work.session(), work.selection(), work.check(), work.quorum(), work.matrix(),
-                () -> area.canvas().model().links().selected().map(Link::caption), area::openPanel);
+                () -> area.canvas().model().links().selected().map(Link::caption), area::openPanel,
+                new GoalStatus(work.goals(), () -> work.actions().run(Command.VIEW_GOALS)));
         Modes modes = parts.modes().all();
         modes.listen(() -> status.lend(modes.status()));
         List<Node> left = new ArrayList<>(status.left());

@@ -3,11 +3,14 @@ package org.quorate.app;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.quorate.app.canvas.CanvasView;
 import org.quorate.app.cluster.ClusterView;
 import org.quorate.app.csv.CsvExport;
 import org.quorate.app.dialog.Dialogs;
+import org.quorate.app.goals.GoalNavigation;
+import org.quorate.app.goals.GoalsView;
 import org.quorate.app.palette.PaletteTarget;
 import org.quorate.app.problems.UnseenRemedy;
 import org.quorate.app.services.ServicesView;
@@ -21,7 +24,9 @@ import org.quorate.app.view.Views;
 import org.quorate.finding.Finding;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.ElementId;
+import org.quorate.model.Host;
 import org.quorate.model.Rack;
+import org.quorate.model.Scenario;
 import org.quorate.model.Site;
 import org.quorate.model.Topology;
 
@@ -34,7 +39,9 @@ final class WorkArea {
     private final Views views;
     private final Panels panels;
     private final WindowFrame frame;
+    private Consumer<Scenario> play = _ -> {};
     private boolean switchedForImport;
+    private boolean wasLowerFolded;
 
     WorkArea(Workspace work, Program program, Dialogs dialogs, Notices notices, ExportSaving exports) {
         this.work = work;
@@ -43,9 +50,11 @@ final class WorkArea {
                 new TableContext(work.session(), work.selection(), work.actions(), work.tasks(), dialogs, this::showInspector,
                         new CsvExport(work.store(), dialogs, notices));
         cluster = new ClusterView(work.session(), work.selection(), program.themes(), work.tasks(), work.actions());
+        TablesView table = new TablesView(tables, TableTabs.of(tables), canvas);
+        GoalsView goals = new GoalsView(work.session(), work.tasks(), work.goals(), dialogs,
+                new GoalNavigation(scenario -> play.accept(scenario), this::showInHardware, this::inspect, () -> showHosts(table)));
         views = new Views(List.of(canvas, cluster, new ServicesView(work.session(), work.selection(), program.themes(), work.tasks()),
-                new TablesView(tables, TableTabs.of(tables), canvas)),
-                work.selection());
+                table, goals), work.selection());
         work.check().listen(this::showFindings);
         panels = Panels.of(work, dialogs, paletteTarget(), notices, new Panels.Requests(this::go, this::choose, views::reveal,
                 ids -> views.shown().seek(ids),
@@ -58,7 +67,13 @@ final class WorkArea {
         views.shownProperty().subscribe((left, entered) -> {
             switchedForImport = false;
             foldedRight.put(left, frame.isRightFolded());
-            frame.foldRight(foldedRight.getOrDefault(entered, entered instanceof TablesView));
+            frame.foldRight(foldedRight.getOrDefault(entered, entered.equals(table) || entered.equals(goals)));
+            if (entered.equals(goals)) {
+                wasLowerFolded = frame.isLowerFolded();
+                frame.foldLower(true);
+            } else if (left.equals(goals)) {
+                frame.foldLower(wasLowerFolded);
+            }
             folded.put(left, frame.sideFoldedProperty().get());
             frame.foldSide(folded.getOrDefault(entered, true));
         });
@@ -124,6 +139,26 @@ final class WorkArea {
         if (!views.shown().rename(id)) {
             frame.open(panels.inspector());
         }
+    }
+
+    /// Sets how the Goals view plays a failure.
+    void playWith(Consumer<Scenario> whatIf) {
+        play = whatIf;
+    }
+
+    private void showInHardware(List<ElementId> ids) {
+        work.selection().set(ids);
+        views.show(canvas);
+    }
+
+    private void inspect(ElementId id) {
+        work.selection().set(id);
+        frame.open(panels.inspector());
+    }
+
+    private void showHosts(TablesView table) {
+        views.show(table);
+        table.reveal(work.session().design().topology().all(Host.class).limit(1).map(Host::id).toList());
     }
 
     private void showFindings() {

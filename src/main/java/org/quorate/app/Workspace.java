@@ -9,6 +9,7 @@ import org.quorate.analysis.FencingMatrix;
 import org.quorate.app.action.Actions;
 import org.quorate.app.document.Derived;
 import org.quorate.app.document.DesignSession;
+import org.quorate.app.document.GoalTask;
 import org.quorate.app.document.Meaning;
 import org.quorate.app.document.Selection;
 import org.quorate.app.files.DesignStore;
@@ -31,7 +32,8 @@ import org.quorate.rules.Checker;
 /// @param quorum votes, and how many nodes may fail
 /// @param matrix who is fenced by what
 record Workspace(DesignSession session, Selection selection, DesignStore store, Actions actions, Tasks tasks, BooleanProperty seen, Function<Design, Checker> checker, FindingsVisibility sight,
-                 Derived<Meaning, CheckResult> check, Derived<Meaning, QuorumLine> quorum, Derived<Meaning, FencingMatrix> matrix) {
+                 Derived<Meaning, CheckResult> check, Derived<Meaning, QuorumLine> quorum, Derived<Meaning, FencingMatrix> matrix,
+                 GoalTask goals) {
 
     static Workspace of(Program program) {
         DesignSession session = new DesignSession(Design.EMPTY, program.clock());
@@ -42,10 +44,13 @@ record Workspace(DesignSession session, Selection selection, DesignStore store, 
         Profiles profiles = new Profiles(program.rules(), Optional.empty(), Places.ofUser().profile());
         Function<Design, Checker> checker = design -> profiles.inWindow(design, store.path());
         session.describeAgents(design -> checker.apply(design).described(design).topology().ownAgents());
+        Derived<Meaning, CheckResult> check =
+                derived(session, tasks, seen, meaning -> sight.of(profiles.check(meaning.design(), meaning.facts(), store.path())));
         return new Workspace(session, new Selection(session), store, new Actions(program.keys()), tasks, seen, checker, sight,
-                derived(session, tasks, seen, meaning -> sight.of(profiles.check(meaning.design(), meaning.facts(), store.path()))),
+                check,
                 derived(session, tasks, seen, meaning -> QuorumLine.of(meaning.facts())),
-                derived(session, tasks, seen, meaning -> meaning.facts().fencingMatrix()));
+                derived(session, tasks, seen, meaning -> meaning.facts().fencingMatrix()),
+                new GoalTask(session, tasks, check, checker, sight::isBlind, sight::of));
     }
 
     private static <T> Derived<Meaning, T> derived(DesignSession session, Tasks tasks, BooleanProperty seen, Function<Meaning, T> computation) {

@@ -19,6 +19,7 @@ import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
 import org.quorate.drawing.Overlay;
 import org.quorate.drawing.Palette;
+import org.quorate.drawing.goals.GoalSummary;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.Exporter;
@@ -31,6 +32,7 @@ import org.quorate.export.pcs.PcsExporter;
 import org.quorate.export.pcs.Runner;
 import org.quorate.export.picture.Picture;
 import org.quorate.export.svg.ClusterPicture;
+import org.quorate.export.svg.GoalsPicture;
 import org.quorate.export.svg.ServicesPicture;
 import org.quorate.finding.Finding;
 import org.quorate.finding.UnusableFileException;
@@ -106,7 +108,7 @@ final class ExportCommand implements Callable<Integer> {
             description = "Overlay of a picture: none (default), power, network, fencing, quorum, placement, services or findings.")
     private Overlay overlay = Overlay.NONE;
 
-    @Option(names = "--view", defaultValue = "HARDWARE", description = "View of a picture: hardware (default), cluster or services.")
+    @Option(names = "--view", defaultValue = "HARDWARE", description = "View of a picture: hardware (default), cluster, services or goals.")
     private PictureView view = PictureView.HARDWARE;
 
     @Option(names = "--legend", description = "Add a legend below the picture.")
@@ -120,7 +122,7 @@ final class ExportCommand implements Callable<Integer> {
     private @Nullable String output;
 
     /// The values of `--view`.
-    enum PictureView { HARDWARE, CLUSTER, SERVICES }
+    enum PictureView { HARDWARE, CLUSTER, SERVICES, GOALS }
 
     ExportCommand(Streams streams, DesignFiles files) {
         this.streams = streams;
@@ -134,6 +136,9 @@ final class ExportCommand implements Callable<Integer> {
         }
         if (view != PictureView.HARDWARE && !List.of("svg", PNG, PDF).contains(format)) {
             throw new Refusal("--view " + view.name().toLowerCase(Locale.ROOT) + " applies only to --format svg, png or pdf.");
+        }
+        if (view == PictureView.GOALS && (overlay != Overlay.NONE || !select.isEmpty())) {
+            throw new Refusal("The Goals view shows all services and has no overlay. Remove --overlay and --select.");
         }
         if (view != PictureView.HARDWARE && overlay != Overlay.NONE && overlay != Overlay.FINDINGS) {
             throw new Refusal("The Cluster and Services views have only the overlay findings. Remove --overlay or --view.");
@@ -296,6 +301,10 @@ final class ExportCommand implements Callable<Integer> {
                         case HARDWARE -> HardwarePicture.NORMAL;
                         case CLUSTER -> ClusterPicture.NORMAL;
                         case SERVICES -> ServicesPicture.WHOLE;
+                        case GOALS -> {
+                            Facts facts = Facts.of(design.topology());
+                            yield new GoalsPicture(() -> GoalSummary.of(checker.allGoals(design, facts), facts));
+                        }
                     });
         } catch (IllegalArgumentException impossible) {
             throw new Refusal(impossible.getMessage());

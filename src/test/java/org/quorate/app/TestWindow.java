@@ -105,6 +105,7 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
                 actions().run(Command.WHAT_IF_MODE);
             }
             actions().run(Command.VIEW_HARDWARE);
+            window.work().goals().setOnlyWhileShown(true);
             window.work().store().begin(Design.EMPTY);
             ((ComboBox<?>) window.parts().area().panels().preview().content().lookup("#export-format")).getSelectionModel().selectFirst();
             dialogs.forget();
@@ -290,6 +291,11 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
     public void fail(String name) throws TimeoutException {
         Frames.after(() -> window.fail(name));
         settle();
+    }
+
+    /// Checks the goals in every view, as the program does. Otherwise a test pays for the search only in the Goals view.
+    public void checkGoals() {
+        Frames.after(() -> window.work().goals().setOnlyWhileShown(false));
     }
 
     /// Waits until nothing is being computed.

@@ -93,6 +93,14 @@ public final class Derived<I, T> {
         start();
     }
 
+    /// Replaces the present value with a more complete one.
+    void amend(T completed) {
+        if (!stale && !completed.equals(value)) {
+            value = completed;
+            listeners.forEach(Runnable::run);
+        }
+    }
+
     private void request() {
         I next = input.apply(session.design());
         if (next != wanted) {

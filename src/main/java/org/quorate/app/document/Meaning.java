@@ -16,6 +16,7 @@ public record Meaning(Design design, Facts facts) {
     }
 
     boolean holdsFor(Design other) {
-        return design.topology() == other.topology() && design.settings() == other.settings() && design.info() == other.info();
+        return design.topology() == other.topology() && design.settings() == other.settings() && design.info() == other.info()
+                && design.goals().equals(other.goals()) && design.scenarios().equals(other.scenarios());
     }
 }

@@ -27,8 +27,8 @@ final class Permission {
     private static final Map<Lesson.Panel, Set<Command>> TELLING = Map.of(
             Lesson.Panel.PROBLEMS,
             EnumSet.of(Command.PANEL_PROBLEMS, Command.NEXT_PROBLEM, Command.PREVIOUS_PROBLEM, Command.OVERLAY_FINDINGS,
-                    Command.PANEL_EXPORT, Command.EXPORT, Command.REPORT),
-            Lesson.Panel.WEAK_POINTS, EnumSet.of(Command.WEAK_POINTS, Command.SWEEP_PAIRS, Command.WHAT_IF_MODE, Command.FAIL_SELECTION),
+                    Command.PANEL_EXPORT, Command.EXPORT, Command.REPORT, Command.VIEW_GOALS),
+            Lesson.Panel.WEAK_POINTS, EnumSet.of(Command.VIEW_GOALS, Command.SWEEP_PAIRS, Command.WHAT_IF_MODE, Command.FAIL_SELECTION),
             Lesson.Panel.FENCING_MATRIX, EnumSet.of(Command.PANEL_FENCING),
             Lesson.Panel.QUORUM, EnumSet.of(Command.PANEL_QUORUM, Command.OVERLAY_QUORUM));
 
@@ -53,7 +53,7 @@ final class Permission {
     private static boolean isHarmless(Command command) {
         return HARMLESS.contains(command) || command.menu() == MenuName.HELP || command == Command.COMMAND_PALETTE
                 || command.menu() == MenuName.VIEW && command.submenu() != Command.Submenu.PANELS
-                        && !JUDGING.contains(command);
+                        && !JUDGING.contains(command) && command != Command.VIEW_GOALS;
     }
 
     /// The panels that stay away, by their ids.

@@ -24,6 +24,7 @@ import org.quorate.app.control.Copied;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.document.Derived;
 import org.quorate.app.document.DesignSession;
+import org.quorate.app.document.GoalTask;
 import org.quorate.app.document.Meaning;
 import org.quorate.app.document.Selection;
 import org.quorate.app.shell.Painted;
@@ -66,6 +67,7 @@ public final class PreviewPanel implements Panel {
     private final DesignSession session;
     private final Selection selection;
     private final Derived<Meaning, CheckResult> check;
+    private final GoalTask goals;
     private final List<Format> formats;
     private final Derived<Design, Exported> result;
     private final ComboBox<Format> format = new ComboBox<>();
@@ -95,11 +97,13 @@ public final class PreviewPanel implements Panel {
     /// @param formats at least one, the default first
     /// @param check   its errors are told
     /// @param save    asks for a file and writes the text to it
-    public PreviewPanel(DesignSession session, Selection selection, Derived<Meaning, CheckResult> check, List<Format> formats, Tasks tasks,
+    public PreviewPanel(DesignSession session, Selection selection, Derived<Meaning, CheckResult> check, GoalTask goals,
+                        List<Format> formats, Tasks tasks,
             Dialogs dialogs, Consumer<Save> save) {
         this.session = session;
         this.selection = selection;
         this.check = check;
+        this.goals = goals;
         this.formats = formats;
         this.dialogs = dialogs;
         this.save = save;
@@ -120,6 +124,7 @@ public final class PreviewPanel implements Panel {
         result.listen(this::show);
         check.listen(() -> check.value().map(result -> UnknownParts.before(result.errors(), session.design())).filter(found -> !found.equals(errors)).ifPresent(this::tell));
         check.listen(this::saveOnceShown);
+        goals.listen(this::saveOnceShown);
         content.sceneProperty().subscribe(() -> saving = false);
         tell(List.of());
         selection.listen(this::mark);
@@ -231,7 +236,7 @@ public final class PreviewPanel implements Panel {
     }
 
     private boolean isReadyToSave() {
-        return saving && content.getScene() != null && !result.isStale() && !check.isStale();
+        return saving && content.getScene() != null && !result.isStale() && !check.isStale() && !goals.isPending();
     }
 
     private static Label stateLabel(String id) {

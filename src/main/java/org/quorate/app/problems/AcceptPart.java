@@ -2,20 +2,15 @@ package org.quorate.app.problems;
 
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.scene.control.Button;
-import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import org.quorate.app.control.Buttons;
-import org.quorate.app.control.ChoiceWords;
 import org.quorate.app.control.Labels;
-import org.quorate.app.control.ValueField;
 import org.quorate.finding.Finding;
 import org.quorate.model.Settings;
 import org.quorate.rules.Waiving;
@@ -23,11 +18,8 @@ import org.quorate.rules.Waiving;
 /// Accepts a finding as it is: with a reason, by whom, and until when.
 final class AcceptPart extends VBox {
 
-    private static final int MONTHS = 3;
-
-    private final TextField reason = new ValueField();
-    private final TextField by = new ValueField();
-    private final ComboBox<Optional<LocalDate>> until = new ComboBox<>();
+    private final AcceptanceFields fields;
+    private final TextField reason;
     private final Label missing = Labels.of("enter a reason first", "muted");
     private final Button all;
     private List<Finding> alike = List.of();
@@ -36,17 +28,8 @@ final class AcceptPart extends VBox {
     /// @param accept keeps it in the design
     AcceptPart(Finding finding, String name, LocalDate today, Consumer<List<Settings.Waiver>> accept) {
         getStyleClass().addAll("finding-part", "finding-choice");
-        reason.setId("accept-reason");
-        reason.setPromptText("Why is this finding acceptable?");
-        by.setId("accept-by");
-        by.setText(name);
-        by.setPromptText("your name");
-        until.setId("accept-until");
-        until.getItems().add(Optional.of(today.plusMonths(1)));
-        List.of(MONTHS, 2 * MONTHS, 4 * MONTHS).forEach(months -> until.getItems().add(Optional.of(today.plusMonths(months))));
-        until.getItems().add(Optional.empty());
-        until.setConverter(new ChoiceWords<>(day -> day.map(Days::of).orElse("never")));
-        until.setValue(Optional.of(today.plusMonths(MONTHS)));
+        fields = new AcceptanceFields("Why is this finding acceptable?", name, today);
+        reason = fields.reasonField();
         Button button = Buttons.of("Accept", () -> accept.accept(waivers(finding)));
         button.setId("accept");
         button.disableProperty().bind(reason.textProperty().map(String::isBlank));
@@ -57,9 +40,7 @@ final class AcceptPart extends VBox {
         List.of(button, all).forEach(each -> each.setMinWidth(USE_PREF_SIZE));
         missing.visibleProperty().bind(button.disableProperty());
         reason.setOnAction(_ -> button.fire());
-        getChildren().addAll(Labels.wrapped("Accept this finding", "strong"),
-                Labels.wrapped("Reason (saved in the design and shown in the report)", "muted"), reason,
-                row("Accepted by", by), row("Expiry date", until), new FlowPane(6, 4, button, all, missing));
+        getChildren().addAll(Labels.wrapped("Accept this finding", "strong"), fields, new FlowPane(6, 4, button, all, missing));
         addEventHandler(MouseEvent.MOUSE_CLICKED, event -> {
             if (event.getTarget() == this || event.getTarget() instanceof javafx.scene.text.Text) {
                 write();
@@ -80,19 +61,6 @@ final class AcceptPart extends VBox {
     }
 
     private List<Settings.Waiver> waivers(Finding finding) {
-        return Waiving.waivers(finding, reason.getText(), by.getText(), until.getValue());
-    }
-
-    private static HBox row(String label, javafx.scene.Node field) {
-        Label name = new Label(label);
-        name.getStyleClass().add("accept-label");
-        name.setLabelFor(field);
-        return row(name, field);
-    }
-
-    private static HBox row(javafx.scene.Node... nodes) {
-        HBox row = new HBox(nodes);
-        row.getStyleClass().add("accept-row");
-        return row;
+        return Waiving.waivers(finding, fields.reason(), fields.owner(), fields.until());
     }
 }

@@ -186,19 +186,14 @@ final class ProblemRows {
             requests.field().accept(RemedyPart.field(finding));
         }, requests.run());
         AcceptPart accept = before.orElseGet(
-                () -> new AcceptPart(finding, acceptor(), LocalDate.now(ZoneId.systemDefault()), this::accept));
+                () -> new AcceptPart(finding, AcceptanceFields.likelyOwner(session.design()), LocalDate.now(ZoneId.systemDefault()),
+                        this::accept));
         accept.offer(now.result().findings().stream().filter(other -> other.rule().equals(finding.rule())).toList());
         opened = Optional.of(new OpenedFinding(finding, new ReasonPart(now, finding, requests.go()), remedy, accept, view::requestFocus));
         trying.run(() -> Trial.of(now, finding), trials -> {
             remedy.show(trials);
             reveal();
         });
-    }
-
-    /// Who accepted something last, else the design's author.
-    private String acceptor() {
-        return session.design().settings().waivers().stream().map(Settings.Waiver::by).filter(by -> !by.isEmpty()).reduce((_, last) -> last)
-                .orElse(session.design().info().author());
     }
 
     private void accept(List<Settings.Waiver> waivers) {

@@ -62,6 +62,9 @@ public final class SettingsFile {
     /// `key.save-as=Ctrl+Alt+S`; several keys stand after each other, and a command without a key has nothing there.
     private static Map<Command, List<KeyCombination>> keys(Properties properties) {
         Map<Command, List<KeyCombination>> keys = new EnumMap<>(Command.class);
+        // the released command that the Goals view replaces
+        Optional.ofNullable(properties.getProperty("key.weak-points")).flatMap(SettingsFile::keys)
+                .ifPresent(set -> keys.put(Command.VIEW_GOALS, set));
         for (Command command : Command.values()) {
             Optional.ofNullable(properties.getProperty("key." + command.id())).flatMap(SettingsFile::keys).ifPresent(set -> keys.put(command, set));
         }

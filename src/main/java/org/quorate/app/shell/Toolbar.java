@@ -25,9 +25,9 @@ import org.quorate.app.control.Hints;
 /// views become icons; every command is in the menus too.
 public final class Toolbar extends HBox {
 
-    private static final double ARRANGE_FITS = 1500;
-    private static final double SEARCH_FITS = 1380;
-    private static final double VIEW_NAMES_FIT = 1220;
+    private static final double ARRANGE_FITS = 1580;
+    private static final double SEARCH_FITS = 1460;
+    private static final double VIEW_NAMES_FIT = 1270;
 
     private final Actions actions;
 

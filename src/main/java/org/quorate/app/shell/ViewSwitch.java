@@ -39,6 +39,7 @@ public final class ViewSwitch extends HBox {
         buttons.setMinWidth(USE_PREF_SIZE);
         views.forEach(command -> buttons.getButtons().add(button(actions.get(command))));
         choices.setId("tool-choice");
+        choices.managedProperty().bind(choices.visibleProperty());
         choices.setGraphic(title);
         choices.setGraphicTextGap(8);
         choices.setPrefWidth(CHOICE_WIDTH);
@@ -67,6 +68,10 @@ public final class ViewSwitch extends HBox {
     }
 
     private void list(Command.Submenu submenu) {
+        choices.setVisible(submenu != Command.Submenu.NONE);
+        if (!choices.isVisible()) {
+            return;
+        }
         title.setText(submenu.title());
         items.clear();
         for (Action action : actions.all().stream().filter(each -> each.isToggle() && each.command().submenu() == submenu).toList()) {

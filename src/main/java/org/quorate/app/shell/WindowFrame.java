@@ -151,6 +151,14 @@ public final class WindowFrame extends BorderPane {
         right.setVisible(!fold);
     }
 
+    public void foldLower(boolean fold) {
+        lower.setFolded(fold);
+    }
+
+    public boolean isLowerFolded() {
+        return lower.foldedProperty().get();
+    }
+
     public boolean isRightFolded() {
         return rightRail.isVisible();
     }

@@ -24,15 +24,18 @@ import org.quorate.text.Count;
 /// The worst findings, quorum and fencing in words, what is selected, the target, whether all is saved.
 public final class StatusItems {
 
-    private static final int PROBLEMS = 0;
-    private static final int UNJUDGED = 1;
-    private static final int QUORUM = 2;
-    private static final int FENCING = 3;
+    private static final int GOALS = 0;
+    private static final int PROBLEMS = 1;
+    private static final int UNJUDGED = 2;
+    private static final int QUORUM = 3;
+    private static final int FENCING = 4;
 
     private final DesignSession session;
     private final Selection selection;
     private final Supplier<Optional<String>> link;
     private final Consumer<String> open;
+    private final GoalStatus verdict;
+    private final StatusItem goals = new StatusItem("status-goals");
     private final StatusItem problems = new StatusItem("status-problems");
     private final StatusItem unjudged = new StatusItem("status-unjudged");
     private final StatusItem quorum = new StatusItem("status-quorum");
@@ -41,7 +44,7 @@ public final class StatusItems {
     private final Label objects = new Label();
     private final Label target = new Label();
     private final Label saved = new Label();
-    private final List<Line> own = new ArrayList<>(List.of(Line.NONE, Line.NONE, Line.NONE, Line.NONE));
+    private final List<Line> own = new ArrayList<>(List.of(Line.NONE, Line.NONE, Line.NONE, Line.NONE, Line.NONE));
     private final PauseTransition patience = new PauseTransition(Derived.PATIENCE);
     private List<Line> lent = List.of();
 
@@ -57,7 +60,8 @@ public final class StatusItems {
     /// @param link what the selected link says
     /// @param open shows the panel with that id
     public StatusItems(DesignSession session, Selection selection, Derived<?, CheckResult> check, Derived<?, QuorumLine> votes,
-                       Derived<?, FencingMatrix> matrix, Supplier<Optional<String>> link, Consumer<String> open) {
+                       Derived<?, FencingMatrix> matrix, Supplier<Optional<String>> link, Consumer<String> open, GoalStatus verdict) {
+        this.verdict = verdict;
         this.link = link;
         this.session = session;
         this.selection = selection;
@@ -69,6 +73,10 @@ public final class StatusItems {
         target.setId("status-target");
         patience.setOnFinished(_ -> fade());
         check.listen(() -> show(check));
+        verdict.listen(() -> {
+            show(GOALS, verdict.line().orElse(Line.NONE));
+            show(check);
+        });
         votes.listen(() -> votes.value().filter(_ -> !votes.isStale()).ifPresent(this::show));
         matrix.listen(() -> matrix.value().filter(_ -> !matrix.isStale()).ifPresent(this::show));
         selection.listen(this::showObjects);
@@ -82,7 +90,7 @@ public final class StatusItems {
     }
 
     private List<StatusItem> items() {
-        return List.of(problems, unjudged, quorum, fencing);
+        return List.of(goals, problems, unjudged, quorum, fencing);
     }
 
     public Label middle() {
@@ -102,7 +110,7 @@ public final class StatusItems {
     ///
     /// @param lines what is so, votes, fencing; none: the design's own again
     public void lend(List<Line> lines) {
-        lent = lines.isEmpty() ? List.of() : List.of(lines.getFirst(), Line.NONE, lines.get(1), lines.get(2));
+        lent = lines.isEmpty() ? List.of() : List.of(Line.NONE, lines.getFirst(), Line.NONE, lines.get(1), lines.get(2));
         showLines();
         showObjects();
     }
@@ -131,7 +139,7 @@ public final class StatusItems {
                 words.add(severity.counted(result.count(severity)));
             }
         }
-        show(PROBLEMS, words.isEmpty() ? line("No findings", "mdi2c-check-circle", "ok-icon", "problems")
+        show(PROBLEMS, words.isEmpty() ? line("No findings", "mdi2c-check-circle", verdict.isClear() ? "ok-icon" : "unknown-icon", "problems")
                 : line(String.join(", ", words), Severities.code(result.findings().getFirst().severity()), Severities.style(result.findings().getFirst().severity()), "problems"));
     }
 

@@ -50,7 +50,8 @@ public final class Themes {
     }
 
     private List<String> sheets() {
-        return List.of(ColourSheet.of(theme.get().palette()), sheet("base.css"), sheet("shell.css"), sheet("panels.css"), sheet("tables.css"));
+        return List.of(ColourSheet.of(theme.get().palette()), sheet("base.css"), sheet("shell.css"), sheet("panels.css"), sheet("tables.css"),
+                sheet("goals.css"));
     }
 
     private static String sheet(String name) {

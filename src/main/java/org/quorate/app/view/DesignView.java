@@ -23,7 +23,7 @@ public interface DesignView {
     /// Returns the command that switches to this view.
     Command command();
 
-    /// Returns the submenu whose commands the drop-down beside the views lists.
+    /// Returns the submenu whose commands the drop-down beside the views lists; `NONE` hides the drop-down.
     Command.Submenu choice();
 
     Region node();

@@ -33,6 +33,7 @@ import org.quorate.app.shell.WindowFrame;
 import org.quorate.app.status.StatusItems;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.view.Views;
+import org.quorate.app.whatif.combinations.CombinationsPanel;
 import org.quorate.app.whatif.consequences.Advisor;
 import org.quorate.app.whatif.consequences.ConsequencesPanel;
 import org.quorate.app.whatif.consequences.SecondOpinion;
@@ -45,8 +46,6 @@ import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.app.whatif.scenarios.ScenarioEdits;
 import org.quorate.app.whatif.scenarios.ScenariosPanel;
 import org.quorate.app.whatif.timeline.TimelineBar;
-import org.quorate.app.whatif.weakpoints.SweepTask;
-import org.quorate.app.whatif.weakpoints.WeakPointsPanel;
 import org.quorate.drawing.StandingsReading;
 import org.quorate.finding.Finding;
 import org.quorate.lab.LabPlan;
@@ -74,8 +73,7 @@ public final class WhatIfMode implements Mode {
     private final SecondOpinion opinion;
     private final Advisor advisor;
     private final ConsequencesPanel consequences;
-    private final SweepTask sweep;
-    private final WeakPointsPanel weakPoints;
+    private final CombinationsPanel combinations;
     private final ScenariosPanel scenarios;
     private final ScenarioEdits saving;
     private final WhatIfKeys keys;
@@ -114,8 +112,7 @@ public final class WhatIfMode implements Mode {
         timeline = new TimelineBar(playthrough);
         events = new EventMenu(session, playthrough, dialogs);
         probe = new CanvasProbe(session, playthrough, canvas, views, tasks, events);
-        sweep = new SweepTask(session, tasks, playthrough, dialogs);
-        weakPoints = new WeakPointsPanel(playthrough, sweep, new DoubtNote(doubts));
+        combinations = new CombinationsPanel(playthrough, tasks, dialogs, new DoubtNote(doubts));
         saving = new ScenarioEdits(session, playthrough, dialogs);
         scenarios = new ScenariosPanel(session, tasks, playthrough, saving, dialogs);
         opinion = new SecondOpinion(tasks, playthrough);
@@ -154,15 +151,14 @@ public final class WhatIfMode implements Mode {
         actions.bind(Command.SAVE_SCENARIO, Handler.when(() -> on && saving.isPossible(), saving::ask));
         actions.bind(Command.COMPARE_CRM_SIMULATE, Handler.when(() -> on && !playthrough.outcomes().isEmpty(), opinion::ask));
         actions.bind(Command.RUN_LAB, this::offerLab);
-        actions.bind(Command.WEAK_POINTS, () -> open(weakPoints));
         actions.bind(Command.SCENARIOS, () -> open(scenarios));
         actions.bind(Command.ROLLING_UPDATE, () -> {
             set(true);
             playthrough.roll();
         });
         actions.bind(Command.SWEEP_PAIRS, () -> {
-            open(weakPoints);
-            weakPoints.sweepPairs();
+            open(combinations);
+            combinations.simulate(2);
         });
     }
 
@@ -180,7 +176,7 @@ public final class WhatIfMode implements Mode {
         // The file can be reloaded while the dialog is open.
         if (isCurrent.getAsBoolean() && offer.confirm(dialogs) && isCurrent.getAsBoolean()) {
             timeline.stop();
-            sweep.cancel();
+            combinations.forget();
             probe.leave();
             lab = Optional.of(new Rehearsal(new Rehearsal.Host(frame, dialogs, tasks, events, playthrough.engine().words(), this::show,
                     this::stopLab, this::leave), offer, starter));
@@ -195,7 +191,6 @@ public final class WhatIfMode implements Mode {
             lab = Optional.empty();
             if (on) {
                 lend();
-                sweep.refresh();
                 show();
             }
         });
@@ -279,13 +274,15 @@ public final class WhatIfMode implements Mode {
         timeline.stop();
         keys.listen(on);
         if (on) {
+            if (views.shown().command() == Command.VIEW_GOALS) {
+                views.show(canvas);
+            }
             bar.offerLab(this::offerLab);
             entered = session.design();
             enteredAt = session.revision();
             lend();
             probe.show();
             playthrough.play(List.of());
-            sweep.refresh();
             scenarios.run();
         } else {
             stopLab();
@@ -294,7 +291,7 @@ public final class WhatIfMode implements Mode {
             scenarios.forget();
             playthrough.forget();
             consequences.forget();
-            sweep.cancel();
+            combinations.forget();
         }
         actions.allow(this, command -> !on || isAllowed(command));
         listeners.forEach(Runnable::run);
@@ -306,7 +303,7 @@ public final class WhatIfMode implements Mode {
         Rect design = model.picture().arrangement().bounds();
         boolean wasInView = views.shown() == canvas && model.shows(design);
         timeline.giveWay(0);
-        open = frame.lend(bar, timeline, List.of(consequences, weakPoints, scenarios, status, why));
+        open = frame.lend(bar, timeline, List.of(consequences, scenarios, status, why, combinations));
         if (wasInView) {
             frame.applyCss();
             frame.layout();
@@ -346,7 +343,7 @@ public final class WhatIfMode implements Mode {
                 playthrough.play(List.of());
             }
             stopLab();
-            sweep.refresh();
+            combinations.forget();
         }
         if (on && (meaning || before.scenarios() != after.scenarios())) {
             scenarios.run();

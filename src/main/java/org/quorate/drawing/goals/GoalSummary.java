@@ -2,8 +2,12 @@ package org.quorate.drawing.goals;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.quorate.analysis.Facts;
+import org.quorate.simulate.goal.CauseChain;
 import org.quorate.simulate.goal.GoalGap;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalMiss;
@@ -12,20 +16,29 @@ import org.quorate.simulate.goal.ScenarioVerdict;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-/// Words the lines above and below a goal matrix.
-public record GoalSummary(GoalMatrix matrix) {
+/// A goal matrix with the texts that the Goals view shows.
+///
+/// @param causes sentences on missed and unknown goals; it can be empty
+public record GoalSummary(GoalMatrix matrix, GoalTable table, String causes) {
 
-    private static final int NAMED = 5;
+    private static final int NAMED = 3;
 
-    /// Names the failures that miss a goal, and the reason for an unknown verdict. It can be empty.
-    public String causes() {
-        List<String> failures = matrix.misses().stream().filter(GoalMiss::isOpen).map(miss -> miss.trial().failure().phrase()).distinct()
-                .toList();
+    /// Simulates some counterexamples again, to name their causes.
+    public static GoalSummary of(GoalMatrix matrix, Facts facts) {
+        return new GoalSummary(matrix, GoalTable.of(matrix, facts), causes(matrix, facts));
+    }
+
+    private static String causes(GoalMatrix matrix, Facts facts) {
+        Map<String, GoalMiss> byFailure = new LinkedHashMap<>();
+        matrix.misses().stream().filter(GoalMiss::isOpen).forEach(miss -> byFailure.putIfAbsent(miss.trial().failure().name(), miss));
+        List<String> clauses = byFailure.values().stream().limit(NAMED)
+                .map(miss -> CauseChain.of(GoalSearch.of(facts).whatIf(), miss).clause()).distinct().toList();
         List<String> gaps = matrix.required().stream().filter(cell -> cell.is(GoalVerdict.UNKNOWN)).flatMap(cell -> cell.gap().stream())
                 .map(GoalGap::label).distinct().toList();
         List<String> sentences = new ArrayList<>();
-        if (!failures.isEmpty()) {
-            sentences.add("%s: %s.".formatted(Count.form(failures.size(), "Cause", "Causes"), Names.first(failures, NAMED)));
+        if (!clauses.isEmpty()) {
+            String label = byFailure.size() > NAMED ? "Among the causes" : Count.form(clauses.size(), "Cause", "Causes");
+            sentences.add("%s: %s.".formatted(label, String.join("; ", clauses)));
         }
         if (!gaps.isEmpty()) {
             sentences.add("Some goals cannot be decided: %s.".formatted(Names.first(gaps, NAMED)));

@@ -3,11 +3,13 @@ package org.quorate.drawing.goals;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.model.FailureKind;
@@ -80,5 +82,21 @@ public record GoalTable(List<FailureKind> kinds, List<Entry> headings, List<Line
         String result = Stream.of(box.text().value(), box.text().detail(), box.mayLoseData() ? DATA_LOSS : "", verdict)
                 .filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
         return "%s, %s: %s".formatted(own.heading().value(), kinds.get(column).label(), box.equals(PENDING) ? "computing" : result);
+    }
+
+    /// Fills the placeholders with the cells of an earlier table, where it has the same line.
+    public GoalTable completedFrom(GoalTable earlier) {
+        Map<String, Line> old = new HashMap<>();
+        earlier.lines.forEach(line -> old.put(line.heading().value(), line));
+        List<Line> completed = new ArrayList<>();
+        for (Line line : lines) {
+            List<Box> before = old.getOrDefault(line.heading().value(), line).boxes();
+            List<Box> boxes = IntStream.range(0, kinds.size())
+                    .mapToObj(column -> (line.boxes().get(column).equals(PENDING) ? before : line.boxes()).get(column)).toList();
+            completed.add(new Line(line.heading(), boxes, line.row()));
+        }
+        List<Entry> titles = IntStream.range(0, kinds.size())
+                .mapToObj(column -> (headings.get(column).detail().isEmpty() ? earlier.headings : headings).get(column)).toList();
+        return new GoalTable(kinds, titles, List.copyOf(completed));
     }
 }

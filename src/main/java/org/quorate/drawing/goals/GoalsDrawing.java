@@ -2,7 +2,6 @@ package org.quorate.drawing.goals;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.quorate.analysis.Facts;
 import org.quorate.drawing.DisplayList;
 import org.quorate.drawing.Font;
 import org.quorate.drawing.Group;
@@ -39,12 +38,12 @@ public final class GoalsDrawing {
         width = nameWidth + COLUMN * table.kinds().size();
     }
 
-    public static DisplayList of(GoalMatrix matrix, Facts facts) {
-        return new GoalsDrawing(GoalTable.of(matrix, facts)).draw(matrix);
+    public static DisplayList of(GoalSummary summary) {
+        return new GoalsDrawing(summary.table()).draw(summary);
     }
 
-    private DisplayList draw(GoalMatrix matrix) {
-        GoalSummary summary = new GoalSummary(matrix);
+    private DisplayList draw(GoalSummary summary) {
+        GoalMatrix matrix = summary.matrix();
         headline(matrix);
         paragraph(summary.causes(), Sketch.TEXT);
         headings();

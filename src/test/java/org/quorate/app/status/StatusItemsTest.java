@@ -26,7 +26,7 @@ class StatusItemsTest {
         Frames.until(() -> !window.lookup("#status-problems").queryButton().getText().isEmpty());
         assertThat(window.lookup("#status-problems").query().isVisible()).isTrue();
         assertThat(window.lookup("#status-unjudged").queryButton().getText()).endsWith("skipped");
-        window.run(Command.WEAK_POINTS);
+        window.run(Command.SCENARIOS);
         window.settle();
         assertThat(window.lookup("#status-problems").query().isVisible()).as("it leads nowhere").isFalse();
         assertThat(window.lookup("#status-problems-text").queryAs(Label.class).getText()).isEqualTo("What-if: the design is not changed");

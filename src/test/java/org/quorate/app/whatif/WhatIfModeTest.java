@@ -132,14 +132,14 @@ class WhatIfModeTest {
     void arrowsStepAndEscLeavesWhereverTheFocusIs(TestWindow window) throws Exception {
         window.open(TestWindow.threeNodes());
         window.fail("rack-b");
-        for (String place : List.of("#canvas", "#consequences", "#what-if-leave", "#tab-weak-points", "#timeline-lanes")) {
+        for (String place : List.of("#canvas", "#consequences", "#what-if-leave", "#tab-combinations", "#timeline-lanes")) {
             Frames.after(window.lookup(place).query()::requestFocus);
             window.tap(KeyCode.RIGHT);
             assertThat(window.labels("#timeline-detail")).as(place).singleElement().asString().startsWith("Step 2 of");
             window.tap(KeyCode.LEFT);
             assertThat(window.labels("#timeline-detail")).as(place).singleElement().asString().startsWith("Step 1 of");
         }
-        Frames.after(window.lookup("#tab-weak-points").query()::requestFocus);
+        Frames.after(window.lookup("#tab-combinations").query()::requestFocus);
         window.tap(KeyCode.ESCAPE);
         assertThat(window.lookup("#what-if-bar").tryQuery()).isEmpty();
         Frames.after(window.lookup("#canvas").query()::requestFocus);

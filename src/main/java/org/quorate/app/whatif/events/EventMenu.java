@@ -68,7 +68,7 @@ public final class EventMenu {
         return items(choices(events -> events.of(box)));
     }
 
-    /// Returns the event for a click: it fails a working object or clone instance, and restores a failed one.
+    /// Returns the event for a click: it fails a working object or clone instance, crashes a managed VM, and restores a failed one.
     public Optional<Event> clicked(BoxId box) {
         Optional<ClusterCondition> now = condition.get();
         Optional<Part> part = box.element().map(Part::of).filter(each -> session.facts().faultTree().number(each).isPresent());
@@ -76,7 +76,7 @@ public final class EventMenu {
             return now.flatMap(state -> new PlannedEvents(session.facts(), playthrough.engine().words(), state).toggleInstance(box));
         }
         Set<Part> failed = now.map(ClusterCondition::failed).orElse(Set.of());
-        return part.map(each -> failed.contains(each) ? new Event.Return(each) : new Event.Fail(each));
+        return part.map(each -> failed.contains(each) ? new Event.Return(each) : PlannedEvents.usualFailure(session.facts(), each));
     }
 
     private List<EventChoice> choices(Function<PlannedEvents, List<EventChoice>> of) {

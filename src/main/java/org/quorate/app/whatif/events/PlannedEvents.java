@@ -153,7 +153,7 @@ final class PlannedEvents {
         Part whole = Part.of(element);
         List<Part> parts = facts.faultTree().parts().stream().filter(part -> part.element().equals(element) && part.canFail()).toList();
         if (parts.contains(whole) && !states.hasFailed(whole)) {
-            all.add(new Play("Fail", new Event.Fail(whole)));
+            all.add(new Play(facts.nodes().role(element).isManaged() ? "Destroy" : "Fail", new Event.Fail(whole)));
         }
         several(all, "Fail switch", failures(facts.topology().all(Switch.class).filter(each -> each.networks().contains(element))));
         several(all, "Fail component", parts.stream().filter(part -> !part.equals(whole) && !states.hasFailed(part))
@@ -166,6 +166,11 @@ final class PlannedEvents {
         parts.stream().filter(states::hasFailed).forEach(part -> all.add(new Play(part.equals(whole) ? "Restore" : "Restore " + name(part), new Event.Return(part))));
         facts.nodes().all().stream().filter(node -> node.machine().orElse(node.element()).equals(element)).forEach(node -> node(all, node));
         return all;
+    }
+
+    /// A VM that the cluster manages crashes and can restart. Any other object stays down.
+    static Event usualFailure(Facts facts, Part part) {
+        return facts.nodes().role(part.element()).isManaged() ? new Event.Crash(part) : new Event.Fail(part);
     }
 
     private static boolean canCrash(Element element) {

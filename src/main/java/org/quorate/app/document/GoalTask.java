@@ -1,0 +1,217 @@
+package org.quorate.app.document;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import javafx.beans.property.ReadOnlyDoubleProperty;
+import javafx.beans.property.ReadOnlyDoubleWrapper;
+import org.jspecify.annotations.Nullable;
+import org.quorate.analysis.LongWork;
+import org.quorate.app.task.Tasks;
+import org.quorate.drawing.goals.GoalSummary;
+import org.quorate.model.Design;
+import org.quorate.model.Intentions;
+import org.quorate.rules.CheckResult;
+import org.quorate.rules.Checker;
+import org.quorate.simulate.goal.GoalMatrix;
+
+/// Computes the goal matrix of a window in the background. It starts after the other findings, with the required kinds of failure.
+/// The remaining kinds follow only while the Goals view is shown. Belongs to the JavaFX thread.
+public final class GoalTask {
+
+    private final DesignSession session;
+    private final Tasks tasks;
+    private final Derived<Meaning, CheckResult> check;
+    private final Function<Design, Checker> checkers;
+    private final BooleanSupplier isHidden;
+    private final UnaryOperator<CheckResult> visible;
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private final ReadOnlyDoubleWrapper progress = new ReadOnlyDoubleWrapper();
+    /// any other run is cancelled
+    private volatile @Nullable Run running;
+    private Optional<GoalMatrix> required = Optional.empty();
+    private Optional<Result> result = Optional.empty();
+    private Optional<String> failure = Optional.empty();
+    private boolean isShown;
+    private boolean onlyWhileShown;
+    private boolean isAmending;
+
+    /// The matrix for the view.
+    public record Result(GoalSummary summary, boolean hasAllKinds) {
+    }
+
+    /// @param isHidden whether a lesson hides all findings
+    /// @param visible  removes the parts of findings that a lesson hides
+    public GoalTask(DesignSession session, Tasks tasks, Derived<Meaning, CheckResult> check, Function<Design, Checker> checkers,
+            BooleanSupplier isHidden, UnaryOperator<CheckResult> visible) {
+        this.session = session;
+        this.tasks = tasks;
+        this.check = check;
+        this.checkers = checkers;
+        this.isHidden = isHidden;
+        this.visible = visible;
+        check.listen(this::restart);
+    }
+
+    public void listen(Runnable listener) {
+        listeners.add(listener);
+    }
+
+    /// Leaves out the search while another view is shown.
+    public void setOnlyWhileShown(boolean only) {
+        onlyWhileShown = only;
+        advance();
+    }
+
+    /// Returns whether the design requires anything, and the window may show the verdict.
+    public boolean isExpected() {
+        Design design = session.design();
+        Intentions intentions = design.topology().intentions();
+        boolean isIntended = intentions.survive().isPresent() || intentions.failOver().isPresent() || intentions.siteFailOver();
+        return isActive() && (isIntended || !design.goals().isEmpty() || !design.scenarios().isEmpty());
+    }
+
+    /// Returns whether the verdict of the present design is still to come.
+    public boolean isPending() {
+        return isExpected() && required.isEmpty() && failure.isEmpty();
+    }
+
+    public boolean isBusy() {
+        return running != null;
+    }
+
+    /// Returns the verdicts of the present design, once they are known.
+    public Optional<GoalMatrix> required() {
+        return required;
+    }
+
+    /// Returns the reason why the search has no result.
+    public Optional<String> failure() {
+        return failure;
+    }
+
+    public Optional<Result> result() {
+        return result;
+    }
+
+    public ReadOnlyDoubleProperty progressProperty() {
+        return progress.getReadOnlyProperty();
+    }
+
+    public void setShown(boolean shown) {
+        isShown = shown;
+        if (!shown && !isPending()) {
+            running = null;
+        }
+        advance();
+    }
+
+    /// Returns the computation of all kinds for the present design, for any thread.
+    public Supplier<GoalSummary> allKinds() {
+        Meaning meaning = session.meaning();
+        return () -> GoalSummary.of(checkers.apply(meaning.design()).allGoals(meaning.design(), meaning.facts()), meaning.facts());
+    }
+
+    private boolean isActive() {
+        return !isHidden.getAsBoolean() && (isShown || !onlyWhileShown);
+    }
+
+    private void restart() {
+        if (!isAmending) {
+            running = null;
+            required = Optional.empty();
+            result = Optional.empty();
+            failure = check.failure().filter(_ -> !check.isStale()).map(Throwable::toString);
+            advance();
+        }
+    }
+
+    private void advance() {
+        if (running == null && failure.isEmpty() && isActive() && !check.isStale() && check.value().isPresent()) {
+            Meaning meaning = session.meaning();
+            if (isPending()) {
+                searchRequired(meaning, check.value().orElseThrow());
+            } else if (isShown && result.isEmpty() && required.filter(matrix -> !matrix.cells().isEmpty()).isPresent()) {
+                GoalMatrix matrix = required.orElseThrow();
+                start(() -> GoalSummary.of(matrix, meaning.facts()), some -> result = Optional.of(new Result(some, false)));
+            } else if (isShown && result.filter(Result::hasAllKinds).isEmpty()) {
+                start(allKinds(), all -> result = Optional.of(new Result(all, true)));
+            }
+        }
+        listeners.forEach(Runnable::run);
+    }
+
+    private void searchRequired(Meaning meaning, CheckResult others) {
+        record Checked(GoalMatrix matrix, CheckResult findings) {
+        }
+        start(() -> {
+            Checker checker = checkers.apply(meaning.design());
+            GoalMatrix matrix = checker.goals(meaning.design(), meaning.facts());
+            return new Checked(matrix, visible.apply(checker.withGoals(others, meaning.design(), meaning.facts(), matrix)));
+        }, checked -> {
+            required = Optional.of(checked.matrix());
+            isAmending = true;
+            try {
+                check.amend(checked.findings());
+            } finally {
+                isAmending = false;
+            }
+        });
+    }
+
+    private <T> void start(Supplier<T> work, Consumer<T> onDone) {
+        Run run = new Run();
+        running = run;
+        progress.set(0);
+        tasks.background().execute(() -> {
+            try {
+                T value = LongWork.monitored(run, work::get);
+                run.finish(() -> onDone.accept(value));
+            } catch (RuntimeException | VirtualMachineError failed) {
+                run.finish(() -> failure = Optional.of(failed.toString()));
+            }
+        });
+    }
+
+    private final class Run implements LongWork.Monitor {
+
+        private static final int STEPS = 20;
+
+        private final AtomicInteger reported = new AtomicInteger();
+
+        @Override
+        public boolean isCancelled() {
+            return !equals(running);
+        }
+
+        @Override
+        public void progress(String phase, int done, int total) {
+            int step = STEPS * done / Math.max(1, total);
+            if (reported.getAndSet(step) != step) {
+                unlessCancelled(() -> progress.set((double) step / STEPS));
+            }
+        }
+
+        void finish(Runnable last) {
+            unlessCancelled(() -> {
+                running = null;
+                last.run();
+                advance();
+            });
+        }
+
+        private void unlessCancelled(Runnable action) {
+            tasks.foreground().execute(() -> {
+                if (!isCancelled()) {
+                    action.run();
+                }
+            });
+        }
+    }
+}

@@ -1,0 +1,245 @@
+package org.quorate.app.goals;
+
+import static org.quorate.app.goals.GoalControls.button;
+import static org.quorate.app.goals.GoalControls.link;
+import static org.quorate.app.goals.GoalControls.withLink;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import javafx.scene.Node;
+import javafx.scene.control.CheckBox;
+import javafx.scene.control.Hyperlink;
+import javafx.scene.control.Label;
+import javafx.scene.control.Separator;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+import org.quorate.agents.AgentTrait;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Part;
+import org.quorate.app.control.Labels;
+import org.quorate.app.finding.Verdicts;
+import org.quorate.app.task.Newest;
+import org.quorate.app.task.Tasks;
+import org.quorate.drawing.goals.GoalSummary;
+import org.quorate.drawing.goals.GoalTable;
+import org.quorate.model.ElementId;
+import org.quorate.model.FailureKind;
+import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
+import org.quorate.model.Settings;
+import org.quorate.simulate.goal.CauseChain;
+import org.quorate.simulate.goal.GoalColumn;
+import org.quorate.simulate.goal.GoalFailure;
+import org.quorate.simulate.goal.GoalMiss;
+import org.quorate.simulate.goal.GoalSearch;
+import org.quorate.simulate.goal.GoalTrial;
+import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.goal.ScenarioVerdict;
+import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.timeline.Downtime;
+import org.quorate.text.Count;
+
+/// The side panel of the Goals view. It explains a cell, or lists the scenarios.
+final class GoalDetails extends VBox {
+
+    private static final int LISTED = 50;
+
+    private final GoalEditing editing;
+    private final GoalNavigation navigation;
+    private final Newest explaining;
+    private final VBox remedy = new VBox();
+
+    GoalDetails(GoalEditing editing, GoalNavigation navigation, Tasks tasks) {
+        this.editing = editing;
+        this.navigation = navigation;
+        explaining = new Newest(tasks);
+        setId("goal-details");
+    }
+
+    boolean isBusy() {
+        return explaining.isBusy();
+    }
+
+    /// Cancels the work for the present content.
+    void stop() {
+        explaining.forget();
+    }
+
+    void showText(String title, String text) {
+        begin(title, Optional.empty());
+        note(text);
+    }
+
+    void show(CellFocus focus) {
+        begin(focus.title(), focus.verdict());
+        requirement(focus);
+        focus.cell().gap().ifPresent(gap -> {
+            add(Labels.wrapped(gap.text()));
+            missingData(focus).ifPresent(open -> add(link("goal-add-data", "Add missing data…", open)));
+        });
+        focus.trial().ifPresent(trial -> explain(focus, trial));
+    }
+
+    private void requirement(CellFocus focus) {
+        FailureKind kind = focus.cell().kind();
+        focus.miss().map(GoalMiss::requirement).or(focus.cell()::requirement).ifPresent(requirement -> {
+            String text = "%s: %s.".formatted(requirement.isGoal() ? "Goal" : "Cluster-wide goal", requirement.text(kind));
+            add(withLink(Labels.wrapped(text, "muted"), link("goal-edit", "Edit…", () -> editing.edit(requirement))));
+        });
+        boolean isRequired = editing.isRequired(focus.row(), kind);
+        CheckBox box = GoalControls.box("goal-required", "Must survive any " + focus.noun(), isRequired);
+        box.setOnAction(_ -> {
+            editing.toggle(focus.row(), kind);
+            box.setSelected(editing.isRequired(focus.row(), kind));
+        });
+        add(box);
+    }
+
+    /// Returns the way to the hosts if there is nothing to simulate, or to the resource whose typical time is missing.
+    private Optional<Runnable> missingData(CellFocus focus) {
+        if (focus.trial().isEmpty()) {
+            return Optional.of(navigation.editHosts());
+        }
+        Facts facts = editing.session().facts();
+        Resource service = focus.cell().service().resource();
+        ElementId target = facts.resources().primitives(service).filter(each -> facts.agent(each).is(AgentTrait.DATABASE))
+                .map(Primitive::id).findFirst().orElse(service.id());
+        return focus.trial().get().effect().downtime().filter(Downtime::isPartial).map(_ -> () -> navigation.inspect().accept(target));
+    }
+
+    private void explain(CellFocus focus, GoalTrial trial) {
+        if (focus.cell().mayLoseData()) {
+            add(Labels.wrapped(trial.effect().mayLoseData() ? "Committed data may be lost."
+                    : "Committed data may be lost after another failure of this kind.", "goal-data-loss"));
+        }
+        VBox chain = new VBox(Labels.of("Computing…", "muted"));
+        chain.setId("goal-why");
+        add(Labels.of("Why", "goal-section"), chain);
+        Facts facts = editing.session().facts();
+        explaining.run(() -> {
+            WhatIf whatIf = GoalSearch.of(facts).whatIf();
+            return focus.miss().map(miss -> CauseChain.of(whatIf, miss)).orElseGet(() -> CauseChain.of(whatIf, trial));
+        }, causes -> showChain(chain, causes, focus.miss().isPresent()));
+        focus.alsoDown().ifPresent(this::note);
+        List<ElementId> failed = trial.failure().parts().stream().map(Part::element).filter(facts.topology().elements()::contains).toList();
+        List<ElementId> objects = failed.isEmpty() ? List.of(focus.cell().service().resource().id()) : failed;
+        add(new FlowPane(8, 8, button("goal-play", "Play in what-if", () -> navigation.playSteps(trial.steps())),
+                button("goal-hardware", "Show in Hardware", () -> navigation.inHardware().accept(objects))), new Separator());
+        focus.miss().ifPresent(miss -> miss.waiver().ifPresentOrElse(waiver -> accepted(focus, waiver), () -> decisions(focus)));
+        otherFailures(focus);
+    }
+
+    private static void showChain(VBox chain, CauseChain causes, boolean isMissed) {
+        chain.getChildren().clear();
+        chain.setAccessibleText(causes.summary());
+        for (CauseChain.Link cause : causes.links()) {
+            if (!chain.getChildren().isEmpty()) {
+                Region joint = new Region();
+                joint.getStyleClass().add("goal-joint");
+                chain.getChildren().add(joint);
+            }
+            VBox box = new VBox(Labels.wrapped(cause.name(), "strong"), Labels.wrapped(cause.text(), "muted"));
+            box.getStyleClass().add("goal-cause");
+            if (isMissed && cause.equals(causes.links().getLast())) {
+                box.getStyleClass().add("goal-root-cause");
+            }
+            chain.getChildren().add(box);
+        }
+    }
+
+    private void decisions(CellFocus focus) {
+        add(remedy, button("goal-accept", "Accept this risk…", () -> editing.accept(focus)));
+    }
+
+    private void accepted(CellFocus focus, Settings.Waiver waiver) {
+        String owner = waiver.by().isEmpty() ? "" : " by " + waiver.by();
+        add(Labels.wrapped("Accepted" + owner + waiver.until().map(day -> " until " + day).orElse(""), "goal-section"),
+                Labels.wrapped(waiver.reason()), button("goal-reopen", "Reopen", () -> editing.reopen(focus)));
+    }
+
+    private void otherFailures(CellFocus focus) {
+        List<CellFocus> others = focus.others();
+        if (others.isEmpty()) {
+            note(focus.othersText());
+            return;
+        }
+        VBox list = new VBox(6);
+        add(withLink(Labels.wrapped(focus.othersText(), "muted"), link("goal-show-others", "Show", () -> {
+            list.getChildren().setAll(abridged(others, this::failureLink));
+            getScene().getRoot().applyCss();
+            getScene().getRoot().layout();
+            list.getChildren().getFirst().requestFocus();
+        })), list);
+    }
+
+    private Node failureLink(CellFocus other) {
+        String loss = other.trial().filter(trial -> trial.effect().mayLoseData()).map(_ -> " (" + GoalTable.DATA_LOSS + ")").orElse("");
+        Hyperlink link = link("goal-other", other.title() + loss, () -> {
+            show(other);
+            requestFocus();
+        });
+        other.verdict().map(Verdicts::icon).ifPresent(link::setGraphic);
+        return link;
+    }
+
+    void showQuorum(GoalColumn column) {
+        List<GoalFailure> lost = column.withoutQuorum();
+        if (lost.isEmpty()) {
+            showText("Quorum", column.failures().isEmpty() ? "The design has no object that can fail in this way."
+                    : "After each failure of this kind, one partition keeps quorum.");
+            return;
+        }
+        showText("Quorum is lost after " + Count.of(lost.size(), "failure"), "Select a failure to play it in what-if.");
+        getChildren().addAll(abridged(lost, each -> link("goal-play", each.phrase(), () -> navigation.playSteps(List.of(each.words())))));
+    }
+
+    void showFencing(GoalColumn column) {
+        column.hardestFencing().ifPresentOrElse(fencing -> {
+            String means = fencing.devices().isEmpty() ? fencing.doer() : String.join(" and ", fencing.devices());
+            showText(fencing.node() + (fencing.possible() ? " is fenced by " + means : " cannot be fenced"), "Reason: " + fencing.why() + ".");
+            add(button("goal-hardware", "Show in Hardware", () -> navigation.inHardware().accept(List.of(fencing.element()))));
+        }, () -> showText("Fencing", "No node is fenced after a failure of this kind."));
+    }
+
+    void showScenarios(GoalSummary summary) {
+        begin("Scenarios: " + summary.scenarios(), summary.scenarioVerdict());
+        note("Select a scenario to play it in what-if.");
+        for (ScenarioVerdict result : summary.matrix().scenarios()) {
+            Hyperlink link = link("goal-scenario", result.scenario().name(), () -> navigation.play().accept(result.scenario()));
+            link.setGraphic(Verdicts.icon(result.verdict()));
+            link.setAccessibleText(result.scenario().name() + ": " + result.verdict().text());
+            add(link);
+            result.problems().forEach(this::note);
+            result.waiver().ifPresent(waiver -> note("Accepted: " + waiver.reason()));
+        }
+        requestFocus();
+    }
+
+    private static <T> List<Node> abridged(List<T> items, Function<T, Node> view) {
+        List<Node> nodes = new ArrayList<>(items.stream().limit(LISTED).map(view).toList());
+        if (items.size() > LISTED) {
+            nodes.add(Labels.of("and %d more".formatted(items.size() - LISTED), "muted"));
+        }
+        return nodes;
+    }
+
+    private void begin(String text, Optional<GoalVerdict> verdict) {
+        stop();
+        Label title = Labels.wrapped(text);
+        title.setId("goal-title");
+        verdict.map(Verdicts::icon).ifPresent(title::setGraphic);
+        setAccessibleText(text);
+        getChildren().setAll(title);
+    }
+
+    private void note(String text) {
+        add(Labels.wrapped(text, "muted"));
+    }
+
+    private void add(Node... nodes) {
+        getChildren().addAll(nodes);
+    }
+}

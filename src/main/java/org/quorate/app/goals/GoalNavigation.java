@@ -1,0 +1,20 @@
+package org.quorate.app.goals;
+
+import java.util.List;
+import java.util.function.Consumer;
+import org.quorate.model.ElementId;
+import org.quorate.model.Scenario;
+
+/// The ways from the Goals view to other parts of the window.
+///
+/// @param play       plays events in what-if
+/// @param inHardware selects objects in the Hardware view
+/// @param inspect    opens an object in the inspector
+/// @param editHosts  opens the table of hosts
+public record GoalNavigation(Consumer<Scenario> play, Consumer<List<ElementId>> inHardware, Consumer<ElementId> inspect,
+        Runnable editHosts) {
+
+    void playSteps(List<List<String>> steps) {
+        play.accept(new Scenario("", "", steps, Scenario.Expectation.NONE));
+    }
+}

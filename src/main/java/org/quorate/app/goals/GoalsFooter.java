@@ -1,0 +1,57 @@
+package org.quorate.app.goals;
+
+import java.util.List;
+import javafx.scene.Node;
+import javafx.scene.control.Hyperlink;
+import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import org.quorate.app.control.Labels;
+import org.quorate.app.finding.Verdicts;
+import org.quorate.drawing.goals.GoalSummary;
+
+/// The scenarios and assumptions below the matrix.
+final class GoalsFooter extends HBox {
+
+    private static final double HIGHEST_LIST = 72;
+
+    private final GoalDetails details;
+    private final Runnable addData;
+
+    GoalsFooter(GoalDetails details, Runnable addData) {
+        super(24);
+        this.details = details;
+        this.addData = addData;
+        setId("goals-footer");
+        setMinHeight(USE_PREF_SIZE);
+    }
+
+    void show(GoalSummary summary) {
+        getChildren().setAll(scenarios(summary), assumptions(summary.matrix().assumptions()));
+    }
+
+    private Node scenarios(GoalSummary summary) {
+        Label result = Labels.of(summary.scenarios());
+        summary.scenarioVerdict().map(Verdicts::icon).ifPresent(result::setGraphic);
+        Hyperlink show = GoalControls.link("goals-scenarios", "Show", () -> details.showScenarios(summary));
+        show.setVisible(summary.scenarioVerdict().isPresent());
+        VBox box = new VBox(6, Labels.of("Scenarios", "goal-section"), GoalControls.withLink(result, show));
+        box.setMinWidth(220);
+        return box;
+    }
+
+    private Node assumptions(List<String> sentences) {
+        Hyperlink add = GoalControls.link("goals-add-data", "Add missing data…", addData);
+        add.setVisible(!sentences.isEmpty());
+        String text = sentences.isEmpty() ? "None" : String.join("\n", sentences);
+        ScrollPane list = GoalControls.scrolling(Labels.wrapped(text));
+        list.setPrefHeight(Math.min(HIGHEST_LIST, 18 + 24 * sentences.size()));
+        list.setFocusTraversable(!sentences.isEmpty());
+        list.setAccessibleText(text);
+        VBox box = new VBox(6, GoalControls.withLink(Labels.of("Assumptions", "goal-section"), add), list);
+        setHgrow(box, Priority.ALWAYS);
+        return box;
+    }
+}

@@ -1,0 +1,82 @@
+package org.quorate.app.goals;
+
+import java.util.stream.Collectors;
+import javafx.beans.property.ReadOnlyDoubleProperty;
+import javafx.geometry.Pos;
+import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.ProgressBar;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import org.quorate.app.control.Labels;
+import org.quorate.app.finding.Verdicts;
+import org.quorate.drawing.goals.GoalSummary;
+import org.quorate.model.FailureKind;
+import org.quorate.model.ServiceGoal;
+import org.quorate.simulate.goal.GoalMatrix;
+import org.quorate.text.Ranges;
+
+/// The verdict above the matrix, with the progress of the search and the buttons for goals.
+final class GoalsHeader extends VBox {
+
+    private final Label headline = Labels.wrapped("");
+    private final Label causes = Labels.wrapped("", "muted");
+    private final ProgressBar progress = new ProgressBar();
+
+    GoalsHeader(GoalEditing editing, ReadOnlyDoubleProperty share) {
+        super(4);
+        headline.setId("goals-headline");
+        headline.setMaxWidth(Double.MAX_VALUE);
+        causes.setId("goals-causes");
+        progress.setId("goals-progress");
+        progress.setAccessibleText("Simulating failures");
+        progress.progressProperty().bind(share);
+        MenuButton edit = new MenuButton("Edit goals", null, new MenuItem());
+        edit.setId("goals-edit");
+        edit.setMinWidth(USE_PREF_SIZE);
+        edit.setOnShowing(_ -> {
+            edit.getItems().setAll(editing.session().design().goals().stream().map(goal -> item(text(goal), () -> editing.edit(goal))).toList());
+            edit.getItems().add(item("Cluster-wide goals…", editing::editIntentions));
+        });
+        HBox line = new HBox(8, headline, progress, edit, GoalControls.button("goals-add", "Add goal…", editing::add));
+        line.setAlignment(Pos.CENTER_LEFT);
+        HBox.setHgrow(headline, Priority.ALWAYS);
+        setMinHeight(USE_PREF_SIZE);
+        getChildren().addAll(line, causes);
+    }
+
+    void show(GoalSummary summary) {
+        GoalMatrix matrix = summary.matrix();
+        String hint = matrix.services().isEmpty() ? "The design has no services. Add one in the Services view."
+                : "Add a goal to specify which service must survive which failures.";
+        show(matrix.headline(), matrix.verdict().isPresent() ? summary.causes() : hint);
+        matrix.verdict().map(Verdicts::icon).ifPresent(headline::setGraphic);
+    }
+
+    void show(String title, String text) {
+        headline.setText(title);
+        headline.setGraphic(null);
+        causes.setText(text);
+    }
+
+    void showState(boolean isStale, boolean isComputing) {
+        headline.setDisable(isStale);
+        causes.setDisable(isStale);
+        progress.setVisible(isComputing);
+    }
+
+    private static String text(ServiceGoal goal) {
+        String kinds = goal.survive().stream().map(FailureKind::word).collect(Collectors.joining(", "));
+        return "%s: %s%s…".formatted(goal.services().isEmpty() ? "All other services" : Ranges.of(goal.services()),
+                kinds.isEmpty() ? "nothing required" : kinds, goal.within().map(" within %d s"::formatted).orElse(""));
+    }
+
+    private static MenuItem item(String text, Runnable action) {
+        MenuItem item = new MenuItem(text);
+        item.setMnemonicParsing(false);
+        item.setOnAction(_ -> action.run());
+        return item;
+    }
+}

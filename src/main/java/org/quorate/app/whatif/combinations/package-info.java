@@ -1,0 +1,2 @@
+package org.quorate.app.whatif.combinations;
+
