@@ -16,6 +16,7 @@ import org.quorate.model.Intentions;
 import org.quorate.model.ServiceGoal;
 import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
+import org.quorate.simulate.goal.Requirements;
 import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.text.Ranges;
 

@@ -2,7 +2,10 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.quorate.drawing.Palette;
 import org.quorate.drawing.Token;
 
@@ -58,5 +61,18 @@ class ExportPictureTest {
     void everyTextKeepsItsWidthWithoutTheFont() {
         assertThat(Answer.to("export", SAMPLE, "--format", "svg", "--legend").out().lines().filter(line -> line.startsWith("<text ")))
                 .isNotEmpty().allMatch(line -> line.contains(" textLength="));
+    }
+
+    @Test
+    void theGoalsViewIsDrawnInEachPictureFormat(@TempDir Path folder) {
+        String design = "src/test/resources/paths/san-one-switch.yaml";
+        assertThat(Answer.to("export", design, "--format", "svg", "--view", "goals").out())
+                .contains(">shop<", ">Stops<", ">sw-san<", ">Nodes<", ">3 votes, 2 required<", ">Kept<", ">Level 1<", ">BMC<");
+        for (String format : List.of("png", "pdf")) {
+            Path file = folder.resolve("goals." + format);
+            assertThat(Answer.to("export", design, "--format", format, "--view", "goals", "-o", file.toString()).code()).isZero();
+            assertThat(file).isNotEmptyFile();
+        }
+        assertThat(Answer.to("export", design, "--format", "svg", "--view", "goals", "--select", "shop").code()).isEqualTo(2);
     }
 }

@@ -98,7 +98,8 @@ record CellFocus(GoalMatrix matrix, GoalRow row, GoalCell cell, Optional<GoalTri
     /// Summarises [#others]: `2 other network failures miss the goal.`
     String othersText() {
         List<CellFocus> others = others();
-        long missed = others.stream().filter(other -> other.miss().isPresent()).count();
+        long missed = missesOfCell().stream().map(GoalMiss::trial).filter(each -> !hasSameFailure(each))
+                .map(each -> each.failure().name()).distinct().count();
         if (missed > 0) {
             return counted(missed) + Count.form(missed, " misses the goal.", " miss the goal.");
         }

@@ -11,6 +11,7 @@ import org.quorate.simulate.goal.CauseChain;
 import org.quorate.simulate.goal.GoalGap;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalMiss;
+import org.quorate.simulate.goal.GoalSearch;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.ScenarioVerdict;
 import org.quorate.text.Count;

@@ -1,0 +1,78 @@
+package org.quorate.app.document;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import javafx.beans.property.SimpleBooleanProperty;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.app.TestWindow;
+import org.quorate.app.WindowExtension;
+import org.quorate.app.task.Tasks;
+import org.quorate.compose.GoalEdits;
+import org.quorate.finding.Finding;
+import org.quorate.model.Design;
+import org.quorate.model.FailureKind;
+import org.quorate.model.ServiceGoal;
+import org.quorate.rules.CheckResult;
+import org.quorate.rules.Checker;
+import org.quorate.rules.Rules;
+import org.quorate.simulate.goal.GoalMiss;
+import org.quorate.simulate.goal.GoalVerdict;
+
+@ExtendWith(WindowExtension.class)
+class GoalTaskTest {
+
+    private final Deque<Runnable> jobs = new ArrayDeque<>();
+    private final ServiceGoal goal = new ServiceGoal(List.of(), List.of(FailureKind.NETWORK), Optional.empty());
+    private final Design design = GoalEdits.intend(Optional.empty(), Optional.empty(), false).then(GoalEdits.add(goal))
+            .apply(TestWindow.read(Path.of("src/test/resources/paths/san-one-switch.yaml")));
+    private final DesignSession session = new DesignSession(design, InstantSource.system());
+    private final Checker checker = new Checker(Rules.standard());
+    private final Derived<Meaning, CheckResult> check = new Derived<>(session, _ -> session.meaning(),
+            meaning -> checker.check(meaning.design()), jobs::add, Runnable::run, Duration.ZERO, new SimpleBooleanProperty(true));
+    private boolean isHidden;
+    private final GoalTask task =
+            new GoalTask(session, new Tasks(jobs::add, Runnable::run), check, _ -> checker, () -> isHidden, result -> result);
+
+    @Test
+    void findingsComeFirstThenRequiredKindsThenAllKindsIfShown() {
+        jobs.pop().run();
+        assertThat(check.isStale()).isFalse();
+        assertThat(task.isPending()).isTrue();
+        jobs.pop().run();
+        assertThat(check.value().orElseThrow().findings()).extracting(Finding::rule).contains(GoalMiss.RULE);
+        assertThat(jobs).isEmpty();
+        task.setShown(true);
+        jobs.pop().run();
+        assertThat(task.result().orElseThrow().summary().matrix().columns()).hasSize(1);
+        jobs.pop().run();
+        assertThat(task.result().orElseThrow().summary().matrix().columns()).hasSize(7);
+        assertThat(jobs).isEmpty();
+    }
+
+    @Test
+    void anEditCancelsTheSearch() {
+        jobs.pop().run();
+        session.commit(GoalEdits.replace(goal, goal.withKinds(List.of(FailureKind.HOST))));
+        jobs.pop().run();
+        assertThat(task.isPending()).isTrue();
+        jobs.pop().run();
+        jobs.pop().run();
+        assertThat(task.required().orElseThrow().verdict()).contains(GoalVerdict.MET);
+    }
+
+    @Test
+    void aLessonThatHidesFindingsGetsNoVerdict() {
+        isHidden = true;
+        jobs.pop().run();
+        assertThat(jobs).isEmpty();
+        assertThat(task.isExpected()).isFalse();
+    }
+}

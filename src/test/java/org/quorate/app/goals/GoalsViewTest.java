@@ -1,0 +1,177 @@
+package org.quorate.app.goals;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javafx.scene.control.Button;
+import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.app.Frames;
+import org.quorate.app.TestWindow;
+import org.quorate.app.WindowExtension;
+import org.quorate.app.action.Command;
+import org.quorate.compose.GoalEdits;
+import org.quorate.model.Design;
+import org.quorate.model.FailureKind;
+import org.quorate.model.Scenario;
+import org.quorate.model.ServiceGoal;
+import org.quorate.model.Settings;
+import org.quorate.model.Switch;
+import org.quorate.simulate.goal.GoalMiss;
+
+@ExtendWith(WindowExtension.class)
+class GoalsViewTest {
+
+    private static final ServiceGoal NETWORK = new ServiceGoal(List.of("shop"), List.of(FailureKind.NETWORK), Optional.empty());
+
+    private final Design intended = TestWindow.read(Path.of("src/test/resources/paths/san-one-switch.yaml"));
+    private final Design plain = GoalEdits.intend(Optional.empty(), Optional.empty(), false).apply(intended);
+    private final Design missed = plain.withGoals(List.of(NETWORK));
+    private final TestWindow window;
+
+    GoalsViewTest(TestWindow window) {
+        this.window = window;
+    }
+
+    private void show(Design design) throws Exception {
+        window.open(design);
+        run(Command.VIEW_GOALS);
+    }
+
+    private void run(Command command) throws Exception {
+        window.run(command);
+        window.settle();
+    }
+
+    private void tap(KeyCode... keys) throws Exception {
+        for (KeyCode key : keys) {
+            window.tap(key);
+            window.settle();
+        }
+    }
+
+    private void fire(String button) throws Exception {
+        window.fire(button);
+        window.settle();
+    }
+
+    private String currentCell() {
+        return window.lookup("#goal-grid").query().getAccessibleText();
+    }
+
+    @Test
+    void spaceRequiresAndReleasesACell() throws Exception {
+        show(plain);
+        tap(KeyCode.RIGHT, KeyCode.RIGHT);
+        assertThat(currentCell()).startsWith("shop, Network: ").endsWith("sw-san, not required");
+        tap(KeyCode.SPACE);
+        assertThat(window.design().goals()).containsExactly(NETWORK);
+        assertThat(window.session().steps()).hasSize(1);
+        assertThat(currentCell()).endsWith("sw-san, goal not met");
+        tap(KeyCode.SPACE);
+        assertThat(window.design().goals()).isEmpty();
+        tap(KeyCode.DOWN);
+        assertThat(currentCell()).isEqualTo("Quorum, Network: Kept");
+        window.clickOn("#goal-2-host");
+        tap(KeyCode.UP);
+        assertThat(currentCell()).isEqualTo("Quorum, Host: Kept");
+    }
+
+    @Test
+    void theMissedCellExplainsItselfAndLeadsToItsFailure() throws Exception {
+        show(missed);
+        assertThat(window.labels("#goal-why .strong")).contains("shop", "sw-san");
+        tap(KeyCode.ENTER);
+        assertThat(window.lookup(".what-if-chip").queryAll()).hasSize(1);
+        assertThat(window.lookup("#goals").tryQuery()).isEmpty();
+        run(Command.VIEW_GOALS);
+        assertThat(window.actions().get(Command.WHAT_IF_MODE).onProperty().get()).isFalse();
+        fire("#goal-hardware");
+        assertThat(window.selection().ids()).containsExactly(missed.topology().named(Switch.class, "sw-san").orElseThrow().id());
+    }
+
+    @Test
+    void aRiskIsAcceptedWithAReasonAndReopened() throws Exception {
+        show(missed);
+        window.dialogs().willAnswer("Accept", "Cancel");
+        fire("#goal-accept");
+        assertThat(window.design().settings().waivers()).isEmpty();
+        window.dialogs().willFill(form -> ((TextField) form.lookup("#accept-reason")).setText("Spare on site"));
+        window.dialogs().willAnswer("Accept");
+        fire("#goal-accept");
+        assertThat(window.design().settings().waivers()).extracting(Settings.Waiver::failure).containsExactly(Optional.of("sw-san"));
+        assertThat(currentCell()).endsWith("goal accepted");
+        fire("#goal-reopen");
+        assertThat(currentCell()).endsWith("goal not met");
+    }
+
+    @Test
+    void aGoalIsAddedEditedAndRemoved() throws Exception {
+        show(plain);
+        window.dialogs().willAnswer("Add", "Save", "Remove goal");
+        fire("#goals-add");
+        assertThat(currentCell()).startsWith("shop, Host").endsWith("goal met");
+        window.dialogs().willFill(form -> ((TextField) form.lookup("#goal-within")).setText("3 min"));
+        fire("#goal-edit");
+        assertThat(window.design().goals()).containsExactly(new ServiceGoal(List.of(), List.of(FailureKind.HOST), Optional.of(180)));
+        fire("#goal-edit");
+        assertThat(window.design().goals()).isEmpty();
+    }
+
+    @Test
+    void anIntentionIsEditedInPlace() throws Exception {
+        show(intended);
+        window.dialogs().willFill(form -> ((TextField) form.lookup("#goal-nodes")).setText("2"));
+        window.dialogs().willAnswer("Save");
+        tap(KeyCode.END, KeyCode.SPACE);
+        assertThat(window.design().topology().intentions().survive()).contains(2);
+        assertThat(window.design().goals()).isEmpty();
+        assertThat(currentCell()).startsWith("shop, Nodes").endsWith("goal not met");
+    }
+
+    @Test
+    void theStatusBarIsGreenOnlyForMetGoals() throws Exception {
+        window.open(missed);
+        window.checkGoals();
+        window.settle();
+        Button status = window.lookup("#status-goals").queryButton();
+        assertThat(status.getGraphic().getStyleClass()).contains("error-icon");
+        assertThat(window.finds(GoalMiss.RULE)).isTrue();
+        ServiceGoal host = NETWORK.withKinds(List.of(FailureKind.HOST));
+        window.commit(GoalEdits.replace(NETWORK, host));
+        window.settle();
+        assertThat(status.getGraphic().getStyleClass()).contains("ok-icon");
+        assertThat(window.finds(GoalMiss.RULE)).isFalse();
+        Frames.after(() -> {
+            window.session().commit(GoalEdits.add(host.withKinds(List.of(FailureKind.RACK))));
+            assertThat(status.getGraphic().getStyleClass()).as("pending").contains("unknown-icon");
+        });
+        window.settle();
+        assertThat(status.getGraphic().getStyleClass()).as("no racks").contains("warning-icon");
+    }
+
+    @Test
+    void aFailedScenarioIsListedAndPlayed() throws Exception {
+        Scenario.Expectation quorate = new Scenario.Expectation(Optional.of(true), Map.of(), List.of(), List.of(), List.of());
+        show(plain.withScenarios(List.of(new Scenario("two", "", List.of(List.of("n1", "n2")), quorate))));
+        fire("#goals-scenarios");
+        assertThat(window.lookup("#goal-scenario").query().getAccessibleText()).isEqualTo("two: not met");
+        fire("#goal-scenario");
+        assertThat(window.lookup(".what-if-chip").queryAll()).hasSize(2);
+    }
+
+    @Test
+    void theMatrixIsExportedAsAPicture() throws Exception {
+        show(missed);
+        Path file = window.home().resolve("goals.svg");
+        window.dialogs().willAgree();
+        window.dialogs().willChoose(file);
+        run(Command.EXPORT_PICTURE);
+        assertThat(file).content().contains("sw-san, goal not met");
+    }
+}
