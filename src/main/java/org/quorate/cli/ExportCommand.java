@@ -19,7 +19,7 @@ import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
 import org.quorate.drawing.Overlay;
 import org.quorate.drawing.Palette;
-import org.quorate.drawing.goals.GoalSummary;
+import org.quorate.drawing.goals.GoalOverview;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.Exporter;
@@ -303,7 +303,7 @@ final class ExportCommand implements Callable<Integer> {
                         case SERVICES -> ServicesPicture.WHOLE;
                         case GOALS -> {
                             Facts facts = Facts.of(design.topology());
-                            yield new GoalsPicture(() -> GoalSummary.of(checker.allGoals(design, facts), facts));
+                            yield new GoalsPicture(() -> GoalOverview.of(checker.allGoals(design, facts), facts));
                         }
                     });
         } catch (IllegalArgumentException impossible) {

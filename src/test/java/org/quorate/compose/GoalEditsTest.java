@@ -20,6 +20,7 @@ import org.quorate.designfile.yaml.Comments;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
+import org.quorate.model.Foreign;
 import org.quorate.model.ServiceGoal;
 import org.quorate.model.Tag;
 import org.quorate.model.edit.Edit;
@@ -30,7 +31,7 @@ class GoalEditsTest {
     private static final List<String> SERVICES = List.of("web-1", "web-2", "db-3", "mail-4", "backup-1", "backup-2");
     private static final List<String> WEB = List.of("web-1");
 
-    private final Design design = Edit.put("Tag", new Tag(ElementId.of("front"), "front", List.of("web-1", "web-2")))
+    private final Design design = Edit.put("Tag", new Tag(ElementId.of("front"), "front", List.of("web-1", "web-2"), Foreign.NONE))
             .apply(FixedDesigns.named("three-node-remotes-guests"));
     private final Facts facts = Facts.of(design.topology());
     private final GoalEdits edits = new GoalEdits(facts);

@@ -14,11 +14,12 @@ import javafx.beans.property.ReadOnlyDoubleWrapper;
 import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.LongWork;
 import org.quorate.app.task.Tasks;
-import org.quorate.drawing.goals.GoalSummary;
+import org.quorate.drawing.goals.GoalOverview;
 import org.quorate.model.Design;
 import org.quorate.model.Intentions;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
+import org.quorate.rules.GoalSummary;
 import org.quorate.simulate.goal.GoalMatrix;
 
 /// Computes the goal matrix of a window in the background. It starts after the other findings, with the required kinds of failure.
@@ -43,7 +44,7 @@ public final class GoalTask {
     private boolean isAmending;
 
     /// The matrix for the view.
-    public record Result(GoalSummary summary, boolean hasAllKinds) {
+    public record Result(GoalOverview overview, boolean hasAllKinds) {
     }
 
     /// @param isHidden whether a lesson hides all findings
@@ -91,6 +92,12 @@ public final class GoalTask {
         return required;
     }
 
+    /// Returns the verdict for the header of a script.
+    public List<String> header() {
+        return required.map(matrix -> GoalSummary.lines(matrix, check.value().orElseThrow()))
+                .orElse(isExpected() ? List.of("The goals have not been checked.") : List.of());
+    }
+
     /// Returns the reason why the search has no result.
     public Optional<String> failure() {
         return failure;
@@ -113,9 +120,9 @@ public final class GoalTask {
     }
 
     /// Returns the computation of all kinds for the present design, for any thread.
-    public Supplier<GoalSummary> allKinds() {
+    public Supplier<GoalOverview> allKinds() {
         Meaning meaning = session.meaning();
-        return () -> GoalSummary.of(checkers.apply(meaning.design()).allGoals(meaning.design(), meaning.facts()), meaning.facts());
+        return () -> GoalOverview.of(checkers.apply(meaning.design()).allGoals(meaning.design(), meaning.facts()), meaning.facts());
     }
 
     private boolean isActive() {
@@ -139,7 +146,7 @@ public final class GoalTask {
                 searchRequired(meaning, check.value().orElseThrow());
             } else if (isShown && result.isEmpty() && required.filter(matrix -> !matrix.cells().isEmpty()).isPresent()) {
                 GoalMatrix matrix = required.orElseThrow();
-                start(() -> GoalSummary.of(matrix, meaning.facts()), some -> result = Optional.of(new Result(some, false)));
+                start(() -> GoalOverview.of(matrix, meaning.facts()), some -> result = Optional.of(new Result(some, false)));
             } else if (isShown && result.filter(Result::hasAllKinds).isEmpty()) {
                 start(allKinds(), all -> result = Optional.of(new Result(all, true)));
             }

@@ -23,7 +23,7 @@ import org.quorate.app.control.Labels;
 import org.quorate.app.finding.Verdicts;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
-import org.quorate.drawing.goals.GoalSummary;
+import org.quorate.drawing.goals.GoalOverview;
 import org.quorate.drawing.goals.GoalTable;
 import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
@@ -204,10 +204,10 @@ final class GoalDetails extends VBox {
         }, () -> showText("Fencing", "No node is fenced after a failure of this kind."));
     }
 
-    void showScenarios(GoalSummary summary) {
-        begin("Scenarios: " + summary.scenarios(), summary.scenarioVerdict());
+    void showScenarios(GoalOverview overview) {
+        begin("Scenarios: " + overview.scenarios(), overview.scenarioVerdict());
         note("Select a scenario to play it in what-if.");
-        for (ScenarioVerdict result : summary.matrix().scenarios()) {
+        for (ScenarioVerdict result : overview.matrix().scenarios()) {
             Hyperlink link = link("goal-scenario", result.scenario().name(), () -> navigation.play().accept(result.scenario()));
             link.setGraphic(Verdicts.icon(result.verdict()));
             link.setAccessibleText(result.scenario().name() + ": " + result.verdict().text());

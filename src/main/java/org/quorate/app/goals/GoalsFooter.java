@@ -10,7 +10,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.quorate.app.control.Labels;
 import org.quorate.app.finding.Verdicts;
-import org.quorate.drawing.goals.GoalSummary;
+import org.quorate.drawing.goals.GoalOverview;
 
 /// The scenarios and assumptions below the matrix.
 final class GoalsFooter extends HBox {
@@ -28,15 +28,15 @@ final class GoalsFooter extends HBox {
         setMinHeight(USE_PREF_SIZE);
     }
 
-    void show(GoalSummary summary) {
-        getChildren().setAll(scenarios(summary), assumptions(summary.matrix().assumptions()));
+    void show(GoalOverview overview) {
+        getChildren().setAll(scenarios(overview), assumptions(overview.matrix().assumptions()));
     }
 
-    private Node scenarios(GoalSummary summary) {
-        Label result = Labels.of(summary.scenarios());
-        summary.scenarioVerdict().map(Verdicts::icon).ifPresent(result::setGraphic);
-        Hyperlink show = GoalControls.link("goals-scenarios", "Show", () -> details.showScenarios(summary));
-        show.setVisible(summary.scenarioVerdict().isPresent());
+    private Node scenarios(GoalOverview overview) {
+        Label result = Labels.of(overview.scenarios());
+        overview.scenarioVerdict().map(Verdicts::icon).ifPresent(result::setGraphic);
+        Hyperlink show = GoalControls.link("goals-scenarios", "Show", () -> details.showScenarios(overview));
+        show.setVisible(overview.scenarioVerdict().isPresent());
         VBox box = new VBox(6, Labels.of("Scenarios", "goal-section"), GoalControls.withLink(result, show));
         box.setMinWidth(220);
         return box;

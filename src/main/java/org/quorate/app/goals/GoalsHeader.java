@@ -12,7 +12,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.quorate.app.control.Labels;
 import org.quorate.app.finding.Verdicts;
-import org.quorate.drawing.goals.GoalSummary;
+import org.quorate.drawing.goals.GoalOverview;
 import org.quorate.model.FailureKind;
 import org.quorate.model.ServiceGoal;
 import org.quorate.simulate.goal.GoalMatrix;
@@ -47,11 +47,11 @@ final class GoalsHeader extends VBox {
         getChildren().addAll(line, causes);
     }
 
-    void show(GoalSummary summary) {
-        GoalMatrix matrix = summary.matrix();
+    void show(GoalOverview overview) {
+        GoalMatrix matrix = overview.matrix();
         String hint = matrix.services().isEmpty() ? "The design has no services. Add one in the Services view."
                 : "Add a goal to specify which service must survive which failures.";
-        show(matrix.headline(), matrix.verdict().isPresent() ? summary.causes() : hint);
+        show(matrix.headline(), matrix.verdict().isPresent() ? overview.causes() : hint);
         matrix.verdict().map(Verdicts::icon).ifPresent(headline::setGraphic);
     }
 

@@ -17,7 +17,7 @@ import org.quorate.app.control.Labels;
 import org.quorate.app.document.Derived;
 import org.quorate.app.document.GoalTask;
 import org.quorate.app.shell.WindowFrame;
-import org.quorate.drawing.goals.GoalSummary;
+import org.quorate.drawing.goals.GoalOverview;
 import org.quorate.drawing.goals.GoalTable;
 import org.quorate.model.FailureKind;
 import org.quorate.simulate.goal.GoalColumn;
@@ -115,7 +115,7 @@ final class GoalsPage extends BorderPane {
 
     private void dim() {
         Set<FailureKind> stale = EnumSet.allOf(FailureKind.class);
-        shown.ifPresent(result -> result.summary().matrix().columns().forEach(column -> stale.remove(column.kind())));
+        shown.ifPresent(result -> result.overview().matrix().columns().forEach(column -> stale.remove(column.kind())));
         grid.dim(stale);
         footer.setDisable(shown.isEmpty());
         boolean isAlive = task.failure().isEmpty();
@@ -125,11 +125,11 @@ final class GoalsPage extends BorderPane {
     private void show(GoalTask.Result result) {
         Optional<String> service = row().map(row -> row.services().getFirst().name());
         Optional<Object> explained = explained();
-        GoalSummary summary = result.summary();
+        GoalOverview overview = result.overview();
         shown = Optional.of(result);
-        table = Optional.of(table.map(summary.table()::completedFrom).orElse(summary.table()));
-        header.show(summary);
-        footer.show(summary);
+        table = Optional.of(table.map(overview.table()::completedFrom).orElse(overview.table()));
+        header.show(overview);
+        footer.show(overview);
         grid.show(table.get());
         if (isChosen) {
             grid.select(service.flatMap(this::lineOf).orElse(grid.current().line()), grid.current().column());
@@ -182,11 +182,11 @@ final class GoalsPage extends BorderPane {
     }
 
     private Optional<CellFocus> focus() {
-        return column().flatMap(_ -> row()).map(row -> CellFocus.of(shown.orElseThrow().summary().matrix(), row, kind()));
+        return column().flatMap(_ -> row()).map(row -> CellFocus.of(shown.orElseThrow().overview().matrix(), row, kind()));
     }
 
     private Optional<GoalColumn> column() {
-        return shown.flatMap(result -> result.summary().matrix().columns().stream().filter(each -> each.kind() == kind()).findFirst());
+        return shown.flatMap(result -> result.overview().matrix().columns().stream().filter(each -> each.kind() == kind()).findFirst());
     }
 
     private Optional<GoalRow> row() {

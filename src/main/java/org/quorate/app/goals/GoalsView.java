@@ -22,7 +22,7 @@ import org.quorate.app.document.GoalTask;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.view.DesignView;
 import org.quorate.drawing.TitleBlock;
-import org.quorate.drawing.goals.GoalSummary;
+import org.quorate.drawing.goals.GoalOverview;
 import org.quorate.drawing.goals.GoalsDrawing;
 import org.quorate.export.ViewPicture;
 import org.quorate.export.svg.GoalsPicture;
@@ -135,9 +135,9 @@ public final class GoalsView implements DesignView {
 
     @Override
     public void print(Dialogs dialogs, TitleBlock title) {
-        Supplier<GoalSummary> summary = task.allKinds();
+        Supplier<GoalOverview> overview = task.allKinds();
         Window owner = page.getScene().getWindow();
-        tasks.run("Drawing the matrix", _ -> GoalsDrawing.of(summary.get()), list -> new Printing(list, title).print(dialogs, owner),
+        tasks.run("Drawing the matrix", _ -> GoalsDrawing.of(overview.get()), list -> new Printing(list, title).print(dialogs, owner),
                 failure -> dialogs.tell("The matrix cannot be printed.", failure.toString()));
     }
 

@@ -89,6 +89,7 @@ public final class PreviewPanel implements Panel {
     private volatile Optional<Style> wantedStyle = Optional.empty();
     private volatile Optional<Design> saved = Optional.empty();
     private volatile List<String> errors = List.of();
+    private volatile List<String> verdict = List.of();
     /// the only objects that are wanted; empty: all
     private volatile List<ElementId> wantedPart = List.of();
     private boolean saving;
@@ -124,7 +125,7 @@ public final class PreviewPanel implements Panel {
         result.listen(this::show);
         check.listen(() -> check.value().map(result -> UnknownParts.before(result.errors(), session.design())).filter(found -> !found.equals(errors)).ifPresent(this::tell));
         check.listen(this::saveOnceShown);
-        goals.listen(this::saveOnceShown);
+        goals.listen(this::followGoals);
         content.sceneProperty().subscribe(() -> saving = false);
         tell(List.of());
         selection.listen(this::mark);
@@ -138,6 +139,14 @@ public final class PreviewPanel implements Panel {
         if (isOfChanges()) {
             result.refresh();
         }
+    }
+
+    private void followGoals() {
+        if (!goals.header().equals(verdict)) {
+            verdict = goals.header();
+            result.refresh();
+        }
+        saveOnceShown();
     }
 
     private boolean isOfChanges() {
@@ -275,7 +284,7 @@ public final class PreviewPanel implements Panel {
     }
 
     private Exported export(Design design) {
-        ExportOptions findings = ExportOptions.DEFAULT.withFindings(errors);
+        ExportOptions findings = ExportOptions.DEFAULT.withFindings(errors).withGoals(verdict);
         ExportOptions chosen = wantedTarget.map(findings::withTarget).orElse(findings);
         ExportOptions options = wantedPart.isEmpty() ? chosen : chosen.withSelect(Needs.of(design.topology(), wantedPart));
         Design before = saved.orElse(design);

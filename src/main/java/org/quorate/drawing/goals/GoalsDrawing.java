@@ -38,14 +38,14 @@ public final class GoalsDrawing {
         width = nameWidth + COLUMN * table.kinds().size();
     }
 
-    public static DisplayList of(GoalSummary summary) {
-        return new GoalsDrawing(summary.table()).draw(summary);
+    public static DisplayList of(GoalOverview overview) {
+        return new GoalsDrawing(overview.table()).draw(overview);
     }
 
-    private DisplayList draw(GoalSummary summary) {
-        GoalMatrix matrix = summary.matrix();
+    private DisplayList draw(GoalOverview overview) {
+        GoalMatrix matrix = overview.matrix();
         headline(matrix);
-        paragraph(summary.causes(), Sketch.TEXT);
+        paragraph(overview.causes(), Sketch.TEXT);
         headings();
         for (int line = 0; line < table.lines().size(); line++) {
             line(line);
@@ -53,7 +53,7 @@ public final class GoalsDrawing {
         legend();
         paragraph(GoalTable.NOTE + ".", Sketch.TEXT);
         if (!matrix.scenarios().isEmpty()) {
-            paragraph("Scenarios: " + summary.scenarios(), Sketch.NAME);
+            paragraph("Scenarios: " + overview.scenarios(), Sketch.NAME);
             matrix.scenarios().stream().filter(each -> each.verdict() != GoalVerdict.MET)
                     .forEach(each -> paragraph(each.scenario().name() + ": " + each.verdict().text(), Sketch.TEXT));
         }

@@ -2,7 +2,7 @@ package org.quorate.export.svg;
 
 import java.util.function.Supplier;
 import org.quorate.analysis.Facts;
-import org.quorate.drawing.goals.GoalSummary;
+import org.quorate.drawing.goals.GoalOverview;
 import org.quorate.drawing.goals.GoalsDrawing;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ViewPicture;
@@ -10,12 +10,12 @@ import org.quorate.model.Design;
 
 /// Draws the Goals view.
 ///
-/// @param summary is asked when the picture is drawn, which the window does in the background
-public record GoalsPicture(Supplier<GoalSummary> summary) implements ViewPicture {
+/// @param overview is asked when the picture is drawn, which the window does in the background
+public record GoalsPicture(Supplier<GoalOverview> overview) implements ViewPicture {
 
     @Override
     public Drawn draw(Design design, Facts facts, ExportOptions options) {
-        GoalSummary verdicts = summary.get();
+        GoalOverview verdicts = overview.get();
         return new Drawn(GoalsDrawing.of(verdicts), verdicts.matrix().headline());
     }
 }

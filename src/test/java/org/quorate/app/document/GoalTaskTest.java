@@ -51,9 +51,9 @@ class GoalTaskTest {
         assertThat(jobs).isEmpty();
         task.setShown(true);
         jobs.pop().run();
-        assertThat(task.result().orElseThrow().summary().matrix().columns()).hasSize(1);
+        assertThat(task.result().orElseThrow().overview().matrix().columns()).hasSize(1);
         jobs.pop().run();
-        assertThat(task.result().orElseThrow().summary().matrix().columns()).hasSize(7);
+        assertThat(task.result().orElseThrow().overview().matrix().columns()).hasSize(7);
         assertThat(jobs).isEmpty();
     }
 

@@ -174,4 +174,22 @@ class GoalsViewTest {
         run(Command.EXPORT_PICTURE);
         assertThat(file).content().contains("sw-san, goal not met");
     }
+
+    @Test
+    void aSavedScriptWaitsForTheVerdict() throws Exception {
+        window.open(plain);
+        window.checkGoals();
+        window.openPanel("export");
+        window.settle();
+        Path file = window.home().resolve("demo.sh");
+        window.dialogs().willAgree();
+        window.dialogs().willChoose(file);
+        Button save = window.lookup("#export-save").queryButton();
+        Frames.after(() -> {
+            window.session().commit(GoalEdits.add(NETWORK));
+            save.fire();
+        });
+        window.settle();
+        assertThat(file).content().contains("misses a goal", GoalMiss.RULE);
+    }
 }

@@ -11,6 +11,7 @@ import org.quorate.FixedDesigns;
 import org.quorate.analysis.CabledDesigns;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
+import org.quorate.analysis.Part;
 import org.quorate.layout.BoxId;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
@@ -20,6 +21,7 @@ import org.quorate.model.VirtualMachine;
 import org.quorate.simulate.whatif.Play;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.Workloads;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.UnclearEventException;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 
@@ -145,5 +147,13 @@ class PlannedEventsTest {
                 .doesNotContain("Make address unreachable > 192.0.2.254 > From n1");
         assertThat(texts(events.of(ElementId.of("n2")))).contains("Make address unreachable > 192.0.2.254")
                 .noneMatch(text -> text.startsWith("Make address reachable"));
+    }
+
+    @Test
+    void aManagedVmCrashesUnlessItIsDestroyed() throws Exception {
+        ElementId vm = id(VirtualMachine.class, "guest1");
+        assertThat(PlannedEvents.usualFailure(facts, Part.of(vm))).isEqualTo(new Event.Crash(Part.of(vm)));
+        assertThat(PlannedEvents.usualFailure(facts, Part.of(id(Host.class, "node1")))).isInstanceOf(Event.Fail.class);
+        assertThat(after().of(vm)).contains(new EventChoice.Play("Destroy", new Event.Fail(Part.of(vm))));
     }
 }

@@ -20,13 +20,13 @@ import org.quorate.text.Names;
 /// A goal matrix with the texts that the Goals view shows.
 ///
 /// @param causes sentences on missed and unknown goals; it can be empty
-public record GoalSummary(GoalMatrix matrix, GoalTable table, String causes) {
+public record GoalOverview(GoalMatrix matrix, GoalTable table, String causes) {
 
     private static final int NAMED = 3;
 
     /// Simulates some counterexamples again, to name their causes.
-    public static GoalSummary of(GoalMatrix matrix, Facts facts) {
-        return new GoalSummary(matrix, GoalTable.of(matrix, facts), causes(matrix, facts));
+    public static GoalOverview of(GoalMatrix matrix, Facts facts) {
+        return new GoalOverview(matrix, GoalTable.of(matrix, facts), causes(matrix, facts));
     }
 
     private static String causes(GoalMatrix matrix, Facts facts) {
