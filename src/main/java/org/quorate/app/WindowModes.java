@@ -1,6 +1,7 @@
 package org.quorate.app;
 
 import java.util.List;
+import java.util.Optional;
 import org.quorate.app.action.Command;
 import org.quorate.app.compare.CompareMode;
 import org.quorate.app.compare.Version;
@@ -12,6 +13,8 @@ import org.quorate.app.lesson.FindingsVisibility;
 import org.quorate.app.lesson.LessonMode;
 import org.quorate.app.mode.Modes;
 import org.quorate.app.shell.Panel;
+import org.quorate.app.view.DesignView;
+import org.quorate.app.view.Views;
 import org.quorate.app.whatif.WhatIfMode;
 import org.quorate.lesson.LessonFolder;
 import org.quorate.rules.Doubts;
@@ -25,6 +28,7 @@ final class WindowModes {
     private final CompareMode compare;
     private final LessonMode lesson;
     private boolean inLesson;
+    private Optional<DesignView> afterComparison = Optional.empty();
 
     /// Actions of the window that modes use.
     record Requests(Runnable showStartPage, ExportSaving exports, ReportCommand reports, EditCommands edits) {
@@ -44,13 +48,13 @@ final class WindowModes {
                 new LessonMode.Window(area.frame(), area.canvas(), whatIf, dialogs, requests.showStartPage(), this::compareWithSolution,
                         this::showFindings, area.panels().inspector()::showLocks, requests.edits()::mayDropCut),
                 program.attempts());
-        area.playWith(whatIf::play);
+        area.connectModes(whatIf::play, compare::propose);
         area.views().shownProperty().subscribe((_, view) -> {
             if (view.command() == Command.VIEW_GOALS) {
                 whatIf.leave();
             }
         });
-        compare.listen(() -> area.views().pin(compare.isOn()));
+        compare.listen(this::followComparison);
         lesson.listen(() -> {
             boolean isHidden = !work.actions().get(area.views().shown().command()).enabledProperty().get();
             if (lesson.isOn() && (!inLesson || isHidden)) {
@@ -86,6 +90,19 @@ final class WindowModes {
             whatIf.leave();
         }
         area.frame().open(panel);
+    }
+
+    /// A comparison that begins in the Goals view, such as the preview of a fix, returns there.
+    private void followComparison() {
+        Views views = area.views();
+        if (views.shown().command() == Command.VIEW_GOALS) {
+            afterComparison = Optional.of(views.shown());
+        }
+        views.pin(compare.isOn());
+        if (!compare.isOn()) {
+            afterComparison.ifPresent(views::show);
+            afterComparison = Optional.empty();
+        }
     }
 
     private void compareWithSolution(LessonFolder folder) {

@@ -3,6 +3,7 @@ package org.quorate.app;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.quorate.app.canvas.CanvasView;
@@ -11,6 +12,7 @@ import org.quorate.app.csv.CsvExport;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.goals.GoalNavigation;
 import org.quorate.app.goals.GoalsView;
+import org.quorate.app.goals.remedy.RemedyPane;
 import org.quorate.app.palette.PaletteTarget;
 import org.quorate.app.problems.UnseenRemedy;
 import org.quorate.app.services.ServicesView;
@@ -29,6 +31,7 @@ import org.quorate.model.Rack;
 import org.quorate.model.Scenario;
 import org.quorate.model.Site;
 import org.quorate.model.Topology;
+import org.quorate.model.edit.Edit;
 
 /// The views and the panels in their frame, and the navigation between them.
 final class WorkArea {
@@ -40,6 +43,7 @@ final class WorkArea {
     private final Panels panels;
     private final WindowFrame frame;
     private Consumer<Scenario> play = _ -> {};
+    private BiConsumer<Edit, List<String>> preview = (_, _) -> {};
     private boolean switchedForImport;
     private boolean wasLowerFolded;
 
@@ -52,7 +56,9 @@ final class WorkArea {
         cluster = new ClusterView(work.session(), work.selection(), program.themes(), work.tasks(), work.actions());
         TablesView table = new TablesView(tables, TableTabs.of(tables), canvas);
         GoalsView goals = new GoalsView(work.session(), work.tasks(), work.goals(), dialogs,
-                new GoalNavigation(scenario -> play.accept(scenario), this::showInHardware, this::inspect, () -> showHosts(table)));
+                new GoalNavigation(scenario -> play.accept(scenario), this::showInHardware, this::inspect, () -> showHosts(table)),
+                new RemedyPane(work.session(), work.tasks(), work.checker(), (edit, remarks) -> preview.accept(edit, remarks)),
+                work.sight()::showsFixes);
         views = new Views(List.of(canvas, cluster, new ServicesView(work.session(), work.selection(), program.themes(), work.tasks()),
                 table, goals), work.selection());
         work.check().listen(this::showFindings);
@@ -141,9 +147,10 @@ final class WorkArea {
         }
     }
 
-    /// Sets how the Goals view plays a failure.
-    void playWith(Consumer<Scenario> whatIf) {
+    /// Sets how the Goals view plays a failure and previews a change.
+    void connectModes(Consumer<Scenario> whatIf, BiConsumer<Edit, List<String>> comparison) {
         play = whatIf;
+        preview = comparison;
     }
 
     private void showInHardware(List<ElementId> ids) {

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.stream.Stream;
 import org.quorate.model.FailureKind;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalMatrix;
@@ -110,12 +109,6 @@ record CellFocus(GoalMatrix matrix, GoalRow row, GoalCell cell, Optional<GoalTri
         int count = others.size();
         return counted(count) + (areMet ? Count.form(count, " meets the goal.", " meet the goal.")
                 : Count.form(count, " affects ", " affect ") + row.label() + ".");
-    }
-
-    /// Returns the cell with the explained failure as its counterexample.
-    GoalCell asCell() {
-        List<GoalMiss> misses = Stream.concat(miss().stream(), cell.misses().stream()).distinct().toList();
-        return new GoalCell(cell.service(), cell.kind(), cell.requirement(), verdict(), trial, misses, cell.trials(), cell.gap());
     }
 
     String noun() {

@@ -44,6 +44,11 @@ final class GoalControls {
         return box;
     }
 
+    /// Keeps each time on one line with its unit.
+    static String unbroken(String text) {
+        return text.replaceAll("(?<=\\d) s\\b", "\u00a0s");
+    }
+
     /// Returns a text with a link at its right.
     static HBox withLink(Label text, Hyperlink link) {
         link.setMinWidth(Region.USE_PREF_SIZE);

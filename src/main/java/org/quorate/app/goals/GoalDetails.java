@@ -7,6 +7,7 @@ import static org.quorate.app.goals.GoalControls.withLink;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
@@ -21,6 +22,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.app.control.Labels;
 import org.quorate.app.finding.Verdicts;
+import org.quorate.app.goals.remedy.RemedyPane;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
 import org.quorate.drawing.goals.GoalOverview;
@@ -50,9 +52,12 @@ final class GoalDetails extends VBox {
     private final GoalEditing editing;
     private final GoalNavigation navigation;
     private final Newest explaining;
-    private final VBox remedy = new VBox();
+    private final RemedyPane remedy;
+    private final BooleanSupplier offersFixes;
 
-    GoalDetails(GoalEditing editing, GoalNavigation navigation, Tasks tasks) {
+    GoalDetails(GoalEditing editing, GoalNavigation navigation, Tasks tasks, RemedyPane remedy, BooleanSupplier offersFixes) {
+        this.remedy = remedy;
+        this.offersFixes = offersFixes;
         this.editing = editing;
         this.navigation = navigation;
         explaining = new Newest(tasks);
@@ -66,6 +71,7 @@ final class GoalDetails extends VBox {
     /// Cancels the work for the present content.
     void stop() {
         explaining.forget();
+        remedy.clear();
     }
 
     void showText(String title, String text) {
@@ -87,7 +93,7 @@ final class GoalDetails extends VBox {
         FailureKind kind = focus.cell().kind();
         focus.miss().map(GoalMiss::requirement).or(focus.cell()::requirement).ifPresent(requirement -> {
             String text = "%s: %s.".formatted(requirement.isGoal() ? "Goal" : "Cluster-wide goal", requirement.text(kind));
-            add(withLink(Labels.wrapped(text, "muted"), link("goal-edit", "Edit…", () -> editing.edit(requirement))));
+            add(withLink(Labels.wrapped(GoalControls.unbroken(text), "muted"), link("goal-edit", "Edit…", () -> editing.edit(requirement))));
         });
         boolean isRequired = editing.isRequired(focus.row(), kind);
         CheckBox box = GoalControls.box("goal-required", "Must survive any " + focus.noun(), isRequired);
@@ -151,6 +157,9 @@ final class GoalDetails extends VBox {
     }
 
     private void decisions(CellFocus focus) {
+        if (offersFixes.getAsBoolean()) {
+            remedy.show(focus.matrix(), focus.cell());
+        }
         add(remedy, button("goal-accept", "Accept this risk…", () -> editing.accept(focus)));
     }
 
@@ -228,7 +237,7 @@ final class GoalDetails extends VBox {
 
     private void begin(String text, Optional<GoalVerdict> verdict) {
         stop();
-        Label title = Labels.wrapped(text);
+        Label title = Labels.wrapped(GoalControls.unbroken(text));
         title.setId("goal-title");
         verdict.map(Verdicts::icon).ifPresent(title::setGraphic);
         setAccessibleText(text);

@@ -33,6 +33,7 @@ final class GoalGrid extends ScrollPane {
     private static final PseudoClass CURRENT = PseudoClass.getPseudoClass("current");
     private static final double LINE_HEIGHT = 58;
     private static final double NAME_WIDTH = 168;
+    private static final int NAME_LETTERS = 28;
     private static final double LEAST_COLUMN = 92;
     private static final double SCROLL_BAR = 12;
     private static final double DIMMED = 0.45;
@@ -200,7 +201,8 @@ final class GoalGrid extends ScrollPane {
     }
 
     private static Region name(Entry text) {
-        Region name = twoLines(text, "goal-name");
+        String detail = text.detail().length() > NAME_LETTERS ? text.detail().replaceFirst(" · ", "\n") : text.detail();
+        Region name = twoLines(new Entry(text.value(), detail), "goal-name");
         name.setPrefWidth(NAME_WIDTH);
         name.setMinWidth(NAME_WIDTH);
         return name;

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyDoubleProperty;
@@ -19,6 +20,7 @@ import org.quorate.app.canvas.state.Probe;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.GoalTask;
+import org.quorate.app.goals.remedy.RemedyPane;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.view.DesignView;
 import org.quorate.drawing.TitleBlock;
@@ -47,12 +49,14 @@ public final class GoalsView implements DesignView {
     private final GoalsPage page;
     private final ReadOnlyDoubleWrapper zoom = new ReadOnlyDoubleWrapper(1);
 
-    public GoalsView(DesignSession session, Tasks tasks, GoalTask task, Dialogs dialogs, GoalNavigation navigation) {
+    /// @param offersFixes false while a lesson hides fixes
+    public GoalsView(DesignSession session, Tasks tasks, GoalTask task, Dialogs dialogs, GoalNavigation navigation, RemedyPane remedy,
+            BooleanSupplier offersFixes) {
         this.session = session;
         this.tasks = tasks;
         this.task = task;
         GoalEditing editing = new GoalEditing(session, dialogs);
-        details = new GoalDetails(editing, navigation, tasks);
+        details = new GoalDetails(editing, navigation, tasks, remedy, offersFixes);
         page = new GoalsPage(task, editing, navigation, details);
     }
 

@@ -23,6 +23,10 @@ public final class FindingsVisibility {
         return changed;
     }
 
+    public boolean showsFixes() {
+        return findings == Findings.ALL;
+    }
+
     /// Whether no finding is shown.
     public boolean isBlind() {
         return findings == Findings.NONE;

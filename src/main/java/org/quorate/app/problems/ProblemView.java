@@ -11,7 +11,6 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
-import org.quorate.app.action.Command;
 import org.quorate.app.control.Icons;
 import org.quorate.app.control.Labels;
 import org.quorate.app.finding.Severities;
@@ -115,7 +114,7 @@ final class ProblemView {
 
     private static String label(Finding finding) {
         return finding.fixes().stream().findFirst().map(fix -> label(finding, fix))
-                .orElseGet(() -> RemedyPart.command(finding).map(Command::text).orElse("Fix manually or accept…"));
+                .orElseGet(() -> RemedyPart.command(finding).map(RemedyPart::label).orElse("Fix manually or accept…"));
     }
 
     private static String label(Finding finding, Fix fix) {

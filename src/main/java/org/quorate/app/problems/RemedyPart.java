@@ -48,7 +48,7 @@ final class RemedyPart extends VBox {
         getStyleClass().addAll("finding-part", "finding-choice");
         effects.setAlignment(Pos.TOP_LEFT);
         button.setId("apply-remedy");
-        dialog = command(finding).map(command -> Buttons.of(command.text(), () -> run.accept(command)));
+        dialog = command(finding).map(command -> Buttons.of(label(command), () -> run.accept(command)));
         dialog.ifPresent(open -> open.setId("open-fix-dialog"));
         if (finding.fixes().isEmpty()) {
             Button show = dialog.orElseGet(() -> Buttons.of("Edit in inspector", "mdi2t-tune", inspect));
@@ -63,8 +63,15 @@ final class RemedyPart extends VBox {
 
     /// The command that mends a finding after a few questions, which a rule cannot ask.
     static Optional<Command> command(Finding finding) {
+        if (finding.counterexample().isPresent()) {
+            return Optional.of(Command.VIEW_GOALS);
+        }
         return FENCING.stream().anyMatch(finding::has) && !finding.has(Trait.FENCE_RACE) ? Optional.of(Command.FENCE_ALL)
                 : Optional.of(Command.NUMBER_ADDRESSES).filter(_ -> finding.has(Trait.NEEDS_ADDRESSES));
+    }
+
+    static String label(Command command) {
+        return command == Command.VIEW_GOALS ? "Show in Goals" : command.text();
     }
 
     /// The setting or the component of its object at which the inspector is opened.

@@ -27,7 +27,9 @@ record Trial(Fix fix, List<ChangedLines.Line> lines, List<Finding> gone, List<Fi
     }
 
     private static Trial of(Judged judged, Finding finding, Fix fix) {
-        Correction correction = Correction.tried(judged.checker(), judged.design(), judged.result().findings(), finding, fix);
+        // A trial does not simulate goals, so it cannot claim to resolve one.
+        List<Finding> checked = judged.result().findings().stream().filter(each -> each.counterexample().isEmpty()).toList();
+        Correction correction = Correction.tried(judged.checker(), judged.design(), checked, finding, fix);
         return new Trial(fix, ChangedLines.between(judged.design(), fix.edit().apply(judged.design())),
                 Stream.concat(Stream.of(finding), without(correction.settled(), correction.shown())).toList(),
                 without(correction.shown(), judged.result().findings()).toList());

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
@@ -105,6 +106,13 @@ class GoalsViewTest {
         window.dialogs().willAnswer("Accept");
         fire("#goal-accept");
         assertThat(window.design().settings().waivers()).extracting(Settings.Waiver::failure).containsExactly(Optional.of("sw-san"));
+        assertThat(currentCell()).as("the ports remain").endsWith("goal not met");
+        window.dialogs().willFill(form -> {
+            ((TextField) form.lookup("#accept-reason")).setText("Spare cables");
+            ((CheckBox) form.lookup("#accept-others")).fire();
+        });
+        window.dialogs().willAnswer("Accept");
+        fire("#goal-accept");
         assertThat(currentCell()).endsWith("goal accepted");
         fire("#goal-reopen");
         assertThat(currentCell()).endsWith("goal not met");
@@ -191,5 +199,17 @@ class GoalsViewTest {
         });
         window.settle();
         assertThat(file).content().contains("misses a goal", GoalMiss.RULE);
+    }
+
+    @Test
+    void aPreviewedFixMeetsTheGoalAndReturnsToTheMatrix() throws Exception {
+        show(missed);
+        fire("#goal-show-others");
+        fire("#goal-other");
+        assertThat(window.labels("#goal-title").getFirst()).contains("port");
+        fire("#goal-fix-preview");
+        fire("#compare-apply");
+        assertThat(window.lookup("#goal-0-network").query().getAccessibleText()).endsWith("goal met");
+        assertThat(window.session().steps()).hasSize(1);
     }
 }

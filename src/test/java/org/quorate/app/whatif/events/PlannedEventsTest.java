@@ -97,7 +97,7 @@ class PlannedEventsTest {
 
     @Test
     void aVirtualMachineCanCrash() throws Exception {
-        assertThat(texts(after().of(id(VirtualMachine.class, "guest1")))).contains("Fail", "Crash", "Standby").doesNotContain("Clean shutdown", "Isolate from other nodes");
+        assertThat(texts(after().of(id(VirtualMachine.class, "guest1")))).contains("Destroy", "Crash", "Standby").doesNotContain("Clean shutdown", "Isolate from other nodes");
     }
 
     @Test
