@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.analysis.Facts;
+import org.quorate.cli.output.Display;
 import org.quorate.cli.output.Streams;
 import org.quorate.cli.output.Terminal;
+import org.quorate.cli.output.TextOutput;
 import org.quorate.finding.Fix;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
@@ -28,12 +30,14 @@ final class GoalQuestions {
     private final Streams streams;
     private final AskingDecision asking;
     private final Checker checker;
+    private final TextOutput text;
     private final Set<Object> asked = new HashSet<>();
 
     GoalQuestions(Streams streams, AskingDecision asking, Checker checker) {
         this.streams = streams;
         this.asking = asking;
         this.checker = checker;
+        text = new TextOutput(streams.err(), Display.PLAIN);
     }
 
     /// Checks the goals again after each change, because one change can meet several.
@@ -46,11 +50,12 @@ final class GoalQuestions {
         return design;
     }
 
+    /// Begins with the widest failures, because a fix for a site often also covers its racks and switches.
     private Optional<Edit> nextChange(Design design) {
         Facts facts = Facts.of(design.topology());
         GoalMatrix matrix = checker.goals(design, facts);
         for (GoalRow row : matrix.rows()) {
-            for (GoalColumn column : matrix.columns()) {
+            for (GoalColumn column : matrix.columns().reversed()) {
                 FailureKind kind = column.kind();
                 if (row.cell(kind).is(GoalVerdict.NOT_MET) && !asking.hasEnded() && asked.add(List.of(row.label(), kind))) {
                     Optional<Edit> chosen = askAbout(row, kind, new GoalFixes(checker, design, facts));
@@ -66,24 +71,21 @@ final class GoalQuestions {
     private Optional<Edit> askAbout(GoalRow row, FailureKind kind, GoalFixes fixes) {
         List<GoalMiss> misses = row.cells(kind).stream().flatMap(cell -> cell.misses().stream()).filter(GoalMiss::isOpen).toList();
         String failures = Ranges.of(misses.stream().map(miss -> miss.trial().failure().name()).distinct().toList());
-        streams.err().println(Terminal.line("%s %s cannot %s. Missed for: %s.".formatted(GoalMiss.RULE, row.label(),
-                misses.getFirst().requirement().text(kind), failures)));
+        text.paragraph();
+        text.line("%s %s cannot %s. Missed for: %s.".formatted(GoalMiss.RULE, row.label(),
+                misses.getFirst().requirement().text(kind), failures));
         streams.err().flush();
         GoalAdvice advice = fixes.meeting(misses.getFirst().service().name(), kind).orElseThrow();
         List<Fix> choices = new ArrayList<>();
         if (advice instanceof GoalAdvice.Found found) {
             choices.add(new Fix(found.edit().label(), found.edit(), true));
-            print("  1  ", found.changes().getFirst());
-            found.changes().stream().skip(1).forEach(change -> print("   + ", change));
+            text.field("  1  ", found.changes().getFirst());
+            found.changes().stream().skip(1).forEach(change -> text.field("   + ", change));
         } else {
-            print("     ", GoalAdvice.NotFound.HEADING + ".");
+            text.field("     ", GoalAdvice.NotFound.HEADING + ".");
         }
-        advice.details().forEach(detail -> print("     ", detail));
+        advice.details().forEach(detail -> text.field("     ", detail));
         return asking.choose(choices, reason -> misses.stream().map(miss -> miss.acceptance(reason, "", Optional.empty())).toList())
                 .map(fix -> Edit.of(fix.label(), fix.edit()::apply));
-    }
-
-    private void print(String prefix, String text) {
-        streams.err().println(prefix + Terminal.line(text));
     }
 }

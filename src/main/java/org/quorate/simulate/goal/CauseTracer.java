@@ -113,18 +113,20 @@ final class CauseTracer {
         if (outcome.partitions().stream().noneMatch(PartitionOutcome::acts)) {
             return withoutQuorum(user);
         }
+        boolean isConnection = origin instanceof Primitive primitive && primitive.isRemoteConnection();
         return switch (reason) {
             case FateReason.MayStillRun _, FateReason.StartsWait _ when unfenced().isPresent() -> withoutFencing(user);
             case FateReason.Unplaced(Reason why) when (why == Reason.FENCING || why == Reason.UNFENCED) && unfenced().isPresent() ->
                 withoutFencing(user);
-            default -> unplaced(needing(user, origin.name()), reason);
+            default -> Optional.of(user).filter(_ -> isConnection && !origin.equals(user)).flatMap(this::withoutNode)
+                    .orElseGet(() -> unplaced(needing(user, origin.name()), reason));
         };
     }
 
     private CauseChain unplaced(Resource resource, FateReason reason) {
         boolean isCut = fates(resource).flatMap(fate -> fate.reason().stream()).anyMatch(FateReason.NoPath.class::isInstance);
-        Optional<CauseChain> cut = isCut ? withoutPath(resource).or(() -> withoutPing(resource)) : Optional.empty();
-        return cut.or(() -> withoutNode(resource)).orElseGet(() -> {
+        Optional<CauseChain> cut = isCut || reason instanceof FateReason.MachineDead ? withoutPath(resource) : Optional.empty();
+        return cut.or(() -> isCut ? withoutPing(resource) : Optional.empty()).or(() -> withoutNode(resource)).orElseGet(() -> {
             chain.add(resource, "cannot run: " + reason.text());
             boolean isShared = reason.equals(new FateReason.Unplaced(Reason.CAPACITY));
             return chain.end(Kind.RESOURCE, isShared ? List.of(reason.word()) : List.of(resource.name(), reason.word()),
@@ -133,9 +135,11 @@ final class CauseTracer {
     }
 
     private Optional<CauseChain> withoutPath(Resource resource) {
+        boolean lacksClients = trial.effect().state() == ServiceEffect.State.UNREACHABLE;
         CutFlows flows = new CutFlows(facts, outcome.after());
         facts.resources().primitives(resource).forEach(flows::addEligibleNodes);
-        return flows.all().stream().min(Comparator.comparing(cut -> cut.route().flow().purpose())).map(first -> {
+        Stream<CutFlow> needed = flows.all().stream().filter(cut -> lacksClients || cut.route().flow().purpose() != Flow.Purpose.CLIENTS);
+        return needed.min(Comparator.comparing(cut -> cut.route().flow().purpose())).map(first -> {
             Flow flow = first.route().flow();
             chain.add(needing(resource, first.user()), need(flow));
             return chain.endWithCut(flows.all().stream()
@@ -150,7 +154,7 @@ final class CauseTracer {
     private static String need(Flow flow) {
         String destinations = listed(ChainBuilder.destinations(flow));
         return switch (flow.purpose()) {
-            case STORAGE -> "needs %s on %s".formatted(flow.subject(), destinations);
+            case STORAGE -> "needs %s on %s".formatted(ChainBuilder.volume(flow), destinations);
             case CLIENTS -> "serves clients at " + flow.destinations().getFirst().address().orElse(destinations);
             case REMOTE_CONNECTION -> "needs its remote connection";
             default -> "must reach " + destinations;
@@ -185,15 +189,20 @@ final class CauseTracer {
     }
 
     private CauseChain withoutQuorum(Resource user) {
-        Optional<PartitionOutcome> largest = outcome.partitions().stream().max(Comparator.comparingInt(PartitionOutcome::votes));
+        PartitionOutcome largest = outcome.partitions().stream().max(Comparator.comparingInt(PartitionOutcome::votes)).orElse(null);
+        if (largest == null) {
+            List<Node> all = facts.nodes().clusterNodes();
+            chain.add(user, "needs a running cluster node");
+            return chain.end(Kind.NODES, all.stream().map(Node::name).toList(), Phrase.of("all cluster nodes are down"), machines(all.stream()));
+        }
         chain.add(user, "needs a partition with quorum");
         List<CutFlow> disks = cuts(Flow.Purpose.SBD);
-        if (!disks.isEmpty() && largest.filter(PartitionOutcome::quorate).isPresent()) {
+        if (!disks.isEmpty() && largest.quorate()) {
             chain.add("SBD", "resets the nodes that lose their disks", Optional.empty());
             return chain.endWithCut(disks);
         }
-        String votes = largest.map(each -> each.quorate() ? "the remaining nodes are fenced"
-                : "%s, %d required".formatted(Count.of(each.votes(), "vote"), each.quorum())).orElse("all cluster nodes are down");
+        String votes = largest.quorate() ? "the remaining nodes are fenced"
+                : "%s, %d required".formatted(Count.of(largest.votes(), "vote"), largest.quorum());
         chain.add("Quorum", "is lost: " + votes, Optional.empty());
         List<CutFlow> links = cuts(Flow.Purpose.MEMBERSHIP);
         if (outcome.partitions().size() > 1 && !links.isEmpty()) {
@@ -255,9 +264,13 @@ final class CauseTracer {
     private CauseChain twoWriters(Resource service) {
         chain.add(service, trial.effect().state().text(1));
         Optional<Warning> unsafe = outcome.warnings().stream().filter(each -> each.danger() == Warning.Danger.TWICE).findFirst();
+        Optional<String> early = fates(service).filter(fate -> TwoWriters.writesBeforeFencing(facts, outcome, fate)).map(Fate::resource)
+                .findFirst();
         Phrase cause = unsafe.map(CauseTracer::phrase)
+                .or(() -> early.map(name -> Phrase.of("%s does not wait for fencing, because of its requires option", name)))
                 .orElseGet(() -> Phrase.of("two nodes can write to the data of %s at the same time", service.name()));
-        unsafe.ifPresent(_ -> chain.add("Fencing", "does not stop the first writer", Optional.empty()));
+        unsafe.ifPresentOrElse(_ -> chain.add("Fencing", "does not stop the first writer", Optional.empty()),
+                () -> early.ifPresent(name -> chain.add(resource(name), "takes over before the failed node is fenced")));
         return chain.end(Kind.TWO_WRITERS, List.of(unsafe.map(Warning::word).orElse(service.name())), cause);
     }
 
@@ -277,9 +290,9 @@ final class CauseTracer {
         chain.add(service, total);
         return longestStep(service, downtime).map(step -> {
             long seconds = Downtime.toSeconds(step.typical() - step.begin());
-            String name = step.lane().title() + ": " + step.label();
+            String name = "%s (%s)".formatted(step.lane().title(), step.label());
             chain.add(name, "is the longest step and takes %d s".formatted(seconds), step.elements().stream().findFirst());
-            return chain.end(Kind.TIME, List.of(step.kind().name()), Phrase.of("the longest step takes %s s (%s)", "" + seconds, name));
+            return chain.end(Kind.TIME, List.of(step.kind().name()), Phrase.of("the longest step takes %s s: %s", "" + seconds, name));
         }).orElseGet(() -> chain.end(Kind.TIME, List.of(), Phrase.of("%s %s", service.name(), total)));
     }
 

@@ -1,6 +1,7 @@
 package org.quorate.simulate.goal;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Endpoint;
@@ -44,6 +45,10 @@ final class ChainBuilder {
         return Names.listed(names, NAMED);
     }
 
+    private static String sorted(List<String> names) {
+        return listed(names.stream().sorted(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder())).toList());
+    }
+
     void add(Element element, String text) {
         add(element.name(), text, Optional.of(element.id()));
     }
@@ -64,8 +69,8 @@ final class ChainBuilder {
         }
         List<Flow> alike = cuts.stream().filter(cut -> cut.state().cutBy().equals(parts)).map(cut -> cut.route().flow()).toList();
         String ends = flow.purpose() == Flow.Purpose.MEMBERSHIP ? "between the partitions" : "from %s to %s".formatted(
-                listed(alike.stream().map(each -> each.source().name()).distinct().toList()),
-                listed(alike.stream().flatMap(each -> destinations(each).stream()).distinct().toList()));
+                sorted(alike.stream().map(each -> each.source().name()).distinct().toList()),
+                sorted(alike.stream().flatMap(each -> destinations(each).stream()).distinct().toList()));
         Phrase cause = Phrase.of("every path %s uses %s", ends, String.join(" or ", names));
         add(listed(names), Count.form(names.size(), "carries", "carry") + " every path " + ends, element);
         if (parts.stream().allMatch(part -> part.aspect() == Part.Aspect.PORT)) {
@@ -78,10 +83,15 @@ final class ChainBuilder {
     private CauseChain endWithDestination(Flow flow, List<Part> down) {
         List<String> names = destinations(flow);
         boolean isVolume = flow.purpose() == Flow.Purpose.STORAGE || flow.purpose() == Flow.Purpose.SBD;
-        String text = isVolume ? Count.form(names.size(), "has the only copy of ", "have all copies of ") + flow.subject()
+        String text = isVolume ? Count.form(names.size(), "has the only copy of ", "have all copies of ") + volume(flow)
                 : "is down and has no substitute";
         add(listed(names), text, flow.destinations().getFirst().needs().stream().map(Part::element).findFirst());
         return end(Kind.DEPENDENCY, names, Phrase.of("%s %s", listed(names), text), down);
+    }
+
+    /// A share that is mounted by its address has no name in the design.
+    static String volume(Flow flow) {
+        return flow.destinations().getFirst().address().isPresent() ? "the data" : flow.subject();
     }
 
     static List<String> destinations(Flow flow) {

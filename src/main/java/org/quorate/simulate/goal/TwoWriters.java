@@ -48,7 +48,7 @@ final class TwoWriters {
         return fate.turn() == Turn.MOVED || fate.turn() == Turn.PROMOTED;
     }
 
-    private static boolean writesBeforeFencing(Facts facts, Outcome outcome, Fate fate) {
+    static boolean writesBeforeFencing(Facts facts, Outcome outcome, Fate fate) {
         return !outcome.after().running().problem().requiresFencing(fate.instance())
                 && outcome.fenced().stream().anyMatch(each -> fate.role().after() || fate.from().equals(Optional.of(each.node())))
                 && facts.resources().find(fate.resource()).orElse(null) instanceof Primitive primitive

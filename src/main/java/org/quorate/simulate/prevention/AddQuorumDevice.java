@@ -26,6 +26,8 @@ import org.quorate.simulate.prevention.Candidate.Effort;
 /// exec/votequorum.c (`votequorum_readconfig`) for the options that exclude it; sbd(8): the watchdog has to wait longer than the device's `sync_timeout`
 final class AddQuorumDevice implements Countermeasure {
 
+    static final String INDEPENDENT = "The qnetd host needs a location without cluster nodes, which each node reaches directly.";
+
     private static final String HOST = "qnetd";
     private static final List<String> EXCLUDED = List.of("two_node", "auto_tie_breaker", "auto_tie_breaker_node", "last_man_standing", "last_man_standing_window",
             "allow_downscale", "expected_votes");
@@ -37,20 +39,32 @@ final class AddQuorumDevice implements Countermeasure {
 
     @Override
     public List<Candidate> against(Trouble trouble) {
-        return canHelp(trouble) && trouble.topology().quorumDevice().isEmpty() ? adding(trouble, third(trouble)) : List.of();
+        boolean enablesWatchdog = trouble.harm().has(Harm.Kind.UNFENCED) && fits(trouble) && !SbdSetup.isSafeWithoutDisks(trouble.facts());
+        boolean isUseful = canHelp(trouble) || enablesWatchdog;
+        return isUseful && trouble.topology().quorumDevice().isEmpty() ? adding(trouble, third(trouble)) : List.of();
+    }
+
+    /// Two nodes need a quorum device before they can use watchdog fencing.
+    @Override
+    public boolean enablesOthers() {
+        return true;
     }
 
     static boolean canHelp(Trouble trouble) {
+        return Stream.of(Harm.Kind.QUORUM, Harm.Kind.CHANCE, Harm.Kind.TWICE).anyMatch(trouble.harm()::has) && fits(trouble);
+    }
+
+    private static boolean fits(Trouble trouble) {
         Votes votes = trouble.facts().votes();
-        boolean needed = Stream.of(Harm.Kind.QUORUM, Harm.Kind.CHANCE, Harm.Kind.TWICE).anyMatch(trouble.harm()::has);
-        boolean fits = votes.nodes().size() > 1 && votes.nodes().values().stream().allMatch(count -> count == 1) && !trouble.topology().cluster().name().isBlank();
-        return needed && fits;
+        return votes.nodes().size() > 1 && votes.nodes().values().stream().allMatch(count -> count == 1)
+                && !trouble.topology().cluster().name().isBlank();
     }
 
     private static List<Candidate> adding(Trouble trouble, Optional<Element> place) {
         String algorithm = trouble.facts().votes().nodes().size() % 2 == 0 ? "ffsplit" : "lms";
         Edit edit = Edit.of("Add a quorum device (%s) %s".formatted(algorithm, where(trouble, place)), design -> added(design, algorithm, place.map(Element::id)));
-        return List.of(new Candidate(edit.assuming(List.of(Assumed.quorumHost(HOST))), place.map(Element::id), Effort.MACHINE));
+        return List.of(new Candidate(edit.assuming(List.of(Assumed.quorumHost(HOST))), place.map(Element::id), Effort.MACHINE)
+                .withCaveat(INDEPENDENT));
     }
 
     private static Design added(Design design, String algorithm, Optional<ElementId> place) {

@@ -63,7 +63,10 @@ final class AllowElsewhere implements Countermeasure {
         boolean membersOnly = trouble.facts().resources().primitives(resource).anyMatch(Preferences::runsOnClusterNodesOnly);
         List<Node> blind = StorageUse.of(trouble.facts()).withoutAccess(resource, trouble.usable().toList());
         Set<Node> contested = OwnerConflicts.of(trouble.facts()).nodes(resource);
+        // The software and data of a service in a guest node are on the disks of its VM.
+        boolean guestsOnly = before.equals(Set.of(Node.Kind.GUEST));
         return trouble.usable().filter(node -> !blind.contains(node) && !contested.contains(node))
+                .filter(node -> !guestsOnly || node.kind() == Node.Kind.GUEST)
                 .filter(node -> !trouble.facts().locations().allows(resource, node) && (node.isClusterNode() || !membersOnly))
                 .sorted(Comparator.comparing((Node node) -> !before.contains(node.kind()))).toList();
     }

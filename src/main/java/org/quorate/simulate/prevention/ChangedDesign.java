@@ -16,7 +16,7 @@ import org.quorate.simulate.whatif.WhatIf;
 /// A design after some countermeasures.
 ///
 /// @param changes each is one countermeasure, applied to one or more objects with the same weakness
-record ChangedDesign(List<List<Candidate>> changes, Design design, Facts facts) {
+record ChangedDesign(List<List<Candidate>> changes, Design design, Facts facts, boolean hasRelocated) {
 
     /// Configuration comes before hardware, then fewer changes, then cheaper ones.
     record Cost(boolean needsHardware, int changes, int effort) {
@@ -39,8 +39,8 @@ record ChangedDesign(List<List<Candidate>> changes, Design design, Facts facts) 
         return Trouble.of(design, whatIf(), miss.instants(), miss.outcomes());
     }
 
-    Optional<ChangedDesign> with(Candidate next) {
-        return applying(next, changes, List.of(next));
+    Optional<ChangedDesign> with(Countermeasure measure, Candidate next) {
+        return new ChangedDesign(changes, design, facts, hasRelocated || measure.relocates()).applying(next, changes, List.of(next));
     }
 
     /// Extends the last change to another object.
@@ -53,7 +53,7 @@ record ChangedDesign(List<List<Candidate>> changes, Design design, Facts facts) 
         Design changed = next.edit().apply(design);
         Facts after = Facts.withoutFixes(changed.topology(), Optional.empty());
         return addresses(changed) > addresses(design) || !Legality.holds(facts, after) ? Optional.empty()
-                : Optional.of(new ChangedDesign(Stream.concat(earlier.stream(), Stream.of(last)).toList(), changed, after));
+                : Optional.of(new ChangedDesign(Stream.concat(earlier.stream(), Stream.of(last)).toList(), changed, after, hasRelocated));
     }
 
     private static long addresses(Design design) {

@@ -11,8 +11,13 @@ interface Countermeasure {
     /// The changes that are worth a try, the most promising first. Quick: nothing is played here.
     List<Candidate> against(Trouble trouble);
 
-    /// Whether applying it to several objects counts as one change. Repeated moves would only undo each other.
-    default boolean isRepeatable() {
-        return true;
+    /// Whether it can move a weakness to another place, instead of removing it.
+    default boolean relocates() {
+        return false;
+    }
+
+    /// Whether it can be a prerequisite of another countermeasure, although it does not help alone.
+    default boolean enablesOthers() {
+        return false;
     }
 }

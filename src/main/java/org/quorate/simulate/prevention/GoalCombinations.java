@@ -35,6 +35,7 @@ final class GoalCombinations {
     private final List<Countermeasure> measures;
     private final GoalTarget target;
     private final GoalJudge judge;
+    private final ManualChanges manual;
     private final Queue<Step> queue = new PriorityQueue<>(Comparator
             .comparing((Step step) -> step.from().costWith(step.candidate()), ChangedDesign.Cost.ORDER).thenComparingInt(Step::number));
     private final Set<Set<String>> tried = new HashSet<>();
@@ -48,6 +49,7 @@ final class GoalCombinations {
         this.measures = measures;
         this.target = target;
         this.judge = judge;
+        manual = new ManualChanges(start.whatIf());
     }
 
     GoalAdvice search() {
@@ -58,7 +60,7 @@ final class GoalCombinations {
                 return found.get();
             }
         }
-        List<String> details = new ArrayList<>(ManualChanges.of(start.whatIf(), target.misses()));
+        List<String> details = new ArrayList<>(manual.describe(target.misses()));
         closest.ifPresent(details::add);
         if (!queue.isEmpty()) {
             details.add("The search stopped after %d simulated changes.".formatted(trials));
@@ -79,6 +81,9 @@ final class GoalCombinations {
     }
 
     private void enqueue(ChangedDesign design, ReplayedMiss miss, List<GoalMiss> later) {
+        if (!design.hasRelocated()) {
+            manual.add(miss, design.design());
+        }
         if (design.changes().size() < MOST_CHANGES) {
             Trouble trouble = design.trouble(miss);
             for (Countermeasure measure : measures) {
@@ -99,9 +104,9 @@ final class GoalCombinations {
             return Optional.empty();
         }
         trials++;
-        return step.from().with(step.candidate()).flatMap(changed -> {
+        return step.from().with(step.measure(), step.candidate()).flatMap(changed -> {
             Optional<ReplayedMiss> left = replay(changed, step.miss().miss());
-            if (left.filter(miss -> !miss.isProgressFrom(step.miss())).isPresent()) {
+            if (!step.measure().enablesOthers() && left.filter(miss -> !miss.isProgressFrom(step.miss())).isPresent()) {
                 return Optional.empty();
             }
             tried.add(labels);
@@ -127,7 +132,7 @@ final class GoalCombinations {
 
     /// Applies the countermeasure of a step to another object with the same weakness, such as the next host with one power supply.
     private Optional<ChangedDesign> repeat(ChangedDesign design, Step step, ReplayedMiss miss) {
-        if (!step.measure().isRepeatable() || miss.cause().root().kind() != step.miss().cause().root().kind() || trials >= MOST_TRIALS) {
+        if (step.measure().relocates() || miss.cause().root().kind() != step.miss().cause().root().kind() || trials >= MOST_TRIALS) {
             return Optional.empty();
         }
         trials++;

@@ -1,8 +1,10 @@
 package org.quorate.simulate.prevention;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -20,6 +22,18 @@ import org.quorate.text.Ranges;
 /// @param cells missed cells of one kind
 record GoalTarget(GoalMatrix before, List<GoalCell> cells) {
 
+    private enum Gravity {
+        NONE, DEGRADED, DOWN, TWO_WRITERS;
+
+        static Gravity of(GoalMiss miss) {
+            return switch (miss.trial().effect().state()) {
+                case SERVES -> DEGRADED;
+                case TWO_WRITERS -> TWO_WRITERS;
+                default -> DOWN;
+            };
+        }
+    }
+
     List<GoalMiss> misses() {
         return open(cells.stream()).toList();
     }
@@ -36,17 +50,17 @@ record GoalTarget(GoalMatrix before, List<GoalCell> cells) {
         return cells.stream().flatMap(cell -> same(cell, matrix).stream());
     }
 
-    /// Returns the counterexamples that a further change must remove: those of the target, and new ones in other cells.
+    /// Returns the counterexamples that a further change must remove: those of the target, and those that make another cell worse.
     List<GoalMiss> missesIn(GoalMatrix after) {
-        Set<Object> known = open(before.cells().stream()).map(GoalTarget::key).collect(Collectors.toSet());
-        Set<Object> down = open(before.cells().stream()).filter(miss -> miss.trial().effect().isDown()).map(GoalTarget::key)
-                .collect(Collectors.toSet());
-        Stream<GoalMiss> worse = open(after.cells().stream()).filter(miss -> !(miss.trial().effect().isDown() ? down : known).contains(key(miss)));
+        Map<Object, Gravity> known = open(before.cells().stream())
+                .collect(Collectors.toMap(GoalTarget::key, Gravity::of, BinaryOperator.maxBy(Comparator.<Gravity>naturalOrder())));
+        Stream<GoalMiss> worse =
+                open(after.cells().stream()).filter(miss -> Gravity.of(miss).compareTo(known.getOrDefault(key(miss), Gravity.NONE)) > 0);
         return Stream.concat(open(targets(after)), worse).distinct().toList();
     }
 
     private static Object key(GoalMiss miss) {
-        return List.of(miss.service().name(), miss.kind(), miss.trial().failure().name());
+        return List.of(miss.service().name(), miss.kind(), miss.requirement());
     }
 
     /// Returns a sentence that tells why a design without such counterexamples is still no fix.
@@ -61,7 +75,8 @@ record GoalTarget(GoalMatrix before, List<GoalCell> cells) {
     private Optional<String> worseScenario(GoalMatrix after) {
         return IntStream.range(0, after.scenarios().size())
                 .filter(i -> after.scenarios().get(i).verdict().compareTo(before.scenarios().get(i).verdict()) < 0)
-                .mapToObj(i -> "The scenario \"%s\" would then not be as expected.".formatted(after.scenarios().get(i).scenario().name()))
+                .mapToObj(i -> "The scenario \"%s\" expects another result. Update it first if it is outdated."
+                        .formatted(after.scenarios().get(i).scenario().name()))
                 .findFirst();
     }
 

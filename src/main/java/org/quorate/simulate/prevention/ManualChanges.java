@@ -3,9 +3,17 @@ package org.quorate.simulate.prevention;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.quorate.analysis.LongWork;
+import org.quorate.analysis.Part;
+import org.quorate.model.Design;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.PhysicalElement;
 import org.quorate.simulate.goal.CauseChain;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalTrial;
+import org.quorate.simulate.goal.ReplayedMiss;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
@@ -15,19 +23,37 @@ import org.quorate.text.Names;
 final class ManualChanges {
 
     private static final int MOST_MISSES = 20;
-    private static final int MOST_CAUSES = 3;
+    private static final int MOST_CAUSES = 4;
     private static final int NAMED = 4;
 
-    private ManualChanges() {
+    private final WhatIf unchanged;
+    private final Map<CauseChain.Root, String> revealed = new LinkedHashMap<>();
+
+    ManualChanges(WhatIf unchanged) {
+        this.unchanged = unchanged;
     }
 
-    static List<String> of(WhatIf whatIf, List<GoalMiss> misses) {
+    /// Records a cause that appears after other causes are removed, unless it concerns hardware that the search has added.
+    void add(ReplayedMiss miss, Design changed) {
+        Stream<ElementId> named = miss.cause().root().names().stream()
+                .flatMap(name -> changed.topology().named(PhysicalElement.class, name).stream()).map(Element::id);
+        Stream<ElementId> failed = miss.miss().trial().failure().parts().stream().map(Part::element);
+        if (Stream.concat(named, failed).allMatch(id -> unchanged.facts().topology().find(id).isPresent())) {
+            revealed.putIfAbsent(miss.cause().root(), text(miss.cause(), miss.miss()));
+        }
+    }
+
+    /// Returns a paragraph for each cause, those of the unchanged design first.
+    List<String> describe(List<GoalMiss> misses) {
         Map<CauseChain.Root, String> byCause = new LinkedHashMap<>();
-        misses.stream().limit(MOST_MISSES).forEach(miss -> {
-            CauseChain cause = CauseChain.of(whatIf, miss);
-            byCause.putIfAbsent(cause.root(), cause.summary() + " " + change(cause.root(), miss));
-        });
+        LongWork.map("finding causes", misses.stream().limit(MOST_MISSES).toList(), miss -> Map.entry(CauseChain.of(unchanged, miss), miss))
+                .forEach(each -> byCause.putIfAbsent(each.getKey().root(), text(each.getKey(), each.getValue())));
+        revealed.forEach((root, text) -> byCause.putIfAbsent(root, "Then: " + text));
         return byCause.values().stream().limit(MOST_CAUSES).toList();
+    }
+
+    private static String text(CauseChain cause, GoalMiss miss) {
+        return cause.summary() + " " + change(cause.root(), miss);
     }
 
     private static String change(CauseChain.Root root, GoalMiss miss) {
@@ -45,7 +71,7 @@ final class ManualChanges {
             case NODES, RESOURCE -> "Provide another node that can run %s %s.".formatted(miss.service().name(), survives);
             case INSTANCES -> "Add %s on nodes that remain %s."
                     .formatted(Count.of(miss.requirement().instances() - trial.effect().instances(), "instance"), survives);
-            case TWO_WRITERS -> "Correct the fencing or the constraints, so that only one node can write.";
+            case TWO_WRITERS -> "Ensure that the first writer is fenced before another one starts.";
             case TIME -> "Shorten the recovery by %d s, or allow more time."
                     .formatted(trial.effect().downtime().map(Downtime::seconds).orElse(0L) - miss.requirement().within().orElse(0));
         };

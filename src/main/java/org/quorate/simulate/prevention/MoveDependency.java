@@ -30,8 +30,8 @@ final class MoveDependency implements Countermeasure {
     }
 
     @Override
-    public boolean isRepeatable() {
-        return false;
+    public boolean relocates() {
+        return true;
     }
 
     @Override

@@ -33,8 +33,8 @@ final class MoveHost implements Countermeasure {
     }
 
     @Override
-    public boolean isRepeatable() {
-        return false;
+    public boolean relocates() {
+        return true;
     }
 
     @Override

@@ -17,11 +17,6 @@ final class MoveQuorumDevice implements Countermeasure {
     }
 
     @Override
-    public boolean isRepeatable() {
-        return false;
-    }
-
-    @Override
     public List<Candidate> against(Trouble trouble) {
         return trouble.topology().quorumDevice().stream()
                 .filter(device -> AddQuorumDevice.canHelp(trouble) && trouble.facts().endpoints().place(device).isPresent())
@@ -33,6 +28,7 @@ final class MoveQuorumDevice implements Countermeasure {
         Optional<Element> place = AddQuorumDevice.third(trouble);
         return Candidate.of("Run the qnetd host %s %s".formatted(device.name(), AddQuorumDevice.where(trouble, place)),
                 Optional.of(device.id()), Effort.MACHINE,
-                design -> Changes.element(design, device.id(), QuorumDevice.class, each -> each.withPlace(place.map(Element::id))));
+                design -> Changes.element(design, device.id(), QuorumDevice.class, each -> each.withPlace(place.map(Element::id))))
+                .withCaveat(AddQuorumDevice.INDEPENDENT);
     }
 }

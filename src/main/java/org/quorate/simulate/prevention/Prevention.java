@@ -70,7 +70,7 @@ public final class Prevention {
     /// @param missed cells of one kind in the judge's matrix of this design
     public GoalAdvice meeting(List<GoalCell> missed, GoalJudge judge) {
         GoalTarget target = new GoalTarget(judge.goals(design, facts), missed);
-        return new GoalCombinations(new ChangedDesign(List.of(), design, facts), remedies, target, judge).search();
+        return new GoalCombinations(new ChangedDesign(List.of(), design, facts, false), remedies, target, judge).search();
     }
 
     private List<Trial> trials(Trouble trouble, String without, int most, BooleanSupplier cancelled) {

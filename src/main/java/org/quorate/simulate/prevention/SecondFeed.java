@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
-import org.quorate.model.Host;
 import org.quorate.model.Equipment;
+import org.quorate.model.Host;
 import org.quorate.model.PowerSupply;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Switch;
@@ -28,8 +28,10 @@ final class SecondFeed implements Countermeasure {
 
     @Override
     public List<Candidate> against(Trouble trouble) {
-        return Stream.of(Host.class, Switch.class, SharedStorage.class).flatMap(kind -> feeding(trouble.topology().all(kind).<Equipment>map(each -> each)
-                .filter(each -> isDark(each, trouble)).toList(), trouble).stream()).toList();
+        List<Equipment> dark = trouble.topology().all(Equipment.class).filter(each -> isDark(each, trouble)).toList();
+        return Stream.of(Host.class, Switch.class, SharedStorage.class, Equipment.class)
+                .map(kind -> dark.stream().filter(kind::isInstance).toList()).distinct()
+                .flatMap(some -> feeding(some, trouble).stream()).toList();
     }
 
     private static boolean isDark(Equipment thing, Trouble trouble) {

@@ -12,6 +12,7 @@ import org.quorate.model.NaturalId;
 import org.quorate.model.PhysicalElement;
 import org.quorate.model.Port;
 import org.quorate.model.Switch;
+import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.prevention.Candidate.Effort;
 import org.quorate.text.Names;
@@ -122,7 +123,8 @@ final class SecondPath implements Countermeasure {
     }
 
     private static Candidate candidate(String label, Element shown, List<Element> changed) {
-        Candidate candidate = new Candidate(Edit.put(label, changed), Optional.of(shown.id()), Effort.EQUIPMENT);
+        Effort effort = changed.stream().allMatch(VirtualMachine.class::isInstance) ? Effort.OPTION : Effort.EQUIPMENT;
+        Candidate candidate = new Candidate(Edit.put(label, changed), Optional.of(shown.id()), effort);
         return changed.stream().allMatch(Switch.class::isInstance) ? candidate : candidate.withCaveat(BONDING);
     }
 }

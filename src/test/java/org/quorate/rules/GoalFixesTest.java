@@ -1,0 +1,160 @@
+package org.quorate.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.simulate.goal.WeakDesigns.matrix;
+import static org.quorate.simulate.goal.WeakDesigns.read;
+import static org.quorate.simulate.goal.WeakDesigns.requiring;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.FixedDesigns;
+import org.quorate.analysis.Facts;
+import org.quorate.designfile.DesignText;
+import org.quorate.designfile.yaml.Comments;
+import org.quorate.finding.Finding;
+import org.quorate.finding.Severity;
+import org.quorate.finding.UnusableFileException;
+import org.quorate.model.Design;
+import org.quorate.model.FailureKind;
+import org.quorate.model.SharedStorage;
+import org.quorate.model.edit.Changes;
+import org.quorate.simulate.goal.GoalCell;
+import org.quorate.simulate.goal.GoalMatrix;
+import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.prevention.GoalAdvice;
+
+class GoalFixesTest {
+
+    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final String PINNED = "  constraints: [{location: pin, resource: shop, node: n2, score: -INFINITY}]\n";
+
+    private static GoalAdvice advice(Design design, String service, FailureKind kind) {
+        return new GoalFixes(CHECKER, design, Facts.of(design.topology())).meeting(service, kind).orElseThrow();
+    }
+
+    private static GoalAdvice.Found found(Design design, String service, FailureKind kind) {
+        GoalAdvice advice = advice(design, service, kind);
+        assertThat(advice).isInstanceOf(GoalAdvice.Found.class);
+        return (GoalAdvice.Found) advice;
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            san-one-switch    | shop | NETWORK | Add a second switch for iscsi                    | [1 switch, 4 ports]
+            san-one-switch    | shop | STORAGE | Mirror array to a second array                   | [1 array, 1 port]
+            guest-net         | app  | NETWORK | Add a second port on guests to g1                | []
+            qnetd-behind-room | app  | SITE    | Add a direct site link between room-b and room-c | [1 site link]
+            qnetd-by-address  | app  | HOST    | Move arbiter to a separate host                  | [1 host, 2 ports, 2 power connections]
+            vm-same-name      | app  | HOST    | Move v1 to esx2                                  | []
+            """)
+    void oneChangeMeetsTheGoal(String file, String service, FailureKind kind, String change, String hardware) {
+        GoalAdvice.Found found = found(requiring(read(file), kind), service, kind);
+
+        assertThat(found.changes()).containsExactly(change);
+        assertThat(found.hardware()).hasToString(hardware);
+    }
+
+    @Test
+    void threeWeaknessesThatHideEachOtherAreFixedTogether() {
+        Design design = read("three-weaknesses");
+        GoalAdvice.Found found = found(design, "shop", FailureKind.SITE);
+        Design changed = found.edit().apply(design);
+
+        assertThat(found.changes()).hasSize(3);
+        assertThat(matrix(changed).verdict()).contains(GoalVerdict.MET);
+        SharedStorage mirror = changed.topology().named(SharedStorage.class, "array-a-2").orElseThrow();
+        assertThat(mirror.ports()).isNotEmpty().allMatch(port -> port.address().isEmpty());
+        assertThat(mirror.supplies()).hasSize(2).allMatch(supply -> supply.source().isPresent() && supply.outlet().isEmpty());
+    }
+
+    @Test
+    void aPingRuleIsPreferredToASecondSwitch() {
+        Design design = read("mirrored-rooms", ".*primitive: data.*\n", "", "data, vip", "vip");
+        GoalAdvice.Found found = found(requiring(design, FailureKind.NETWORK), "shop", FailureKind.NETWORK);
+
+        assertThat(found.changes()).singleElement().asString().contains("ping");
+        assertThat(found.hardware()).isEmpty();
+    }
+
+    @Test
+    void anExistingArrayIsPreferredToANewOne() {
+        Design design = requiring(read("mirrored-rooms", ", mirrors: .array-b.", ""), FailureKind.STORAGE);
+
+        assertThat(found(design, "shop", FailureKind.STORAGE).changes()).containsExactly("Mirror array-a to array-b");
+    }
+
+    @Test
+    void twoNodesGetAQuorumDeviceForTheirWatchdogs() {
+        Design design = read("three-weaknesses", ".*(quorumDevices|name: qnetd|sbd:|properties:).*\n", "", ", watchdog]", "]");
+
+        assertThat(found(requiring(design, FailureKind.RACK), "wiki", FailureKind.RACK).changes()).satisfiesExactly(
+                first -> assertThat(first).contains("quorum device"), second -> assertThat(second).contains("watchdog"));
+    }
+
+    @Test
+    void withFourWeaknessesEachIsNamed() {
+        GoalAdvice advice = advice(read("three-weaknesses", "\\z", PINNED), "shop", FailureKind.SITE);
+
+        assertThat(advice).isInstanceOf(GoalAdvice.NotFound.class);
+        assertThat(String.join(" ", advice.details())).contains("qnetd", "only on n1", "Duplicate array-a", "Duplicate sw-san");
+    }
+
+    @Test
+    void aChangeThatContradictsAScenarioIsNotOffered() {
+        Design design = requiring(FixedDesigns.named("three-node-remotes-guests"), FailureKind.HOST);
+
+        assertThat(advice(design, "backup-1", FailureKind.HOST)).isInstanceOf(GoalAdvice.NotFound.class);
+        assertThat(advice(design.withScenarios(List.of()), "backup-1", FailureKind.HOST)).isInstanceOf(GoalAdvice.Found.class);
+    }
+
+    @Test
+    void anErrorCountsOnlyIfTheChangeAddsIt() {
+        Design sound = read("base");
+        Design unfenced = Changes.property(sound, "stonith-enabled", Optional.of("false"));
+        Facts facts = Facts.of(unfenced.topology());
+
+        assertThat(new GoalFixes(CHECKER, sound, Facts.of(sound.topology())).addedError(unfenced, facts)).isPresent();
+        assertThat(new GoalFixes(CHECKER, unfenced, facts).addedError(unfenced, facts)).isEmpty();
+    }
+
+    @Test
+    void aSuggestionMeetsItsGoalAndMakesNoOtherWorse() throws UnusableFileException {
+        Random random = new Random(7);
+        int suggestions = 0;
+        for (int i = 0; i < 12; i++) {
+            Design design = requiring(randomDesign(random), FailureKind.SINGLE.toArray(FailureKind[]::new));
+            GoalMatrix before = matrix(design);
+            List<GoalCell> missed = before.cells().stream().filter(cell -> cell.is(GoalVerdict.NOT_MET)).toList();
+            GoalCell cell = missed.get(random.nextInt(missed.size()));
+            if (advice(design, cell.service().name(), cell.kind()) instanceof GoalAdvice.Found found) {
+                suggestions++;
+                Design saved = DesignText.parse("saved", DesignText.print(found.edit().apply(design), Comments.NONE)).design();
+                GoalMatrix after = matrix(saved);
+                assertThat(verdict(after, cell)).as(found.edit().label()).isEqualTo(GoalVerdict.MET);
+                before.required().forEach(
+                        other -> assertThat(verdict(after, other)).as(found.edit().label()).isGreaterThanOrEqualTo(verdict(before, other)));
+                assertThat(errors(saved)).as(found.edit().label()).isSubsetOf(errors(design));
+            }
+        }
+        assertThat(suggestions).isGreaterThan(6);
+    }
+
+    private static Design randomDesign(Random random) {
+        List<List<String>> variations = List.of(List.of("qnetd, place: room-a", "qnetd"), List.of(".*name: west.*\n", ""),
+                List.of(", \\{source: pdu-a2[^}]*}", ""), List.of(", \\{source: pdu-b2[^}]*}", ""), List.of("\\z", PINNED),
+                List.of("public, through: sw-b", "public, through: sw-a"), List.of("bmc, through: sw-a", "bmc, through: sw-b"));
+        return read("three-weaknesses", variations.stream().filter(_ -> random.nextBoolean()).flatMap(List::stream).toArray(String[]::new));
+    }
+
+    private static GoalVerdict verdict(GoalMatrix matrix, GoalCell cell) {
+        return matrix.cell(cell.service().name(), cell.kind()).flatMap(GoalCell::verdict).orElseThrow();
+    }
+
+    private static List<String> errors(Design design) {
+        return CHECKER.check(design).findings().stream().filter(each -> each.severity() == Severity.ERROR).map(Finding::rule).toList();
+    }
+}
