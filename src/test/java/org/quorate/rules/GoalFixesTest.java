@@ -73,7 +73,8 @@ class GoalFixesTest {
 
     @Test
     void aPingRuleIsPreferredToASecondSwitch() {
-        Design design = read("mirrored-rooms", ".*primitive: data.*\n", "", "data, vip", "vip");
+        Design design = read("client-switch", "(name: n3.*)sw-public", "$1sw-other", "  switches:\n",
+                "$0    - {name: sw-other, networks: [public]}\n");
         GoalAdvice.Found found = found(requiring(design, FailureKind.NETWORK), "shop", FailureKind.NETWORK);
 
         assertThat(found.changes()).singleElement().asString().contains("ping");

@@ -1,6 +1,7 @@
 package org.quorate.simulate.goal;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -61,16 +62,19 @@ final class ChainBuilder {
     CauseChain endWithCut(List<CutFlow> cuts) {
         Route route = cuts.getFirst().route();
         Flow flow = route.flow();
-        List<Part> parts = cuts.getFirst().state().cutBy();
+        List<Part> cutBy = cuts.getFirst().state().cutBy();
+        List<Part> ofDestinations = route.paths().stream().flatMap(path -> path.to().endpoint().needs().stream()).toList();
+        List<Part> parts = cutBy.stream().filter(part -> !ofDestinations.contains(part)).toList();
+        if (parts.isEmpty()) {
+            return endWithDestination(flow, cutBy);
+        }
         List<String> names = parts.stream().map(words::of).sorted().toList();
         Optional<ElementId> element = parts.stream().map(Part::element).findFirst();
-        if (route.paths().stream().flatMap(path -> path.to().endpoint().needs().stream()).toList().containsAll(parts)) {
-            return endWithDestination(flow, parts);
-        }
-        List<Flow> alike = cuts.stream().filter(cut -> cut.state().cutBy().equals(parts)).map(cut -> cut.route().flow()).toList();
+        List<Flow> alike = cuts.stream().filter(cut -> cut.state().cutBy().equals(cutBy)).map(cut -> cut.route().flow()).toList();
         String ends = flow.purpose() == Flow.Purpose.MEMBERSHIP ? "between the partitions" : "from %s to %s".formatted(
                 sorted(alike.stream().map(each -> each.source().name()).distinct().toList()),
-                sorted(alike.stream().flatMap(each -> destinations(each).stream()).distinct().toList()));
+                sorted(alike.stream().flatMap(each -> each.destinations().stream())
+                        .filter(end -> Collections.disjoint(end.needs(), cutBy)).map(Endpoint::name).distinct().toList()));
         Phrase cause = Phrase.of("every path %s uses %s", ends, String.join(" or ", names));
         add(listed(names), Count.form(names.size(), "carries", "carry") + " every path " + ends, element);
         if (parts.stream().allMatch(part -> part.aspect() == Part.Aspect.PORT)) {

@@ -39,7 +39,9 @@ final class ManualChanges {
                 .flatMap(name -> changed.topology().named(PhysicalElement.class, name).stream()).map(Element::id);
         Stream<ElementId> failed = miss.miss().trial().failure().parts().stream().map(Part::element);
         if (Stream.concat(named, failed).allMatch(id -> unchanged.facts().topology().find(id).isPresent())) {
-            revealed.putIfAbsent(miss.cause().root(), text(miss.cause(), miss.miss()));
+            CauseChain.Root root = miss.cause().root();
+            // A path can lead to an added mirror.
+            revealed.putIfAbsent(root, root.kind() == CauseChain.Kind.PATH ? change(root, miss.miss()) : text(miss.cause(), miss.miss()));
         }
     }
 
@@ -66,7 +68,8 @@ final class ManualChanges {
         return switch (root.kind()) {
             case DEPENDENCY, PATH -> "Duplicate %s, so that one remains %s.".formatted(names, survives);
             case PORT -> "Duplicate this port.";
-            case QUORUM -> "Add cluster nodes or a quorum device, so that a majority of votes remains %s.".formatted(survives);
+            case QUORUM -> root.names().isEmpty() ? "Add cluster nodes or a quorum device, so that a majority remains %s.".formatted(survives)
+                    : "Give %s a location and a path that remain %s.".formatted(names, survives);
             case FENCING -> "Add a second fencing method that works %s.".formatted(survives);
             case NODES, RESOURCE -> "Provide another node that can run %s %s.".formatted(miss.service().name(), survives);
             case INSTANCES -> "Add %s on nodes that remain %s."
