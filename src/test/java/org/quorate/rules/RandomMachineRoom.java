@@ -18,7 +18,7 @@ import org.quorate.model.QuorumDevice;
 import org.quorate.model.Switch;
 
 /// Creates a small random design with cabled hardware, fencing, location rules, groups, clones and utilization.
-final class RandomMachineRoom {
+public final class RandomMachineRoom {
 
     private final Random random;
     private final Designs designs = Designs.cluster().survive(1).siteFailOver();
@@ -30,7 +30,7 @@ final class RandomMachineRoom {
         nodes = random.nextInt(2, 7);
     }
 
-    static Design of(long seed) {
+    public static Design of(long seed) {
         RandomMachineRoom room = new RandomMachineRoom(seed);
         room.hardware();
         room.fencing();

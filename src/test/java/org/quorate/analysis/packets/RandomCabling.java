@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.function.IntFunction;
 
 /// Writes a small random design with sites in a chain. Network `netN` has the subnet `10.0.N.0/24`.
-final class RandomCabling {
+public final class RandomCabling {
 
     private static final List<Integer> NETWORKS = List.of(0, 1, 2);
 
@@ -36,7 +36,7 @@ final class RandomCabling {
         sites = List.of(2, 3, 2, 3, 1).get(Math.floorMod(seed, 5));
     }
 
-    static String design(long seed) {
+    public static String design(long seed) {
         RandomCabling cabling = new RandomCabling(seed);
         cabling.addSites();
         cabling.addSwitches();

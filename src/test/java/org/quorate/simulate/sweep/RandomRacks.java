@@ -17,17 +17,17 @@ import org.quorate.model.NvSet;
 import org.quorate.model.RemoteNodeEntry;
 
 /// Creates cabled clusters with alike remote or guest nodes, of which one differs in one detail.
-final class RandomRacks {
+public final class RandomRacks {
 
     /// The numbers cross 10, so that the order of the design differs from the order of the names.
     private static final List<String> NODES = IntStream.range(6, 14).mapToObj(number -> "far" + number).toList();
     private static final int RACKS = 4;
 
-    enum Workload {
+    public enum Workload {
         CLONE, PAIRS, GUESTS, FLOATING
     }
 
-    enum Difference {
+    public enum Difference {
         NONE, ATTRIBUTE, POWER_CABLE, NETWORK_CABLE, BMC_CABLE, BAN, ORDER, COLOCATION, ANTI_COLOCATION, MONITOR, FENCE_DELAY, CAPACITY,
         UNMANAGED, NO_STICKINESS, NAME_RULE
     }
@@ -41,7 +41,7 @@ final class RandomRacks {
         random = new Random(new SplittableRandom(seed).nextLong());
     }
 
-    static Facts of(Workload workload, Difference difference, long seed) {
+    public static Facts of(Workload workload, Difference difference, long seed) {
         RandomRacks racks = new RandomRacks(workload, seed);
         racks.addHardware();
         racks.addServices();

@@ -1,0 +1,132 @@
+package org.quorate.simulate.goal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.RandomShop;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Lazy;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.packets.RandomCabling;
+import org.quorate.designfile.DesignText;
+import org.quorate.finding.UnusableFileException;
+import org.quorate.model.Design;
+import org.quorate.model.FailureKind;
+import org.quorate.model.ServiceGoal;
+import org.quorate.model.Topology;
+import org.quorate.rules.RandomMachineRoom;
+import org.quorate.simulate.sweep.ConfigurationShapes;
+import org.quorate.simulate.sweep.RandomRacks;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.impact.ServiceImpact;
+import org.quorate.simulate.whatif.impact.ServiceResult;
+import org.quorate.simulate.whatif.impact.Services;
+import org.quorate.simulate.whatif.state.ClusterCondition;
+import org.quorate.simulate.whatif.timeline.Downtime;
+
+/// Compares the verdicts with plain simulations of every failure at every resting place.
+class GoalLawTest {
+
+    private static final LocalDate TODAY = LocalDate.of(2030, 1, 1);
+    private static final long DOWN = Long.MAX_VALUE;
+
+    static IntStream seeds() {
+        return IntStream.range(0, Integer.getInteger("quorate.seeds", 6));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void holdInMachineRooms(int seed) {
+        check(RandomMachineRoom.of(seed).topology());
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void holdWithConstraints(int seed) {
+        check(RandomShop.of(seed).topology());
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void holdWithRandomCabling(int seed) throws UnusableFileException {
+        check(DesignText.parse("cabling", RandomCabling.design(seed)).design().topology());
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void holdIfOneOfManyNodesDiffers(int seed) {
+        RandomRacks.Workload[] workloads = RandomRacks.Workload.values();
+        RandomRacks.Difference[] differences = RandomRacks.Difference.values();
+        check(RandomRacks.of(workloads[seed % workloads.length], differences[seed % differences.length], seed).topology());
+    }
+
+    /// The second search treats the design as a large one.
+    private static void check(Topology topology) {
+        Facts facts = Facts.of(topology);
+        WhatIf whatIf = WhatIf.of(facts);
+        Set<ClusterCondition> states = restingStates(whatIf);
+        List<GoalSearch> searches = List.of(GoalSearch.of(facts), new GoalSearch(facts, 0));
+        for (FailureKind kind : FailureKind.SINGLE) {
+            Map<String, Long> worst = new HashMap<>();
+            for (ClusterCondition state : states) {
+                new GoalFailures(whatIf, new Lazy<>(() -> new ConfigurationShapes(whatIf))).of(kind, state).forEach(failure ->
+                        downtimes(whatIf, whatIf.next(state, failure.events())).forEach((name, time) -> worst.merge(name, time, Math::max)));
+            }
+            // Each service gets a limit that its slowest recovery misses by one second.
+            List<ServiceGoal> goals = Services.of(facts).names().stream().sorted().map(name -> new ServiceGoal(List.of(name), List.of(kind),
+                    Optional.ofNullable(worst.get(name)).filter(time -> time > 0 && time < DOWN).map(time -> (int) (time - 1)))).toList();
+            for (GoalSearch search : searches) {
+                for (GoalCell cell : search.matrix(Design.of(topology).withGoals(goals), TODAY, List.of(kind)).cells()) {
+                    if (cell.is(GoalVerdict.MET)) {
+                        assertThat(worst.getOrDefault(cell.service().name(), 0L))
+                                .as("%s, %s, search %d: %s", cell.service().name(), kind, searches.indexOf(search), cell.value()).isZero();
+                    }
+                    cell.misses().stream().limit(2).forEach(miss -> checkReplay(whatIf, miss));
+                }
+            }
+        }
+    }
+
+    private static void checkReplay(WhatIf whatIf, GoalMiss miss) {
+        GoalTrial trial = miss.trial();
+        assertThat(trial.service()).isEqualTo(miss.service().name());
+        if (!trial.steps().isEmpty()) {
+            assertThat(new ServiceEffects(whatIf).of(trial.outcome(whatIf))).as("%s", trial.replay())
+                    .containsEntry(trial.service(), trial.effect());
+        }
+    }
+
+    private static Map<String, Long> downtimes(WhatIf whatIf, Outcome outcome) {
+        return ServiceImpact.of(whatIf, outcome).results().stream().collect(
+                Collectors.toMap(ServiceResult::name, each -> each.isDown() ? DOWN : each.downtime().map(Downtime::seconds).orElse(0L)));
+    }
+
+    private static Set<ClusterCondition> restingStates(WhatIf whatIf) {
+        Map<Object, ClusterCondition> states = new LinkedHashMap<>();
+        states.put(whatIf.next(whatIf.running(), List.of()).placement(), whatIf.running());
+        for (Services.Unit unit : Services.of(whatIf.facts()).units()) {
+            for (Node node : whatIf.facts().nodes().all()) {
+                Outcome moved = whatIf.next(whatIf.running(), List.of(new Event.Move(unit.name(), node.name())));
+                boolean stays = moved.fates().stream()
+                        .anyMatch(fate -> unit.members().contains(fate.resource()) && fate.to().equals(Optional.of(node.name())));
+                if (stays && moved.lost().isEmpty() && unit.kind() != Services.Kind.SUPPORT) {
+                    states.putIfAbsent(moved.placement(), moved.after());
+                }
+            }
+        }
+        return new LinkedHashSet<>(states.values());
+    }
+}
