@@ -8,6 +8,7 @@ import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.Votes;
+import org.quorate.model.FailureKind;
 import org.quorate.model.SiteLink;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.text.Count;
@@ -63,7 +64,8 @@ public record ClusterRows(Facts facts) {
 
     /// Returns the level and its method, or `Fails` with a node that cannot be fenced.
     public Entry fencing(GoalColumn column) {
-        return column.hardestFencing().map(this::fencing).orElse(NOTHING);
+        boolean losesGuest = column.kind() == FailureKind.CRASH && facts.nodes().of(Node.Kind.GUEST).findAny().isPresent();
+        return column.hardestFencing().map(this::fencing).orElse(losesGuest ? new Entry("VM stop", "") : NOTHING);
     }
 
     private Entry fencing(FencingOutcome outcome) {
@@ -73,8 +75,7 @@ public record ClusterRows(Facts facts) {
         String method = outcome.devices().stream().flatMap(name -> facts.fencing().device(name).stream()).map(ClusterRows::method)
                 .distinct().collect(Collectors.joining(", "));
         if (method.isEmpty()) {
-            boolean isGuest = facts.nodes().find(outcome.node()).filter(node -> node.kind() == Node.Kind.GUEST).isPresent();
-            method = isGuest ? "VM stop" : "watchdog";
+            method = "watchdog";
         }
         return new Entry(outcome.level().map("Level %d"::formatted).orElse("Works"), method);
     }

@@ -8,23 +8,29 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
 import org.quorate.analysis.LongWork;
+import org.quorate.analysis.Part;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Resource;
 import org.quorate.model.Settings;
 import org.quorate.model.SharedStorage;
+import org.quorate.model.SiteLink;
+import org.quorate.model.Switch;
 import org.quorate.model.TicketConstraint;
 import org.quorate.simulate.goal.ServiceEffect.State;
 import org.quorate.simulate.sweep.SweepAssumptions;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
+import org.quorate.simulate.whatif.reach.PathCaveats;
+import org.quorate.simulate.whatif.state.ClusterCondition;
 
 /// Creates the [GoalMatrix] of a design. It keeps its simulations, which do not depend on goals or waivers. Safe for several threads.
 public final class GoalSearch {
@@ -42,6 +48,7 @@ public final class GoalSearch {
     private final Lazy<Map<String, ServiceEffect>> atRest = new Lazy<>(this::withoutFailure);
     private final MissingHardware missing;
     private final Map<Object, Lazy<KindSearch>> searches = new ConcurrentHashMap<>();
+    private final Map<Set<FailureKind>, List<String>> assumptions = new ConcurrentHashMap<>();
     private final Map<Object, ScenarioVerdict> scenarios = new ConcurrentHashMap<>();
 
     GoalSearch(Facts facts, int small) {
@@ -83,7 +90,8 @@ public final class GoalSearch {
                 .flatMap(service -> byColumn.stream().map(column -> column.get(service))).toList();
         List<ScenarioVerdict> saved = LongWork.mapInParallel("simulating scenarios", design.scenarios(),
                 each -> scenarios.computeIfAbsent(List.of(each, waivers), _ -> ScenarioVerdict.of(whatIf(), each, waivers)));
-        return new GoalMatrix(columns, cells, saved, columns.isEmpty() ? List.of() : assumptions(columns));
+        return new GoalMatrix(columns, cells, saved, columns.isEmpty() ? List.of()
+                : assumptions.computeIfAbsent(Set.copyOf(kinds), _ -> assumptions(columns)));
     }
 
     private KindSearch search(FailureKind kind, boolean duringMaintenance) {
@@ -148,7 +156,18 @@ public final class GoalSearch {
     private List<String> assumptions(List<GoalColumn> columns) {
         SweepAssumptions outside = SweepAssumptions.of(facts);
         return Stream.of(facts.gaps().stream().map(gap -> gap.text() + "."), outside.quorum().stream(), outside.fencing().stream(),
-                outside.storage().stream(), missing.assumptions(columns.stream().map(GoalColumn::kind).toList()))
+                outside.storage().stream(), cabling(columns), missing.assumptions(columns.stream().map(GoalColumn::kind).toList()))
                 .flatMap(each -> each).distinct().toList();
+    }
+
+    /// Names the missing cabling on which the failures of switches and site links depend.
+    private Stream<String> cabling(List<GoalColumn> columns) {
+        List<ClusterCondition> conditions = columns.stream().flatMap(column -> column.failures().stream())
+                .filter(failure -> failure.parts().stream().filter(part -> part.aspect() == Part.Aspect.WHOLE)
+                        .flatMap(part -> facts.topology().find(part.element()).stream())
+                        .anyMatch(each -> each instanceof Switch || each instanceof SiteLink))
+                .map(failure -> whatIf().plan(whatIf().running(), failure.events()).failures().condition()).toList();
+        return Stream.concat(PathCaveats.ofCabling(facts, conditions).stream(),
+                conditions.stream().flatMap(each -> PathCaveats.ofClients(facts, each))).map(gap -> gap.text() + ".");
     }
 }

@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
-import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.model.FailureKind;
 import org.quorate.simulate.goal.RestingPlaces.Place;
@@ -92,7 +92,7 @@ final class KindSearch {
 
     /// Returns the trials of a service at a place; none if it does not stay there.
     List<GoalTrial> simulate(Place place) {
-        return context.places().reach(place).map(state -> run(state, place).get(place.service().name())).orElse(List.of());
+        return context.places().reach(place).map(state -> run(state).get(place.service().name())).orElse(List.of());
     }
 
     private void search() {
@@ -100,10 +100,10 @@ final class KindSearch {
         if (context.isExhaustive()) {
             Set<Object> seen = new HashSet<>();
             places.forEach(place -> context.places().reach(place).filter(state -> seen.add(placement(state)))
-                    .ifPresent(state -> add(run(state, place))));
+                    .ifPresent(state -> add(run(state))));
             return;
         }
-        places.stream().findFirst().ifPresent(first -> add(run(context.places().start(), first)));
+        add(run(context.places().start()));
         places.stream().collect(Collectors.groupingBy(classes.get()::of, LinkedHashMap::new, Collectors.toList())).values()
                 .forEach(this::searchClass);
     }
@@ -122,7 +122,7 @@ final class KindSearch {
         List<Place> examples = places.stream().filter(place -> place.move().isEmpty()).toList();
         if (examples.isEmpty()) {
             examples = firstReachable(others).stream().toList();
-            examples.forEach(place -> add(run(context.places().reach(place).orElseThrow(), place)));
+            examples.forEach(place -> add(run(context.places().reach(place).orElseThrow())));
         }
         Set<String> services = new HashSet<>();
         Map<Object, GoalTrial> distinct = new LinkedHashMap<>();
@@ -157,12 +157,14 @@ final class KindSearch {
         return Optional.empty();
     }
 
-    private Map<String, List<GoalTrial>> run(StableState state, Place place) {
+    private Map<String, List<GoalTrial>> run(StableState state) {
         Map<String, List<GoalTrial>> known = byState.get(state.steps());
         if (known == null) {
             String phase = "simulating %s failures".formatted(kind.word());
+            Predicate<GoalFailure> isRelevant =
+                    context.isExhaustive() || state.steps().isEmpty() ? _ -> true : new MovedResources(context, state.condition())::concern;
             Stream<GoalTrial> all = local.isPresent() && state.steps().isEmpty() ? local.get().run(phase).stream()
-                    : withShutdowns(state).flatMap(each -> context.runner().run(phase, each, failuresIn(each, place)).stream());
+                    : withShutdowns(state).flatMap(each -> context.runner().run(phase, each, failuresIn(each, isRelevant)).stream());
             known = all.collect(Collectors.groupingBy(GoalTrial::service));
             byState.put(state.steps(), known);
         }
@@ -174,27 +176,12 @@ final class KindSearch {
                 .map(node -> state.after(context.whatIf(), new Event.Shutdown(Part.of(node.element()))));
     }
 
-    private List<GoalFailure> failuresIn(StableState state, Place place) {
+    private List<GoalFailure> failuresIn(StableState state, Predicate<GoalFailure> isRelevant) {
         List<GoalFailure> all = kind == FailureKind.CRASH ? context.failures().of(kind, state.condition()) : failures;
-        Stream<GoalFailure> chosen = all.stream().filter(each -> context.isExhaustive() || place.move().isEmpty() || concerns(each, place));
+        Stream<GoalFailure> chosen = all.stream().filter(isRelevant);
         if (duringMaintenance) {
             return Stream.concat(Stream.of(GoalFailure.NONE), chosen.limit(MOST_FAILURES_IN_MAINTENANCE)).toList();
         }
         return chosen.toList();
-    }
-
-    /// Whether the result of a failure can depend on a service being at a place.
-    private boolean concerns(GoalFailure failure, Place place) {
-        Facts facts = context.whatIf().facts();
-        Part part = failure.parts().getFirst();
-        if (kind == FailureKind.CRASH) {
-            return Stream.concat(Stream.of(place.service().resource()), context.places().vm(place.node()).stream())
-                    .flatMap(facts.resources()::primitives).anyMatch(each -> each.id().equals(part.element()));
-        }
-        List<Node> nodes = List.of(place.node(), place.host());
-        if (part.aspect() == Part.Aspect.PORT && facts.nodes().on(part.element()).isPresent()) {
-            return facts.nodes().on(part.element()).filter(nodes::contains).isPresent();
-        }
-        return !Collections.disjoint(context.runner().plan(failure).lost(), nodes) || context.runner().changesPaths(failure);
     }
 }

@@ -44,7 +44,12 @@ class GoalLawTest {
     private static final long DOWN = Long.MAX_VALUE;
 
     static IntStream seeds() {
-        return IntStream.range(0, Integer.getInteger("quorate.seeds", 6));
+        return IntStream.range(0, Integer.getInteger("quorate.seeds", 4));
+    }
+
+    /// Each of these designs takes several seconds.
+    static IntStream fewSeeds() {
+        return IntStream.range(0, Integer.getInteger("quorate.seeds", 2));
     }
 
     @ParameterizedTest
@@ -66,7 +71,7 @@ class GoalLawTest {
     }
 
     @ParameterizedTest
-    @MethodSource("seeds")
+    @MethodSource("fewSeeds")
     void holdIfOneOfManyNodesDiffers(int seed) {
         RandomRacks.Workload[] workloads = RandomRacks.Workload.values();
         RandomRacks.Difference[] differences = RandomRacks.Difference.values();

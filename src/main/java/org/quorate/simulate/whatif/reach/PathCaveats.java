@@ -23,6 +23,7 @@ import org.quorate.analysis.Part;
 import org.quorate.analysis.PathAssumption;
 import org.quorate.analysis.PathAssumption.Kind;
 import org.quorate.analysis.Route;
+import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
 import org.quorate.model.Network;
@@ -109,9 +110,24 @@ public final class PathCaveats {
         List<ElementId> cabled = facts.endpoints().of(node).attachments().stream().map(Attachment::network).toList();
         return Reach.of(facts).user(instance).stream().flatMap(PathCaveats::clientNetworks)
                 .filter(network -> !cabled.isEmpty() && !cabled.contains(network)).flatMap(id -> facts.topology().find(id).stream())
-                .map(network -> new Gap("whether %s has a port on %s".formatted(node.name(), network.name()), "yes",
-                        "%s lists no port on %s: assuming that it has one. Otherwise, its floating IP addresses fail"
-                                .formatted(node.name(), network.name())));
+                .map(network -> assumedPort(node, network, "its floating IP addresses fail"));
+    }
+
+    /// Returns an assumption for each member that has lost a port, and lists none on the network of a Corosync link.
+    public static Stream<Gap> ofLinks(Facts facts, ClusterCondition condition) {
+        Outage outage = condition.outage(facts);
+        return facts.nodes().clusterNodes().stream().filter(node -> condition.up().contains(node.name())).flatMap(node -> {
+            List<Attachment> all = facts.endpoints().of(node).attachments();
+            boolean hasLostPort = all.stream().flatMap(each -> each.ports().stream()).anyMatch(port -> !outage.works(port));
+            return all.stream().filter(each -> hasLostPort && each.ports().isEmpty())
+                    .flatMap(each -> facts.topology().find(each.network()).stream())
+                    .map(network -> assumedPort(node, network, "its Corosync link there fails"));
+        });
+    }
+
+    private static Gap assumedPort(Node node, Element network, String otherwise) {
+        return new Gap("whether %s has a port on %s".formatted(node.name(), network.name()), "yes",
+                "%s lists no port on %s: assuming that it has one. Otherwise, %s".formatted(node.name(), network.name(), otherwise));
     }
 
     /// Returns one assumption for the VMs among some moved resources whose disks are on no known storage.
