@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.RandomShop;
@@ -44,12 +45,26 @@ class GoalLawTest {
     private static final long DOWN = Long.MAX_VALUE;
 
     static IntStream seeds() {
-        return IntStream.range(0, Integer.getInteger("quorate.seeds", 4));
+        return IntStream.range(0, 4);
     }
 
     /// Each of these designs takes several seconds.
     static IntStream fewSeeds() {
-        return IntStream.range(0, Integer.getInteger("quorate.seeds", 2));
+        return IntStream.range(0, 2);
+    }
+
+    static IntStream manySeeds() {
+        return IntStream.range(0, 60);
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @MethodSource("manySeeds")
+    void holdForManyDesigns(int seed) throws UnusableFileException {
+        holdInMachineRooms(seed);
+        holdWithConstraints(seed);
+        holdWithRandomCabling(seed);
+        holdIfOneOfManyNodesDiffers(seed);
     }
 
     @ParameterizedTest
