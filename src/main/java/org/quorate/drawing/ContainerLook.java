@@ -131,7 +131,8 @@ final class ContainerLook implements Look {
         List<String> parts = new ArrayList<>();
         count(parts, box.count(Kind.HOST), Term.HOST);
         count(parts, box.count(Kind.VM), Term.VM);
-        count(parts, box.count(Kind.SERVICE), Term.SERVICE);
+        // The instances of a clone are one service.
+        count(parts, box.all().filter(each -> each.kind() == Kind.SERVICE).map(each -> each.id().element()).distinct().count(), Term.SERVICE);
         return box.children().isEmpty() ? List.of("empty") : parts;
     }
 

@@ -8,7 +8,12 @@ import org.quorate.simulate.whatif.event.Event;
 ///
 /// @param stages one after the other, each once the cluster has settled
 /// @param notes  what to write down, besides times; mostly empty
-public record AcceptanceTest(String title, List<Stage> stages, String notes) {
+/// @param obstacle the reason why this design cannot pass the test, which then has no stages
+public record AcceptanceTest(String title, List<Stage> stages, String notes, Optional<String> obstacle) {
+
+    AcceptanceTest(String title, List<Stage> stages, String notes) {
+        this(title, stages, notes, Optional.empty());
+    }
 
     public AcceptanceTest {
         stages = List.copyOf(stages);
@@ -17,12 +22,18 @@ public record AcceptanceTest(String title, List<Stage> stages, String notes) {
     /// What is done at one instant, and what has to follow.
     ///
     /// @param events that the deeds bring about; empty: none that a prediction knows
-    public record Stage(List<Event> events, List<Deed> deeds, List<Line> lines) {
+    /// @param goals  the requirements of the design, each with its limit as the bound; 0: no limit
+    public record Stage(List<Event> events, List<Deed> deeds, List<Line> lines, List<Line> goals) {
+
+        Stage(List<Event> events, List<Deed> deeds, List<Line> lines) {
+            this(events, deeds, lines, List.of());
+        }
 
         public Stage {
             events = List.copyOf(events);
             deeds = List.copyOf(deeds);
             lines = List.copyOf(lines);
+            goals = List.copyOf(goals);
         }
     }
 

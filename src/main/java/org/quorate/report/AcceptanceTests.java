@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Node;
@@ -28,6 +29,7 @@ import org.quorate.model.Site;
 import org.quorate.report.AcceptanceTest.Deed;
 import org.quorate.report.AcceptanceTest.Line;
 import org.quorate.report.AcceptanceTest.Stage;
+import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.ScenarioRun;
 import org.quorate.simulate.whatif.event.Event;
@@ -53,11 +55,15 @@ public final class AcceptanceTests {
     private final Review review;
     private final FailureInjection deeds;
     private final ClusterCommands commands;
+    private final TestGoals goals;
+    private final List<Trial> standard;
 
     private AcceptanceTests(Review review) {
         this.review = review;
         deeds = new FailureInjection(review);
         commands = ClusterCommands.of(review.facts());
+        goals = new TestGoals(review);
+        standard = ofEachKind();
     }
 
     public static List<AcceptanceTest> of(Review review) {
@@ -163,7 +169,7 @@ public final class AcceptanceTests {
         List<Trial> all =
                 new ArrayList<>(scenarios.stream().filter(one -> scenarios.stream().noneMatch(other -> isBegun(one, other))).toList());
         Set<List<?>> seen = new HashSet<>(scenarios.stream().map(Trial::essence).toList());
-        ofEachKind().stream().filter(trial -> seen.add(trial.essence())).forEach(all::add);
+        standard.stream().filter(trial -> seen.add(trial.essence())).forEach(all::add);
         // only pulling the cable shows that the cabling is as designed, so an equal prediction does not replace these
         new PathFailures(review.facts(), review.whatIf().running().placement()).byTitle().forEach((title, event) -> {
             if (all.stream().noneMatch(other -> other.events().contains(List.of(event)))) {
@@ -171,7 +177,30 @@ public final class AcceptanceTests {
             }
         });
         firstWayFails().filter(trial -> all.stream().noneMatch(other -> other.ways().containsAll(trial.ways()))).ifPresent(all::add);
+        slowestRequired().filter(trial -> all.stream().mapToLong(this::goalTime).max().orElse(0) < goalTime(trial)).ifPresent(all::add);
         return all;
+    }
+
+    /// The other tests begin with a fresh start, which need not be the worst case of a goal.
+    private Optional<Trial> slowestRequired() {
+        return review.goals().required().stream().filter(cell -> cell.misses().isEmpty()).flatMap(cell -> cell.trials().stream())
+                .filter(trial -> trial.effect().downtime().isPresent()).max(GoalTrial.BY_IMPACT)
+                .flatMap(trial -> scenario(new Scenario("The slowest promised failover", "", trial.steps(), Scenario.Expectation.NONE)));
+    }
+
+    /// Returns the longest typical time that a test compares with a goal.
+    private long goalTime(Trial trial) {
+        return IntStream.rangeClosed(1, trial.outcomes().size()).mapToObj(steps -> demands(trial, steps))
+                .filter(demands -> demands.obstacles().isEmpty()).flatMap(demands -> demands.lines().stream()).mapToLong(Line::typical)
+                .max().orElse(0);
+    }
+
+    /// A scenario that replaces a standard test, such as both PDUs for their rack, has the goals of that test.
+    private TestGoals.Demands demands(Trial trial, int count) {
+        List<Outcome> steps = trial.outcomes().subList(0, count);
+        List<?> essence = new Trial("", steps).essence();
+        return goals.of(steps, standard.stream().filter(other -> count == 1 && other.essence().equals(essence))
+                .map(other -> other.outcomes().getFirst()).toList());
     }
 
     /// whether the other one does the same, and more after it
@@ -273,11 +302,15 @@ public final class AcceptanceTests {
         List<Stage> stages = new ArrayList<>();
         Map<String, String> placement = review.whatIf().running().placement();
         for (Outcome outcome : trial.outcomes()) {
+            TestGoals.Demands demands = demands(trial, stages.size() + 1);
+            if (!demands.obstacles().isEmpty()) {
+                return new AcceptanceTest(trial.title(), List.of(), "", Optional.of(String.join(" ", demands.obstacles())));
+            }
             Map<String, String> before = placement;
             List<Event> earlier = stages.stream().flatMap(stage -> stage.events().stream()).toList();
             stages.add(new Stage(outcome.events(),
                     outcome.events().stream().flatMap(event -> deeds.of(event, earlier, before).stream()).toList(),
-                    Stream.concat(lines(outcome).stream(), unavailable(outcome)).toList()));
+                    Stream.concat(lines(outcome).stream(), unavailable(outcome)).toList(), demands.lines()));
             placement = outcome.after().placement();
         }
         return new AcceptanceTest(trial.title(), stages, "");

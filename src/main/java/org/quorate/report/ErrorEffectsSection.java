@@ -7,11 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.quorate.analysis.Node;
 import org.quorate.model.CibBoolean;
 import org.quorate.simulate.Placement;
-import org.quorate.simulate.sweep.SweepResult.Failure;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
@@ -23,8 +21,10 @@ import org.quorate.text.Ranges;
 final class ErrorEffectsSection {
 
     private final Review review;
+    private final FailureResults results;
 
-    ErrorEffectsSection(Review review) {
+    ErrorEffectsSection(Review review, FailureResults results) {
+        this.results = results;
         this.review = review;
     }
 
@@ -49,11 +49,11 @@ final class ErrorEffectsSection {
                 table.row(event("The cluster starts without any failure"), follows);
             }
             split().ifPresent(event -> row(table, event));
-            worst().ifPresent(event -> row(table, event));
+            FailureWords words = new FailureWords(review, results);
+            words.folded(results.in(FailureResults.Category.UNDECIDED).stream().map(results::open).toList()).stream().findFirst()
+                    .ifPresent(worst -> table.row(event(words.named(worst)), words.wholeImpact(worst)));
         }
-        return table.isEmpty() ? List.of()
-                : Stream.<Html>concat(Stream.of(Html.of("h2", "Impact of unfixed errors"), table.html("survive")),
-                        review.doubts().map(text -> Html.of("p", text)).stream()).toList();
+        return table.isEmpty() ? List.of() : List.of(Html.of("h2", "Impact of unfixed errors"), table.html("survive"));
     }
 
     private static List<Html> event(String text) {
@@ -78,14 +78,6 @@ final class ErrorEffectsSection {
 
     private static Set<String> ordered(List<String> names) {
         return names.stream().collect(Collectors.toCollection(LinkedHashSet::new));
-    }
-
-    private Optional<Event> worst() {
-        return review.failures().failures().stream()
-                .filter(failure -> !failure.isHarmless())
-                .min(java.util.Comparator.comparingInt((Failure failure) -> -failure.unfenceable().size()).thenComparing(Failure::quorate)
-                        .thenComparingInt(failure -> -failure.down().size()))
-                .map(failure -> new Event.Fail(failure.failed().getFirst()));
     }
 
     /// Returns the lasting impact on services, followed by the causes; empty if there is nothing to report.

@@ -12,15 +12,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.FencingMatrix;
+import org.quorate.analysis.Gap;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Verdict;
 import org.quorate.finding.Finding;
-import org.quorate.finding.SimilarFindings;
 import org.quorate.finding.Trait;
-import org.quorate.model.Elements;
 import org.quorate.model.Host;
 import org.quorate.model.Primitive;
-import org.quorate.model.Settings;
 import org.quorate.model.Value;
 import org.quorate.rules.CheckResult;
 import org.quorate.simulate.quorum.QuorumTable;
@@ -33,7 +31,7 @@ import org.quorate.text.Folds;
 import org.quorate.text.Names;
 import org.quorate.text.Ranges;
 
-/// Report sections that support the verdict: votes, fencing, accepted findings, missing data, inventory and the drawing.
+/// Report sections that support the verdict: votes, fencing, info findings, missing data and assumptions.
 final class EvidenceSections {
 
     private static final int MOST_ROWS = 24;
@@ -49,12 +47,10 @@ final class EvidenceSections {
     private static final int MOST_RULES = 6;
 
     private final Review review;
-    private final Risks risks;
-    private final Recoveries recoveries;
+    private final List<Gap> gaps;
 
-    EvidenceSections(Review review, Risks risks, Recoveries recoveries) {
-        this.recoveries = recoveries;
-        this.risks = risks;
+    EvidenceSections(Review review, List<Gap> gaps) {
+        this.gaps = gaps;
         this.review = review;
     }
 
@@ -203,9 +199,13 @@ final class EvidenceSections {
 
     /// The same for nodes that use different devices of the same kinds, such as the PDUs of their racks.
     private List<?> methods(FencingMatrix.ByDevice row) {
-        return List.of(row.node().kind(), row.verdict().text(), row.ways().stream().map(way -> List.of(way.verdict().text(),
+        return List.of(row.node().kind(), causes(row.verdict()), row.ways().stream().map(way -> List.of(causes(way.verdict()),
                 way.cells().stream().map(cell -> review.facts().fencing().device(cell.device()).map(each -> each.agent())).toList()))
                 .toList());
+    }
+
+    private static List<Verdict.Cause> causes(Verdict verdict) {
+        return verdict.reasons().stream().map(Verdict.Reason::cause).toList();
     }
 
     private static String devices(List<FencingMatrix.ByDevice> alike, int way) {
@@ -217,8 +217,10 @@ final class EvidenceSections {
     private static Object[] cells(List<FencingMatrix.ByDevice> alike, int ways) {
         FencingMatrix.ByDevice row = alike.getFirst();
         List<Object> cells = new ArrayList<>();
+        boolean isExample = alike.stream().map(each -> List.of(each.verdict(), each.ways().stream().map(FencingMatrix.Way::verdict).toList()))
+                .distinct().count() > 1;
         cells.add(name(Ranges.of(alike.stream().map(each -> each.node().name()).toList()),
-                row.node().kind().term() + (alike.size() == 1 ? "" : "s")));
+                row.node().kind().term() + (alike.size() == 1 ? "" : "s") + (isExample ? "; details for " + row.node().name() : "")));
         if (row.ways().isEmpty() || !row.enabled()) {
             cells.add(Html.of("td", sign(row.verdict()).html(), row.verdict().text()).with("colspan", Integer.toString(ways)));
             return cells.toArray();
@@ -258,37 +260,7 @@ final class EvidenceSections {
         };
     }
 
-    // ---- what was accepted, and what is not known
-
-    List<Html> accepted() {
-        List<CheckResult.Muted> accepted = review.result().muted().stream().filter(muted -> muted.waiver().isPresent()).toList();
-        if (accepted.isEmpty()) {
-            return List.of();
-        }
-        Table table = new Table().column("Finding", 42).column("Reason", 30).column("Accepted by", 16).column("Expires", 12);
-        Elements elements = review.design().topology().elements();
-        similar(accepted, elements).forEach(similar -> {
-            CheckResult.Muted muted = similar.getFirst();
-            Optional<Settings.Waiver> waiver = muted.waiver();
-            table.row(
-                    List.of(Sign.of(muted.finding().severity()).map(Sign::html).stream().toList(),
-                            Html.of("span", muted.finding().message()),
-                            Wording.others(new SimilarFindings(similar.stream().map(CheckResult.Muted::finding).toList()).others(elements)),
-                            Html.of("small", told(muted.finding().because()), Html.of("span", muted.finding().rule()).styled("rule"))),
-                    muted.reason(),
-                    waiver.map(Settings.Waiver::by).orElse(""),
-                    waiver.flatMap(Settings.Waiver::until).map(Object::toString).orElse("–"));
-        });
-        return List.of(Html.of("h2", "Accepted findings"), table.html("accepted"));
-    }
-
-    /// Findings share a row only if they were accepted on the same terms.
-    private static Stream<List<CheckResult.Muted>> similar(List<CheckResult.Muted> accepted, Elements elements) {
-        Map<Object, List<CheckResult.Muted>> byTerms = accepted.stream().collect(Collectors.groupingBy(
-                muted -> List.of(muted.reason(), muted.waiver().map(Settings.Waiver::by), muted.waiver().flatMap(Settings.Waiver::until)),
-                LinkedHashMap::new, Collectors.toList()));
-        return byTerms.values().stream().flatMap(same -> SimilarFindings.group(same, CheckResult.Muted::finding, elements).stream());
-    }
+    // ---- what is not known
 
     /// What is no mistake, and what whoever signs has to know all the same: a line for each rule.
     List<Html> notes() {
@@ -326,7 +298,7 @@ final class EvidenceSections {
                 .collect(Collectors.groupingBy(CheckResult.Unjudged::reason, LinkedHashMap::new,
                         Collectors.mapping(CheckResult.Unjudged::rule, Collectors.toList())));
         List<Html> lines = new ArrayList<>();
-        recoveries.gaps().forEach(gap -> lines.add(Html.of("li", gap.text() + ".")));
+        gaps.forEach(gap -> lines.add(Html.of("li", gap.text() + ".")));
         unjudged.forEach(
                 (reason, rules) -> lines.add(Html.of("li", reason + " ", Html.of("span", Names.listed(rules, MOST_RULES)).styled("rule"))));
         return lines.isEmpty() ? List.of()
@@ -334,22 +306,24 @@ final class EvidenceSections {
     }
 
     /// What a verdict takes for granted that does not refuse the design.
-    List<Html> ground() {
+    List<Html> ground(int failures) {
         if (review.isRefused()) {
             return List.of();
         }
         int rules = review.rules().checks().size();
         long silent = review.result().unjudged().stream().map(CheckResult.Unjudged::rule).distinct().count();
-        boolean isAccepted = review.result().muted().stream().anyMatch(muted -> muted.waiver().isPresent());
         List<String> lines = new ArrayList<>();
-        lines.add("Quorate checked the design against %d rules%s%s. %s".formatted(rules,
-                silent == 0 ? " and skipped none" : " and skipped %d of them".formatted(silent),
-                isAccepted ? "" : ". There are no accepted findings",
-                risks.tried()));
-        List<String> conditions = review.facts().fencingMatrix().byDevice().flatMap(row -> row.ways().stream())
+        lines.add("Quorate checked the design against %d rules and skipped %s. It simulated %s, with each service where it can come to rest."
+                .formatted(rules, silent == 0 ? "none" : silent + " of them", Count.of(failures, "failure")));
+        Set<String> stated = Stream.of(gaps.stream().map(gap -> gap.text() + ".").toList(), review.granted().quorum(),
+                review.granted().fencing(), review.granted().storage()).flatMap(List::stream).collect(Collectors.toSet());
+        review.goals().assumptions().stream().filter(text -> !stated.contains(text)).forEach(lines::add);
+        List<Verdict.Reason> reasons = review.facts().fencingMatrix().byDevice().flatMap(row -> row.ways().stream())
                 .flatMap(way -> way.cells().stream()).map(FencingMatrix.Cell::verdict)
                 .filter(verdict -> verdict.kind() == Verdict.Kind.CONDITIONAL).flatMap(verdict -> verdict.reasons().stream())
-                .map(Verdict.Reason::text).distinct().toList();
+                .distinct().toList();
+        List<String> conditions = Folds.of(reasons, Verdict.Reason::cause).stream()
+                .map(alike -> alike.getFirst().text() + (alike.size() == 1 ? "" : " (and %d similar)".formatted(alike.size() - 1))).toList();
         if (!conditions.isEmpty()) {
             lines.add("Assumptions about fencing: %s.".formatted(String.join("; ", conditions)));
         }

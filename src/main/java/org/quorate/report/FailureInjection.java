@@ -9,7 +9,10 @@ import java.util.stream.Stream;
 import org.quorate.analysis.CloudZones;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
+import org.quorate.analysis.Resources;
 import org.quorate.analysis.Unreachable;
+import org.quorate.model.Bundle;
+import org.quorate.model.Clone;
 import org.quorate.model.Element;
 import org.quorate.model.Host;
 import org.quorate.model.PowerFeed;
@@ -58,8 +61,7 @@ final class FailureInjection {
             case Event.Ticket(String name, boolean granted) ->
                     List.of(Deed.command("crm_ticket --ticket %s --%s --force".formatted(word(name), granted ? "grant" : "revoke")));
             case Event.Split split -> network.split(split, earlier);
-            case Event.Move(String resource, String node) ->
-                    List.of(Deed.byHand("Move %s to %s, then clear the constraint.".formatted(resource, node)));
+            case Event.Move(String resource, String node) -> move(resource, node);
             case Event.Join _ -> network.join(earlier);
             case Event.Return(Part part) when part.aspect() == Part.Aspect.LINK -> network.restoreLink(name(part), part.number());
             case Event.Return(Part part) -> restore(part, earlier);
@@ -71,6 +73,20 @@ final class FailureInjection {
             case Event.StartFails _, Event.StopFails _ ->
                     List.of(Deed.byHand("Cause this failure manually: " + review.whatIf().words().phrase(event) + "."));
         };
+    }
+
+    /// The constraint must be cleared, or it would decide the next failover. crm_resource works the same on every distribution.
+    private List<Deed> move(String name, String node) {
+        Resources resources = review.facts().resources();
+        Optional<Resource> outermost = resources.find(name).map(resources::outermost);
+        boolean isPromotable = outermost.filter(each -> each instanceof Clone clone && clone.isPromotable()).isPresent();
+        String command = "crm_resource --resource " + word(outermost.map(Resource::name).orElse(name));
+        String role = review.facts().software().pacemaker().isBefore("2.1") ? " --master" : " --promoted";
+        Deed move = Deed.command("%s --move --node %s%s".formatted(command, word(node), isPromotable ? role : ""));
+        if (!isPromotable && outermost.filter(each -> each instanceof Clone || each instanceof Bundle).isPresent()) {
+            move = Deed.byHand("Move an instance of %s to %s: ban it from other nodes with crm_resource --ban.".formatted(name, node));
+        }
+        return List.of(move, Deed.command("crm_resource --wait"), Deed.command(command + " --clear"));
     }
 
     private List<Deed> restore(Part part, List<Event> earlier) {

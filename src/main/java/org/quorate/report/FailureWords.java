@@ -1,51 +1,119 @@
 package org.quorate.report;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.analysis.Part;
 import org.quorate.model.Element;
 import org.quorate.model.Term;
-import org.quorate.simulate.sweep.SweepResult.Failure;
+import org.quorate.simulate.goal.GoalFailure;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.text.Ranges;
 
-/// What a report calls the parts that fail.
-record FailureWords(Review review) {
+/// Names failures in a report.
+final class FailureWords {
 
-    String name(Part part) {
-        return review.design().topology().find(part.element()).map(Element::name).orElse(part.element().value());
+    private static final int MOST_KINDS = 3;
+    /// From this many on, failures of one kind share a row although they stop different services.
+    private static final int MANY = 3;
+
+    private record Noun(String one, String many) {}
+
+    private final Review review;
+    private final Map<Noun, Long> totals;
+
+    FailureWords(Review review, FailureResults results) {
+        this.review = review;
+        totals = results.all().stream().collect(Collectors.groupingBy(each -> noun(each.failure()), Collectors.counting()));
     }
 
-    Term kind(Part part) {
-        return part.aspect() == Part.Aspect.CONTROLLER ? Term.CONTROLLER
-                : part.aspect() == Part.Aspect.API ? Term.CLOUD_API
-                : review.design().topology().find(part.element()).map(Term::of).orElse(Term.RESOURCE);
+    String name(GoalFailure failure) {
+        return failure.parts().stream().map(this::name).collect(Collectors.joining(" + "));
     }
 
-    /// `rack rack-a`
-    String one(Part part) {
-        return kind(part).one() + " " + name(part);
+    private String name(Part part) {
+        String name = review.design().topology().find(part.element()).map(Element::name).orElse(part.element().value());
+        return switch (part.aspect()) {
+            case PORT, SUPPLY -> review.fresh().words().of(part).replaceFirst("^[a-z]+:", "");
+            default -> name;
+        };
     }
 
-    /// `Rack rack-a or host remote1`, `Any one of 6 PDUs, switch sw-2`
-    String named(List<Part> parts, String between) {
-        Map<Term, List<String>> byKind = new LinkedHashMap<>();
-        parts.forEach(part -> byKind.computeIfAbsent(kind(part), _ -> new ArrayList<>()).add(name(part)));
-        List<String> words = new ArrayList<>();
-        byKind.forEach((kind, names) -> {
-            long all = review.failures().failures().stream().filter(failure -> kind(part(failure)).equals(kind)).count();
-            words.add(names.size() == 1
-                    ? kind.one() + " " + names.getFirst()
-                    : names.size() == all ? "any one of %s".formatted(kind.counted(names.size()))
-                    : "one of the " + kind.many() + " " + Ranges.of(names));
-        });
-        String text = String.join(between, words);
-        return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
+    /// Returns a value that is equal for failures of the same type of object.
+    Object kind(FailureResult result) {
+        return noun(result.failure());
     }
 
-    static Part part(Failure failure) {
-        return failure.failed().getFirst();
+    private Noun noun(GoalFailure failure) {
+        if (failure.parts().size() != 1) {
+            return new Noun(failure.parts().isEmpty() ? "no failure" : "nodes", "node sets");
+        }
+        if (failure.events().getFirst() instanceof Event.Crash) {
+            return new Noun("crash of", "resource crashes");
+        }
+        Part part = failure.parts().getFirst();
+        return switch (part.aspect()) {
+            case PORT -> new Noun("port", "ports");
+            case SUPPLY -> new Noun("power supply", "power supplies");
+            case CONTROLLER -> noun(Term.CONTROLLER);
+            case API -> noun(Term.CLOUD_API);
+            default -> noun(review.design().topology().find(part.element()).map(Term::of).orElse(Term.RESOURCE));
+        };
+    }
+
+    private static Noun noun(Term term) {
+        return new Noun(term.one(), term.many());
+    }
+
+    /// Returns `Rack rack-a, or host remote1`, or `Any one of 6 PDUs`.
+    String named(List<FailureResult> group) {
+        List<List<FailureResult>> kinds = Groups.of(group, this::kind);
+        int more = kinds.stream().skip(MOST_KINDS).mapToInt(List::size).sum();
+        return Wording.capitalised(kinds.stream().limit(MOST_KINDS).map(this::ofOneKind).collect(Collectors.joining(", or ")))
+                + (more == 0 ? "" : " or %d more".formatted(more));
+    }
+
+    private String ofOneKind(List<FailureResult> group) {
+        GoalFailure first = group.getFirst().failure();
+        Noun noun = noun(first);
+        if (group.size() == 1) {
+            return (noun.one() + " " + name(first)).strip();
+        }
+        if (group.size() == 2) {
+            return "%s %s or %s".formatted(noun.one(), name(first), name(group.getLast().failure()));
+        }
+        if (group.size() == totals.getOrDefault(noun, 0L) && first.parts().size() == 1) {
+            return "any one of %d %s".formatted(group.size(), noun.many());
+        }
+        if (group.size() > MANY && (first.parts().size() > 1 || first.parts().getFirst().aspect() == Part.Aspect.PORT)) {
+            return "one of %d %s, such as %s".formatted(group.size(), noun.many(), name(first));
+        }
+        String names = Ranges.sorted(group.stream().map(each -> name(each.failure())).toList());
+        return first.events().getFirst() instanceof Event.Crash ? "crash of one of " + names : "one of the %s %s".formatted(noun.many(), names);
+    }
+
+    /// Describes the first failure, and names it if the others differ.
+    String impact(List<FailureResult> group) {
+        FailureResult first = group.getFirst();
+        String impact = first.impact();
+        return group.stream().map(FailureResult::impact).allMatch(impact::equals) ? impact : "if %s, %s".formatted(first.failure().phrase(), impact);
+    }
+
+    /// The same as sentences, with the services that only the other failures affect.
+    String wholeImpact(List<FailureResult> group) {
+        Set<String> others = group.stream().flatMap(each -> each.services().stream()).collect(Collectors.toCollection(HashSet::new));
+        group.getFirst().services().forEach(others::remove);
+        return impact(group) + "." + (others.isEmpty() ? "" : " The other failures also affect %s.".formatted(Ranges.sorted(others)));
+    }
+
+    /// Folds failures that stop the same services, and many of one kind that each stop their own.
+    List<List<FailureResult>> folded(List<FailureResult> outages) {
+        List<List<FailureResult>> same = Groups.of(outages, each -> List.of(Set.copyOf(each.down()), each.onCluster().size(),
+                each.trials().stream().map(trial -> trial.effect().state()).distinct().toList()));
+        return Groups.of(same, group -> List.of(group.stream().map(this::kind).toList(), group.getFirst().down().size())).stream()
+                .flatMap(alike -> alike.size() < MANY ? alike.stream() : Stream.of(alike.stream().flatMap(List::stream).toList())).toList();
     }
 }

@@ -9,6 +9,8 @@ import org.quorate.analysis.Links;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportOptions.Look;
 import org.quorate.export.svg.SvgExporter;
+import org.quorate.model.Topology;
+import org.quorate.model.VirtualMachine;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -58,6 +60,7 @@ final class Figure {
         String sized = shown.svg().replaceFirst("<svg ", "<svg class=\"drawing\" style=\"width:" + width + "\" ");
         return Html
                 .of("section", List.of(Html.of("h2", "Diagram"), Html.of("figure", new Html.Made(sized))), promoted(review),
+                        shown.equals(whole) ? List.of() : virtualNodes(review),
                         review.leftElsewhere()
                                 .map(left -> Html.of("p",
                                         "The diagram shows the placement after a fresh start. According to its files, the cluster runs %s."
@@ -65,6 +68,17 @@ final class Figure {
                                 .stream().toList(),
                         undrawn(review))
                 .styled(isAcross ? "figure keep wide new" : "figure keep");
+    }
+
+    /// A reduced drawing may have no room for the VMs of a host.
+    private static List<Html> virtualNodes(Review review) {
+        Topology topology = review.design().topology();
+        List<String> places = review.facts().nodes().clusterNodes().stream()
+                .flatMap(node -> topology.find(node.machine(), VirtualMachine.class).flatMap(VirtualMachine::host).flatMap(topology::find)
+                        .map(host -> node.name() + " on " + host.name()).stream())
+                .toList();
+        return places.isEmpty() ? List.of()
+                : List.of(Html.of("p", "Cluster nodes that are VMs: %s.".formatted(Names.listed(places, NAMED))).styled("small"));
     }
 
     /// From afar, the instances of a clone look alike.

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.analysis.Gap;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Verdict;
 import org.quorate.finding.Finding;
@@ -16,45 +17,32 @@ import org.quorate.finding.SimilarFindings;
 import org.quorate.model.Cluster;
 import org.quorate.model.Elements;
 import org.quorate.model.Note;
-import org.quorate.model.VirtualMachine;
-import org.quorate.report.Recoveries.Recovery;
-import org.quorate.report.Risks.Risk;
 import org.quorate.rules.ActivatingFixes;
 import org.quorate.rules.Cause;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Harm;
 import org.quorate.rules.RulePage;
 import org.quorate.simulate.StartState;
-import org.quorate.simulate.prevention.Prevention;
-import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.whatif.impact.Services;
-import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 import org.quorate.text.Ranges;
 
-/// What most people read: the verdict, what to correct, what to decide.
+/// Provides the title, the verdict and the required fixes.
 final class FrontPage {
 
-    private static final int MOST_RISKS = 20;
-    /// elements times risks for which changes are tried out; a large design gets no advice, so that its report stays quick
-    private static final int EFFORT = 300;
     private static final String OTHER = "Other findings";
 
     private final Review review;
-    private final Risks all;
-    private final Recoveries survival;
-    private final List<Risk> risks;
-    private final List<Recovery> recoveries;
+    private final int decisions;
+    private final List<Gap> gaps;
     private final List<Cause> corrections;
 
-    FrontPage(Review review, Risks all, Recoveries survival) {
+    FrontPage(Review review, int decisions, List<Gap> gaps) {
         this.review = review;
-        this.all = all;
-        this.survival = survival;
-        recoveries = review.isRefused() ? List.of() : survival.survived();
-        risks = review.isRefused() ? List.of()
-                : Stream.of(all.open(), all.silent(), all.dark(), all.slow()).flatMap(List::stream).toList();
+        this.decisions = decisions;
+        this.gaps = gaps;
         corrections = review.corrections();
     }
 
@@ -109,7 +97,8 @@ final class FrontPage {
                 .collect(Collectors.joining(" "));
         if (review.isRefused()) {
             return verdict(Sign.ERROR, "Not ready: %s required".formatted(Count.of(similar(corrections).size(), "fix", "fixes")),
-                    found, wrong());
+                    found, wrong(), (review.hasOpenGoals() ? review.goals().headline() + ". " : "")
+                            + "Nothing is promised until the errors are fixed.");
         }
         List<String> open = Stream.of(review.isAheadOfCluster() ? "the changes are applied" : "",
                 review.changes().filter(changes -> !changes.found().refuted().isEmpty()).isEmpty() ? "" : "the hosts are reconfigured",
@@ -117,22 +106,34 @@ final class FrontPage {
                 review.uncompared().isEmpty() ? "" : "all cluster files are compared",
                 review.facts().origins().corosync() ? "" : "corosync.conf is reviewed",
                 corrections.isEmpty() ? "" : Count.of(corrections.size(), "warning is", "warnings are") + " resolved",
-                risks.isEmpty() ? "" : Count.of(risks.size(), "risk is", "risks are") + " decided").filter(text -> !text.isEmpty())
-                .toList();
-        ServiceSummary services = new ServiceSummary(review, survival);
-        return verdict(open.isEmpty() ? Sign.OK : Sign.ONLY,
-                "Ready for acceptance tests" + (open.isEmpty() ? "" : ", once " + Names.listed(open)),
-                found, services.outages(), services.failover(), right());
+                decisions == 0 ? "" : Count.of(decisions, "risk is", "risks are") + " decided").filter(text -> !text.isEmpty()).toList();
+        GoalMatrix goals = review.goals();
+        if (review.hasOpenGoals()) {
+            String headline = goals.headline();
+            return withPromises(Sign.of(goals.verdict().orElseThrow()), "Not ready: " + Character.toLowerCase(headline.charAt(0))
+                    + headline.substring(1), "The design can be signed once %s. %s".formatted(Names.listed(open), found));
+        }
+        return withPromises(open.isEmpty() ? Sign.OK : Sign.ONLY,
+                "Ready for acceptance tests" + (open.isEmpty() ? "" : ", once " + Names.listed(open)), goals.headline() + ". " + found);
+    }
+
+    private Html withPromises(Sign sign, String headline, String summary) {
+        Promises promises = new Promises(review);
+        if (review.goals().cells().isEmpty()) {
+            return verdict(sign, headline, summary, "The cluster has no services, so the report cannot predict downtime.", right());
+        }
+        return verdict(sign, headline, summary, List.of(Html.of("b", "Promised: "), promises.promised()),
+                List.of(Html.of("b", "Not promised: "), promises.notPromised()), promises.slowest(), Html.of("small", right()));
     }
 
     /// @param paragraphs empty ones are left out
-    private Html verdict(Sign sign, String headline, String... paragraphs) {
+    private Html verdict(Sign sign, String headline, Object... paragraphs) {
         StartState start = StartState.of(review.facts());
         Optional<String> degraded = start.description().filter(_ -> start.isDegraded())
-                .map("The predictions are for a degraded cluster, with %s."::formatted)
+                .map("The diagrams and procedures are for a degraded cluster, with %s. Goals are checked for a healthy one."::formatted)
                 .or(() -> start.replaced().map(_ -> start.notice()));
         return Html.of("section", Html.of("h2", sign.html(), headline), degraded.map(text -> Html.of("p", text)).stream().toList(),
-                Stream.of(paragraphs).filter(each -> !each.isEmpty()).map(each -> Html.of("p", each)).toList())
+                Stream.of(paragraphs).filter(each -> !"".equals(each)).map(each -> Html.of("p", each)).toList())
                 .styled("verdict " + sign.name().toLowerCase(java.util.Locale.ROOT));
     }
 
@@ -159,8 +160,8 @@ final class FrontPage {
         long accepted = review.result().muted().stream().filter(muted -> muted.waiver().isPresent()).count();
         long silent = review.result().unjudged().stream().map(CheckResult.Unjudged::rule).distinct().count();
         long notes = review.notes().size();
-        sentences.add((corrections.isEmpty() ? "The design has no errors or warnings"
-                : "The design has " + Count.of(corrections.size(), "warning"))
+        sentences.add((review.hasOpenGoals() ? "Apart from its goals, the design has " : "The design has ")
+                + (corrections.isEmpty() ? "no errors or warnings" : Count.of(corrections.size(), "warning"))
                 + (accepted == 0 ? "" : "; " + Count.of(accepted, "finding is", "findings are") + " accepted")
                 + (notes == 0 ? "" : "; " + Count.of(notes, "info finding is", "info findings are") + " listed below")
                 + (silent == 0 ? "" : "; " + Count.of(silent, "rule was", "rules were") + " skipped") + ".");
@@ -168,12 +169,13 @@ final class FrontPage {
                 review.facts().origins().corosync() ? "" : ", assuming default settings in corosync.conf"));
         unproven().ifPresent(nodes -> sentences.add("Fencing of %s is assumed to work and must be tested.".formatted(nodes)));
         sentences.addAll(review.granted().hosts());
+        review.granted().storage().stream().findFirst().ifPresent(sentences::add);
         List<String> idle = review.idle();
         if (!idle.isEmpty()) {
             sentences.add("The cluster does not start %s. The predictions cover only running resources.".formatted(Ranges.of(idle)));
         }
         // an option is one word; the other gaps are told further on
-        List<String> guessed = survival.gaps().stream().filter(gap -> !gap.option().contains(" "))
+        List<String> guessed = gaps.stream().filter(gap -> !gap.option().contains(" "))
                 .map(gap -> gap.option() + ": " + gap.taken().split("[,;]", 2)[0]).toList();
         if (!guessed.isEmpty()) {
             sentences.add("The predictions use assumed values (%s).".formatted(String.join("; ", guessed)));
@@ -266,87 +268,5 @@ final class FrontPage {
 
     private Optional<RulePage> page(Finding finding) {
         return review.rules().page(finding.rule());
-    }
-
-    // ---- risks
-
-    boolean hasRisks() {
-        return !risks.isEmpty();
-    }
-
-    List<Html> decisions() {
-        if (risks.isEmpty()) {
-            return List.of();
-        }
-        Table table = new Table().column("Failure", 26).column("Impact on services", 40).column("Decision", 21).column("Owner", 13);
-        risks.stream().limit(MOST_RISKS).forEach(risk -> table.row(
-                risk.what(), List.of(risk.stops(), advice(risk).stream().toList()),
-                Html.of("td", Table.box(), "\u00a0accept \u00a0\u00a0", Table.box(), "\u00a0change").styled("dec"), Table.blank()));
-        List<Html> section = new ArrayList<>(List.of(
-                Html.of("h2", "Risks to decide before sign-off"),
-                Html.of("p",
-                        "Each of these single failures needs manual recovery or exceeds the failover goal. The worst is listed first. "
-                                + (review.design().topology().all(VirtualMachine.class).findAny().isEmpty() ? ""
-                                        : "Here a failed VM cannot be started again. Pacemaker restarts a VM that only crashes.")),
-                table.html("decide")));
-        if (risks.size() > MOST_RISKS) {
-            section.add(Html.of("p", "%d more not shown. Run quorate sweep to list all failures.".formatted(risks.size() - MOST_RISKS))
-                    .styled("small"));
-        }
-        return section;
-    }
-
-    private Optional<Html> advice(Risk risk) {
-        if (risk.advice().isPresent()) {
-            return risk.advice().map(text -> Html.of("small", text));
-        }
-        return risk.example().filter(_ -> risks.indexOf(risk) < EFFORT / review.design().topology().elements().size()).flatMap(part -> {
-            List<Event> events = List.of(new Event.Fail(part));
-            return Prevention.of(review.design(), review.facts())
-                    .against(List.of(events), List.of(review.whatIf().next(review.whatIf().running(), events)), () -> false).suggestions()
-                    .stream().findFirst().map(suggestion -> Html.of("small", suggestion.sentence(),
-                            suggestion.caveat().map(" "::concat).orElse("")));
-        });
-    }
-
-    List<Html> survived() {
-        if (recoveries.isEmpty()) {
-            return List.of();
-        }
-        Table table = new Table().column("Failure", 25).column("Impact on services and redundancy", 53).numbers("Downtime", 11)
-                .numbers("Worst case", 11);
-        recoveries.forEach(recovery -> table.row(
-                List.of((recovery.needsAttention() ? Sign.ONLY : Sign.OK).html(), Html.of("span", recovery.what())),
-                List.of(recovery.result(), recovery.details().stream().map(detail -> Html.of("small", detail)).toList()),
-                Table.number(recovery.slowest().downtime().map(Downtime::brief).orElse("–")),
-                time(recovery.slowest().downtime().map(Downtime::worstSeconds))));
-        List<Html> section = new ArrayList<>(List.of(Html.of("h2", "Tolerated failures")));
-        if (Risks.isPowerUnknown(review)) {
-            section.add(Html.of("p", (review.granted().hosts().isEmpty() ? "Here a host failure is a crash: the host keeps its power. "
-                    : "Here a host failure is a crash of one node's VM: its hypervisor continues to run. ")
-                    + "Power sources, networks, switches, racks and sites that are not in the design were not simulated."));
-        }
-        section.add(table.html("survive"));
-        if (!review.services().isEmpty()) {
-            section.add(Html.of("p",
-                    "The table excludes service crashes. A crashed service is down until its monitor operation detects the failure.")
-                    .styled("small"));
-        }
-        if (!review.services().isEmpty()) {
-            section.add(Html.of("p",
-                    StartState.of(review.facts()).description()
-                            .map("The predictions start with %s, as the diagram shows."::formatted)
-                            .orElse("The predictions start with services placed as after a fresh cluster start, as the diagram shows."
-                                    + (review.isOfCluster() ? " The running cluster may place them on other nodes." : ""))));
-        }
-        Stream.of(survival.room(), review.doubts(), survival.loose(), all.spared(), survival.unused(),
-                review.granted().storage().stream().findFirst(), survival.untried())
-                .flatMap(Optional::stream)
-                .forEach(text -> section.add(Html.of("p", text)));
-        return section;
-    }
-
-    private static Html time(Optional<Long> seconds) {
-        return Table.number(seconds.map(each -> each + " s").orElse("–"));
     }
 }

@@ -9,12 +9,27 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.quorate.model.Ordered;
 
 /// Markup that is well-formed both as HTML and as XML. Texts are escaped here and nowhere else.
 sealed interface Html {
 
     void write(StringBuilder out);
+
+    /// Estimates the number of printed lines, if each holds this many letters.
+    default int lines(int letters) {
+        return plain(this).lines().mapToInt(line -> Math.ceilDiv(line.length(), letters)).sum();
+    }
+
+    private static String plain(Html html) {
+        return switch (html) {
+            case Text(String text) -> text;
+            case Made _ -> "  ";
+            case Element element -> (Set.of("span", "b", "code").contains(element.name()) ? "" : "\n")
+                    + element.children().stream().map(Html::plain).collect(Collectors.joining());
+        };
+    }
 
     record Element(String name, Map<String, String> attributes, List<Html> children) implements Html {
 

@@ -2,6 +2,7 @@ package org.quorate.report;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
@@ -26,7 +27,8 @@ public final class ReportText {
     private static final String PAPER =
             "table{-fs-table-paginate:paginate;-fs-page-break-min-height:26mm}.tests{-fs-page-break-min-height:65mm}"
                     + ".prepare{-fs-page-break-min-height:38mm}"
-                    + ".tests tbody{-fs-page-break-min-height:27mm}.sign,.votes{display:inline-block}h2{-fs-page-break-min-height:32mm}\n";
+                    + ".tests tbody{-fs-page-break-min-height:27mm}.sign,.votes{display:inline-block}h2{-fs-page-break-min-height:32mm}"
+                    + ".first h2,.first table{-fs-page-break-min-height:0}\n";
 
     private ReportText() {
     }
@@ -80,21 +82,33 @@ public final class ReportText {
         ForkJoinTask<List<Html>> upkeep = forked(review, () -> new RollingUpdateSection(review).section());
         ForkJoinTask<List<Html>> tests = forked(review, () -> TestSheet.of(AcceptanceTests.of(review), review));
         ForkJoinTask<List<Html>> capacity = LongWork.fork(() -> CapacitySection.of(review));
-        Recoveries recoveries = new Recoveries(review);
-        Risks risks = new Risks(review, recoveries);
-        FrontPage front = new FrontPage(review, risks, recoveries);
-        EvidenceSections foundations = new EvidenceSections(review, risks, recoveries);
-        return List.of(front.head(), front.verdict(), front.notes(),
+        FailureResults results = new FailureResults(review);
+        ExternalRisks external = new ExternalRisks(review);
+        FailuresSection failures = new FailuresSection(review, results);
+        Decisions decisions = new Decisions(review, results, external);
+        FrontPage front = new FrontPage(review, decisions.count(), failures.gaps());
+        EvidenceSections foundations = new EvidenceSections(review, failures.gaps());
+        return List.of(FirstPage.of(List.of(front.head(), front.verdict()), tables(review, results, decisions)), front.notes(),
                 review.changes().map(changes -> changes.section(review.rules())).orElse(List.of()),
-                front.corrections(), new ErrorEffectsSection(review).section(), front.decisions(), front.survived(), foundations.quorum(),
+                front.corrections(), new ErrorEffectsSection(review, results).section(), failures.section(external), foundations.quorum(),
                 foundations.fencing(), capacity.join(),
-                foundations.accepted(), foundations.notes(), foundations.unknown(), foundations.ground(),
+                foundations.notes(), foundations.unknown(), foundations.ground(results.all().size() + external.pingTargets()),
                 review.changes().map(Changes::values).orElse(List.of()),
                 review.changes().filter(_ -> !review.isRefused()).map(changes -> changes.applying(review.rules())).orElse(List.of()),
-                new Inventory(review).section(), ClusterSection.of(review), sizing.join(), FlowsSection.of(review.facts()),
-                services.join(), figure.join(), Software.of(review),
+                new Inventory(review).section(), sizing.join(), FlowsSection.of(review.facts()),
+                services.join(), Software.of(review),
                 review.isRefused() ? List.of() : Checklist.of(review), Checklist.outside(review),
-                tests.join(), upkeep.join(), signatures(review, front.hasRisks()));
+                tests.join(), upkeep.join(), signatures(review, decisions.count() > 0), ClusterSection.of(review), figure.join());
+    }
+
+    /// With errors, the required fixes take the place of empty tables.
+    private static List<FirstPage.Section> tables(Review review, FailureResults results, Decisions decisions) {
+        List<FirstPage.Section> tables = new ArrayList<>(List.of(decisions.section(), new AcceptedRisks(review, results).section()));
+        tables.removeIf(section -> review.isRefused() && section.table().isEmpty());
+        if (!review.goals().columns().isEmpty()) {
+            tables.addFirst(MatrixSection.of(review));
+        }
+        return tables;
     }
 
     /// A section that a refused design does not have.
@@ -103,20 +117,23 @@ public final class ReportText {
     }
 
     private static Html signatures(Review review, boolean hasRisks) {
-        List<String> who = review.isRefused() ? List.of("Reviewed", "Fixes assigned")
-                : Stream.of(review.isOfCluster() ? "Reviewed" : "", "Design accepted", review.isAheadOfCluster() ? "Changes applied" : "",
-                        "Tests passed",
-                        "Handed over").filter(step -> !step.isEmpty()).toList();
+        List<String> who = Stream.of(review.isOfCluster() ? "Reviewed" : "", "Design accepted",
+                review.isAheadOfCluster() ? "Changes applied" : "", "Tests passed", "Handed over").filter(step -> !step.isEmpty()).toList();
+        String scope = "The signatures apply only to this version of the design%s. Sign each line when its step is complete."
+                .formatted(hasRisks ? " and to the risk decisions above" : "");
+        if (review.isRefused()) {
+            who = List.of("Reviewed", "Fixes assigned");
+            scope = "This review does not accept the design. Apply the fixes and create a new report to get the acceptance tests, "
+                    + "because the fixes change the expected results.";
+        } else if (review.hasOpenGoals()) {
+            who = List.of("Reviewed", "Decisions made");
+            scope = "This review does not accept the design. Enter the required decisions in the design, and create a new report.";
+        }
         Table table = new Table().column("", 25).column("Name", 27).column("Date", 14).column("Signature", 34);
         who.forEach(each -> table.row(Table.rowHead(each), "", "", ""));
         return Html.of("section",
                 Html.of("h2", "Signatures"),
-                Html.of("p", review.isRefused()
-                        ? "This review does not accept the design. "
-                                + "Apply the fixes and create a new report to get the acceptance tests, "
-                                + "because the fixes change the expected results."
-                        : "The signatures apply only to this version of the design%s. Sign each line when its step is complete."
-                                .formatted(hasRisks ? " and to the risk decisions above" : "")),
+                Html.of("p", scope),
                 table.html("sign-off"),
                 Html.of("p",
                         review.files().isEmpty() ? "SHA-256 of the design: "
@@ -129,7 +146,7 @@ public final class ReportText {
         String revision = review.design().info().revision();
         // a page may be read alone
         String head = Stream.of(revision.isBlank() ? "" : "Revision " + css(revision), review.isAheadOfCluster() ? "with the changes" : "",
-                review.isRefused() ? "not accepted" : "").filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
+                review.isRefused() || review.hasOpenGoals() ? "not accepted" : "").filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
         return DataFile.text(ReportText.class, "report.css")
                 .replace("@@TITLE@@", css(review.title()))
                 .replace("@@REVISION@@", head.isEmpty() ? "" : head.substring(0, 1).toUpperCase(Locale.ROOT) + head.substring(1))

@@ -30,6 +30,8 @@ import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.StartState;
+import org.quorate.simulate.goal.GoalMatrix;
+import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.quorum.QuorumOutlook;
 import org.quorate.simulate.quorum.QuorumTable;
 import org.quorate.simulate.sweep.Sweep;
@@ -47,7 +49,9 @@ import org.quorate.text.Ranges;
 ///
 /// @param hash    the SHA-256 of the design's text, to which signatures are bound
 /// @param causes  what there is to correct, the worst first
-/// @param failures every single failure
+/// @param goals   the source of every statement about survival and downtime
+/// @param fresh   the simulation behind the goals, which ignores an imported status
+/// @param failures every single failure, for its effect on fencing and capacity
 /// @param changes  since an earlier design, when one is named
 /// @param stayed   the cluster as its files suggest that it stands after the changes, if services then stand elsewhere than the drawing
 ///                 has them
@@ -60,6 +64,8 @@ public record Review(
         CheckResult result,
         List<Cause> causes,
         WhatIf whatIf,
+        GoalMatrix goals,
+        WhatIf fresh,
         SweepResult failures,
         QuorumTable quorum,
         Optional<Changes> changes,
@@ -78,7 +84,8 @@ public record Review(
     public static Review of(Design design, String text, Optional<Observed> status, Checker checker) {
         Facts facts = Facts.of(checker.described(design).topology(), status);
         CheckResult result = checker.check(design, facts);
-        WhatIf whatIf = WhatIf.of(facts, Engine.BUILT_IN);
+        WhatIf fresh = checker.goalSearch(design, facts).whatIf();
+        WhatIf whatIf = status.isEmpty() ? fresh : WhatIf.of(facts, Engine.BUILT_IN);
         return new Review(
                 design,
                 hash(text),
@@ -87,7 +94,9 @@ public record Review(
                 result,
                 Cause.of(checker, design, result),
                 whatIf,
-                Sweep.of(facts, whatIf, false).run(1, (_, _) -> {}, () -> false),
+                lacksCluster(facts) ? new GoalMatrix(List.of(), List.of(), List.of(), List.of()) : checker.allGoals(design, facts),
+                fresh,
+                Sweep.of(fresh.facts(), fresh, false).run(1, (_, _) -> {}, () -> false),
                 QuorumTable.of(facts),
                 Optional.empty(),
                 isRefused(facts, result) ? Optional.empty() : seen(facts),
@@ -112,7 +121,7 @@ public record Review(
         Comparison comparison = sources.isEmpty() ? Comparison.of(earlier, design, facts.observed(), checker)
                 : Comparison.of(RuntimeValues.deployed(earlier, alone), RuntimeValues.deployed(design, alone), facts.observed(), checker);
         Changes changed = Changes.of(comparison, alone, sources.isEmpty() ? checker : checker.forCluster(), sources, lacked);
-        return new Review(design, hash, facts, rules, result, causes, whatIf, failures, quorum, Optional.of(changed),
+        return new Review(design, hash, facts, rules, result, causes, whatIf, goals, fresh, failures, quorum, Optional.of(changed),
                 facts.observed().isPresent() ? stayed
                         : changed.arePending() && said.cib() && !isRefused() ? after(earlier) : Optional.empty(),
                 files);
@@ -168,7 +177,7 @@ public record Review(
     ///
     /// @param names of the files
     public Review importedFrom(List<String> names) {
-        return new Review(design, hash, facts, rules, result, causes, whatIf, failures, quorum, changes, stayed, names);
+        return new Review(design, hash, facts, rules, result, causes, whatIf, goals, fresh, failures, quorum, changes, stayed, names);
     }
 
     /// The SHA-256 of a design's text.
@@ -186,7 +195,16 @@ public record Review(
     }
 
     private static boolean isRefused(Facts facts, CheckResult result) {
-        return result.count(Severity.ERROR) > 0 || !facts.origins().cib() || facts.nodes().clusterNodes().isEmpty();
+        return result.count(Severity.ERROR) > 0 || lacksCluster(facts);
+    }
+
+    private static boolean lacksCluster(Facts facts) {
+        return !facts.origins().cib() || facts.nodes().clusterNodes().isEmpty();
+    }
+
+    /// Whether a goal or a saved scenario is missed or unknown.
+    boolean hasOpenGoals() {
+        return goals.verdict().filter(worst -> worst == GoalVerdict.NOT_MET || worst == GoalVerdict.UNKNOWN).isPresent();
     }
 
     /// What the cluster runs for its users: no fence devices, and no connections to nodes.

@@ -78,7 +78,7 @@ final class RollingUpdateSection {
     }
 
     private Html order(List<List<Step>> steps) {
-        Table table = new Table().numbers("No.", 5).column("Node", 10).column("Moved resources", 38).column("Stopped", 11)
+        Table table = new Table().numbers("No.", 5).column("Node", 10).column("Moved resources", 40).column("Stopped", 9)
                 .column("During the upgrade", 36);
         int number = 1;
         for (List<Step> run : steps) {
@@ -119,6 +119,13 @@ final class RollingUpdateSection {
 
     /// `web and ip to node2; db anew on node3`
     private String moves(List<Fate> fates) {
+        List<Fate> others = fates.stream().filter(fate -> !isConnection(fate)).toList();
+        if (fates.size() - others.size() > FEW) {
+            return (others.isEmpty() ? "" : moves(others) + "; ") + Count.of(fates.size() - others.size(), "remote connection");
+        }
+        if (fates.size() > MOST_GOALS && review.facts().nodes().clusterNodes().size() > FEW) {
+            return "%s and %d more".formatted(name(fates.getFirst()), fates.size() - 1);
+        }
         Map<String, List<String>> byGoal = fates.stream().collect(Collectors.groupingBy(
                 fate -> fate.to().map(node -> (fate.turn() == Turn.RESTARTED ? " restarted on " : " to ") + node).orElse(""),
                 LinkedHashMap::new,
@@ -130,9 +137,11 @@ final class RollingUpdateSection {
 
     /// A remote node stays where it is, though its resource has its name.
     private String name(Fate fate) {
-        return fate.resourceLabel()
-                + review.design().topology().named(Primitive.class, fate.resource()).filter(Primitive::isRemoteConnection)
-                        .map(_ -> "'s connection").orElse("");
+        return fate.resourceLabel() + (isConnection(fate) ? "'s connection" : "");
+    }
+
+    private boolean isConnection(Fate fate) {
+        return review.design().topology().named(Primitive.class, fate.resource()).filter(Primitive::isRemoteConnection).isPresent();
     }
 
     private static String names(List<Fate> fates) {

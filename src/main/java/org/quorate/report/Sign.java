@@ -2,6 +2,7 @@ package org.quorate.report;
 
 import java.util.Optional;
 import org.quorate.finding.Severity;
+import org.quorate.simulate.goal.GoalVerdict;
 
 /// The signs beside verdicts: each has a shape of its own and a word for those who do not see it.
 enum Sign {
@@ -34,13 +35,26 @@ enum Sign {
     }
 
     Html html() {
+        return html(word);
+    }
+
+    Html html(String label) {
         return new Html.Made(
                 "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"sign %s\" viewBox=\"0 0 16 16\" role=\"img\" aria-label=\"%s\">%s</svg>"
-                        .formatted(name().toLowerCase(java.util.Locale.ROOT), word, shapes));
+                        .formatted(name().toLowerCase(java.util.Locale.ROOT), label, shapes));
     }
 
     /// A note has none.
     static Optional<Sign> of(Severity severity) {
         return severity == Severity.INFO ? Optional.empty() : Optional.of(severity == Severity.ERROR ? ERROR : WARNING);
+    }
+
+    static Sign of(GoalVerdict verdict) {
+        return switch (verdict) {
+            case MET -> OK;
+            case ACCEPTED -> ONLY;
+            case UNKNOWN -> UNKNOWN;
+            case NOT_MET -> ERROR;
+        };
     }
 }

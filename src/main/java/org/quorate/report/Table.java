@@ -11,22 +11,26 @@ final class Table {
 
     /// so many stay on one page
     private static final int FEW_ROWS = 5;
+    /// The measures of a table on page 1, in letters and mm.
+    private static final int LETTERS_IN_LINE = 128;
+    private static final double LINE = 3.5;
+    private static final double PADDING = 1.7;
 
-    private final List<Html> columns = new ArrayList<>();
+    private final List<Integer> widths = new ArrayList<>();
     private final List<Html> heads = new ArrayList<>();
-    private final List<Html> rows = new ArrayList<>();
+    private final List<Html.Element> rows = new ArrayList<>();
     private final TreeSet<Integer> groups = new TreeSet<>();
 
     /// @param width in per cent
-    Table column(String head, int width) {
-        columns.add(Html.of("col").with("style", "width:" + width + "%"));
+    Table column(Object head, int width) {
+        widths.add(width);
         heads.add(Html.of("th", head).with("scope", "col"));
         return this;
     }
 
     /// A column of numbers.
     Table numbers(String head, int width) {
-        columns.add(Html.of("col").with("style", "width:" + width + "%"));
+        widths.add(width);
         heads.add(Html.of("th", head).with("scope", "col").styled("n"));
         return this;
     }
@@ -54,7 +58,27 @@ final class Table {
         return rows.isEmpty();
     }
 
+    int size() {
+        return rows.size();
+    }
+
+    /// Estimates the height of a row on page 1, in mm.
+    double height(int row) {
+        List<Html> cells = rows.get(row).children();
+        return PADDING + LINE * IntStream.range(0, cells.size()).map(i -> cells.get(i).lines(widths.get(i) * LETTERS_IN_LINE / 100)).max().orElse(1);
+    }
+
+    /// Returns some rows of a table without groups.
+    Table slice(int from, int to) {
+        Table slice = new Table();
+        slice.widths.addAll(widths);
+        slice.heads.addAll(heads);
+        slice.rows.addAll(rows.subList(from, to));
+        return slice;
+    }
+
     Html.Element html(String classes) {
+        List<Html.Element> columns = widths.stream().map(width -> Html.of("col").with("style", "width:" + width + "%")).toList();
         return Html.of("table", Html.of("colgroup", columns), Html.of("thead", Html.of("tr", heads)), bodies())
                 .styled(rows.size() <= FEW_ROWS ? classes + " keep" : classes);
     }

@@ -26,7 +26,7 @@ final class TestSheet {
                 Stream.of("Typical", "Time limit", "Measured").map(text -> Html.of("th", text).with("scope", "col").styled("n"))
                         .toList()));
         List<Html> columns =
-                Stream.of(5, 59, 11, 13, 12).map(width -> (Html) Html.of("col").with("style", "width:" + width + "%")).toList();
+                Stream.of(4, 68, 8, 10, 10).map(width -> (Html) Html.of("col").with("style", "width:" + width + "%")).toList();
         List<Html> section = new ArrayList<>(List.of(
                 Html.of("h2", "Acceptance tests"),
                 Html.of("p",
@@ -34,6 +34,7 @@ final class TestSheet {
                                 + "After each test, undo the failure (to delete an iptables rule, use -D instead of -I), run ",
                         Html.of("code", commands.cleanUp()), ", and wait until the cluster is stable. "
                                 + "A test passes if every expected result occurs within its time limit. "
+                                + "A goal must be met even where the timeouts of the single steps allow more time. "
                                 + "Before each test, move resources to the nodes in the diagram, then clear the move constraints. "
                                 + "If nodes have equal scores, Pacemaker may choose a different node from the one named here. "
                                 + "A resource with no eligible node starts again when its node returns.")
@@ -58,6 +59,10 @@ final class TestSheet {
 
     private static Html body(int number, AcceptanceTest test) {
         List<Html> rows = new ArrayList<>();
+        test.obstacle().ifPresent(reason -> rows.add(Html.of("tr",
+                Html.of("th", Html.of("span", Integer.toString(number)).styled("no"), test.title(), Html.of("span", reason).styled("how"))
+                        .with("scope", "rowgroup").with("colspan", "3"),
+                Html.of("td", Sign.ERROR.html(), "cannot pass").with("colspan", "2").styled("res")).styled("do")));
         for (int i = 0; i < test.stages().size(); i++) {
             Stage stage = test.stages().get(i);
             List<Object> head = new ArrayList<>();
@@ -77,6 +82,7 @@ final class TestSheet {
             rows.add(i > 0 ? Html.of("tr", first.with("colspan", "5")).styled("do then")
                     : Html.of("tr", first.with("colspan", "3"), result()).styled("do"));
             stage.lines().forEach(line -> rows.add(line(line)));
+            stage.goals().forEach(goal -> rows.add(line(goal).styled("goal")));
         }
         return Html.of("tbody", rows);
     }
@@ -91,13 +97,13 @@ final class TestSheet {
                 : Html.of("span", deed.text()).styled("how");
     }
 
-    private static Html line(Line line) {
+    private static Html.Element line(Line line) {
         boolean isTimed = line.typical() > 0;
         return Html.of("tr",
                 Html.of("td", Table.box()).styled("tick"),
                 Html.of("td", line.text()),
                 Table.number(isTimed ? seconds(line.typical()) : "–"),
-                Table.number(isTimed ? seconds(line.bound()) : "–"),
+                Table.number(isTimed && line.bound() > 0 ? seconds(line.bound()) : "–"),
                 isTimed ? Html.of("td", "s").styled("fill") : Html.of("td"));
     }
 

@@ -1,19 +1,26 @@
 package org.quorate.report;
 
+import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
 import org.quorate.rules.Doubts;
 import org.quorate.rules.Rules;
+import org.quorate.text.Count;
 import org.quorate.text.Names;
+import org.quorate.text.Ranges;
 
 /// What findings and the pages of their rules say, short enough for a cell.
 final class Wording {
 
     private static final int MOST_CHOICES = 3;
     private static final int MOST_LETTERS = 220;
+    private static final int LONGEST_LIST = 52;
+    private static final int ALWAYS_NAMED = 3;
 
     private Wording() {
     }
@@ -60,5 +67,16 @@ final class Wording {
     /// A line for the entries that a row also represents.
     static List<Html> others(Optional<String> others) {
         return others.<Html>map(text -> Html.of("small", "Also " + text + ".")).stream().toList();
+    }
+
+    /// Names services, or counts them if the names would fill a line.
+    static String services(Collection<String> names) {
+        String listed = Ranges.sorted(names);
+        int count = Set.copyOf(names).size();
+        return count > ALWAYS_NAMED && listed.length() > LONGEST_LIST ? Count.of(count, "service") : listed;
+    }
+
+    static String capitalised(String text) {
+        return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
     }
 }

@@ -68,7 +68,7 @@ class LargeOutputTest {
         String small = report(14, accepted);
         String large = report(28, accepted);
 
-        assertThat(large).contains("Repeat this step for 55 similar nodes", "rack1 to rack28", "app-far1 to app-far56")
+        assertThat(large).contains("Repeat this step for 55 similar nodes", "any one of 28 racks", "app-far3 to app-far56")
                 .hasSizeLessThan(small.length() + 1000);
     }
 

@@ -10,9 +10,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +29,8 @@ import org.quorate.designfile.yaml.Comments;
 import org.quorate.model.Design;
 import org.quorate.model.Settings;
 import org.quorate.rules.Rules;
+import org.quorate.simulate.goal.GoalSearch;
+import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.StepGoals;
 import org.quorate.simulate.sweep.FailureTrials;
 import org.quorate.simulate.sweep.SingleFailure;
@@ -95,7 +99,14 @@ class OneFigureLawTest {
                 assertThat(Answer.to("simulate", file, "--fail", whatIf.words().of(part)).out()).contains(verdict);
             }
         }
-        assertSummaries(file, slowest);
+        // The summaries also cover crashes, and the other nodes on which a service can stay.
+        Optional<GoalTrial> worst = GoalSearch.of(whatIf.facts()).all(design, LocalDate.EPOCH).slowest();
+        assertSummaries(file, worst.map(trial -> replayed(file, trial)).orElse(0));
+    }
+
+    private static int replayed(String file, GoalTrial trial) {
+        String out = Answer.to(Stream.concat(Stream.of("simulate", file), trial.replay().stream()).toArray(String[]::new)).out();
+        return figure(out.replaceAll("\\s+", " "), "If " + Pattern.quote(trial.failure().phrase()) + ".*?down for about (?:\\d+ to )?(\\d+)");
     }
 
     @Test
@@ -121,10 +132,11 @@ class OneFigureLawTest {
     private static void assertSummaries(String file, int slowest) {
         String sweep = Answer.to("sweep", file).out();
         String report = Answer.to("export", file, "--format", "report").out().replaceAll("<[^>]*>", "");
-        assertThat(figure(sweep, "for up to about (\\d+)")).isEqualTo(slowest);
+        assertThat(figure(sweep, "Slowest failover: about (\\d+)")).isEqualTo(slowest);
         assertThat(figure(report, "Slowest automatic failover: .*?down for about (?:\\d+ to )?(\\d+)")).isEqualTo(slowest);
-        String outages = "(\\d+) of \\d+ single failures leaves? services";
-        assertThat(figure(report, outages)).isEqualTo(figure(sweep, outages));
+        if (figure(sweep, "(\\d+) of \\d+ single failures leaves? services") > 0) {
+            assertThat(report).contains("can stay down until repair");
+        }
     }
 
     /// A report on a design with errors has no summary of failovers.

@@ -37,7 +37,7 @@ class UnavailableServicesTest {
         assertThat(Answer.to("simulate", DESIGN, "--fail", "sw-public").out()).doesNotContain("Fix:");
         assertThat(Answer.to("sweep", DESIGN).out()).contains("leaves services stopped or unavailable", "shop (running, but unavailable)");
         Answer.to("export", DESIGN, "--format", "report", "-o", folder.resolve("report.html").toString());
-        assertThat(folder.resolve("report.html")).content().contains("shop runs, but is unreachable");
+        assertThat(folder.resolve("report.html")).content().contains("shop is unreachable");
         String earlier = Files.readString(Path.of(DESIGN)).replace("192.0.2.80", "198.51.100.80");
         assertThat(Answer.typing(earlier, "diff", "-", DESIGN).out()).contains("shop runs, but is unavailable");
     }

@@ -85,28 +85,27 @@ class ReportTextTest {
     }
 
     @Test
-    void aCleanDesignIsReadyOnceItsRisksAreDecided() {
+    void aDesignWithoutErrorsHasProcedures() {
         assertThat(text(report(template("three-node-remotes-guests"))))
-                .contains("Ready for acceptance tests, once 6 risks are decided", "Site hall-1the cluster has no quorum and",
-                        "Tolerated failures", "Acceptance tests",
-                        "virsh destroy guest1", "node1 is fenced by node2 with fence-node1", "Handed over",
-                        "must resolve node1 (10.0.0.11)", "All nodes can be fenced throughout", "backup-1 on node1, backup-2 on node2")
+                .contains("Required decisions", "the cluster has no quorum", "Tolerated failures", "Acceptance tests",
+                        "virsh destroy guest1", "node1 is fenced by node2 with fence-node1",
+                        "must resolve node1 (10.0.0.11)", "All nodes can be fenced throughout", "backup-1 and backup-2 would run")
                 .doesNotContain("Required fixes, in order", "Impact of unfixed errors");
     }
 
     @Test
     void theVerdictLeadsWithServicesAndAHarmlessFailureNamesTheLostRedundancy() {
-        assertThat(text(report(template("three-node-remotes-guests")))).containsSubsequence("single failures leave services down",
-                "Worst failure: if site hall-1 fails", "Slowest automatic failover: if ", "web-2 is down for about 171",
-                "Possibly slower: if ",
-                "The design has no errors", "Rack rack-a or host remote1backup-1 stays stopped", "Tolerated failures",
+        assertThat(text(report(template("three-node-remotes-guests")))).containsSubsequence("All services can stay down until repair",
+                "Slowest automatic failover: if ", "is down for about 171", "Possibly slower: db-3", "design has no errors",
+                "Rack rack-a, or host remote1, or port remote1/port1backup-1 stops", "Tolerated failures",
                 "on one power supply and have lost fencing level 2");
     }
 
     @Test
     void aRecoveryThatTakesLongerThanAskedForIsToBeDecided() {
-        assertThat(text(report(template("stretched-two-site")))).contains("once 4 risks are decided", "Failover within 180 s is not met",
-                "Add a location rule that keeps ip-web1");
+        assertThat(text(report(template("stretched-two-site")))).contains("Not ready: 2 of 2 services miss a goal",
+                "Goal: survive any site failure within 180 s",
+                "Add a second switch for ring0");
     }
 
     @Test
@@ -118,7 +117,7 @@ class ReportTextTest {
                         "Related: " + message(design, "FEN-03"),
                         "apache cannot run on any node", "shop4 cannot be fenced", "192.0.2.31 duplicate", "postgresocf:heartbeat:pgsql",
                         "This review does not accept the design")
-                .doesNotContain("The same address appears", "Expected result", "Risks to decide");
+                .doesNotContain("The same address appears", "Expected result", "Promised:");
     }
 
     @Test
@@ -178,7 +177,8 @@ class ReportTextTest {
         try (PDDocument pdf = Loader.loadPDF(ReportText.pdf(review(template("three-node-remotes-guests"))))) {
             String text = new PDFTextStripper().getText(pdf);
             assertThat(pdf.getNumberOfPages()).isBetween(5, 12);
-            assertThat(text).contains("Page 2 of " + pdf.getNumberOfPages(), "once 6 risks are decided");
+            assertThat(text).contains("Page 2 of " + pdf.getNumberOfPages())
+                    .containsSubsequence("Required decisions", "Accepted risks", "Page 2 of", "Required decisions (continued)");
             assertThat(text.split("Expected result", -1)).as("tests stand on several pages").hasSizeGreaterThan(3);
             assertThat(pdf.getPages()).as("the drawing has a page across")
                     .anyMatch(page -> page.getMediaBox().getWidth() > page.getMediaBox().getHeight());
@@ -236,7 +236,7 @@ class ReportTextTest {
         Review review = review(template("scale-out-16-64-64"));
 
         assertThat(text(ReportText.html(review))).contains("fence-node01 to fence-node04", "Reviewed by ___",
-                "Failover within 300 s is not met: failover takes about 515 s",
+                "Goal: complete each failover within 300 s", "down for about 515 s",
                 "With concurrent-fencing=true, failover takes about 185 s", "Assumed concurrent-fencing=false");
         try (PDDocument pdf = Loader.loadPDF(ReportText.pdf(review))) {
             assertThat(pdf.getNumberOfPages()).isLessThanOrEqualTo(12);
@@ -355,7 +355,7 @@ class ReportTextTest {
     @Test
     void ofARunningPairNobodyKnowsWhichNodeRunsTheService() throws UnusableFileException {
         assertThat(text(report(imported(PAIR.formatted("b")))))
-                .containsPattern("Any one of 2 hostsat worst \\([ab]\\): web is down for about \\d+ s").contains(
+                .containsPattern("Host [ab] or [ab][^.]*web is down for about \\d+ s").contains(
                         "Until the repair, one of a and b cannot be fenced", "Because of the fencing delay, b is fenced",
                         "start with the node that runs the fewest",
                         "contains the passwords of ilo-a and ilo-b").doesNotContain("hunter2");
@@ -468,7 +468,7 @@ class ReportTextTest {
     @Test
     void theOnlyPingedAddressIsARiskAndOneOfTwoIsNot() throws UnusableFileException {
         assertThat(text(report(imported(PINGED.formatted("192.0.2.254")))))
-                .contains("Ping target 192.0.2.254 of gwno node passes", "Pacemaker stops web", "and 1 ping target.");
+                .contains("Ping target 192.0.2.254 of gwno node passes", "Pacemaker stops web");
         assertThat(text(report(imported(PINGED.formatted("192.0.2.253 192.0.2.254")))))
                 .contains("The cluster pings 192.0.2.253 and 192.0.2.254. No service").doesNotContain("no node passes");
     }
@@ -476,8 +476,7 @@ class ReportTextTest {
     @Test
     void heuristicsAreNamedWithWhomTheyAsk() throws IOException, UnusableFileException {
         assertThat(text(report(sosreport()))).contains("the heuristic exec_ping (a ping of 192.0.2.1)",
-                "fence-delay does not power off a node. Its fencing level continues only if its ping of 192.0.2.1 succeeds",
-                "9 components of the design and each node's Corosync links");
+                "fence-delay does not power off a node. Its fencing level continues only if its ping of 192.0.2.1 succeeds");
     }
 
     private static Design withDevice(Design design, UnaryOperator<QuorumDevice> change) {
@@ -630,7 +629,7 @@ class ReportTextTest {
     @Test
     void aNodeThatIsIdleTodayMayRunServicesTomorrow() {
         assertThat(text(report(template("two-node-qdevice"))))
-                .contains("Host node1no service is interrupted1 node is fenced. Services that have moved there");
+                .containsPattern("Host node[12] or node[12][^.]* down for about");
     }
 
     @Test
@@ -641,7 +640,7 @@ class ReportTextTest {
 
     @Test
     void theLossOfALinkIsAmongTheFailures() throws IOException, UnusableFileException {
-        assertThat(text(report(sosreport()))).contains("One Corosync link of one nodeno service is interrupted",
+        assertThat(text(report(sosreport()))).contains("If a node loses one Corosync link, no node is fenced.",
                 "The failure of a whole network was not simulated. To simulate it");
     }
 
@@ -651,6 +650,6 @@ class ReportTextTest {
         String pair = PAIR.formatted("node2").replace(": a", ": node1").replace(": b", ": node2").replace("list=a", "list=node1");
         assertThat(text(report(Importer.read(List.of(new NamedText("crm.txt", pair),
                 new NamedText("corosync.conf", corosync.replaceAll(".*ring1_addr.*", ""))), false).design())))
-                .containsPattern("The Corosync link of one node[^.]*1 node is fenced");
+                .contains("If a node loses one Corosync link, a node is fenced.");
     }
 }

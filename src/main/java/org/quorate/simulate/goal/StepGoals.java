@@ -26,31 +26,46 @@ public final class StepGoals {
     private final Design design;
     private final List<Settings.Waiver> waivers;
 
-    private record Result(GoalService service, String goal, GoalVerdict verdict) {
+    /// One requirement of a service that the step affects.
+    public record Result(GoalService service, FailureKind kind, Requirement requirement, ServiceEffect effect, GoalVerdict verdict) {
+
+        private String goal() {
+            return requirement.text(kind);
+        }
     }
 
     /// @param today decides which waivers have expired
     public StepGoals(WhatIf whatIf, Design design, LocalDate today) {
+        this(whatIf, design, design.settings().waivers().stream().filter(each -> !each.hasEnded(today)).toList());
+    }
+
+    /// @param waivers those that have not expired
+    public StepGoals(WhatIf whatIf, Design design, List<Settings.Waiver> waivers) {
         this.whatIf = whatIf;
         this.design = design;
-        waivers = design.settings().waivers().stream().filter(each -> !each.hasEnded(today)).toList();
+        this.waivers = waivers;
     }
 
     /// Returns the results for the intentions, followed by those for the entries of `goals` and for accepted risks.
     ///
     /// @param past the earlier steps; goals apply only after moves, and after one shutdown if they hold during maintenance
     public List<ServiceImpact.Goal> of(ServiceImpact impact, List<Outcome> past, Outcome outcome) {
-        List<Event> earlier = past.stream().flatMap(step -> step.events().stream()).filter(each -> !(each instanceof Event.Move)).toList();
-        boolean isMaintenance = earlier.size() == 1 && earlier.getFirst() instanceof Event.Shutdown;
-        if ((design.goals().isEmpty() && waivers.isEmpty()) || (!earlier.isEmpty() && !isMaintenance)) {
+        if (design.goals().isEmpty() && waivers.isEmpty()) {
             return impact.goals();
         }
-        Map<Object, List<Result>> alike = results(outcome, isMaintenance).stream().sorted(Comparator.comparing(Result::verdict)).collect(
-                Collectors.groupingBy(each -> List.of(each.goal, each.verdict), LinkedHashMap::new, Collectors.toList()));
+        Map<Object, List<Result>> alike = results(past, outcome).stream()
+                .filter(each -> each.requirement.isGoal() || each.verdict == GoalVerdict.ACCEPTED).sorted(Comparator.comparing(Result::verdict)).collect(
+                Collectors.groupingBy(each -> List.of(each.goal(), each.verdict), LinkedHashMap::new, Collectors.toList()));
         return Stream.concat(impact.goals().stream(), alike.values().stream().map(StepGoals::goal)).toList();
     }
 
-    private List<Result> results(Outcome outcome, boolean isMaintenance) {
+    /// Returns the results for goals and intentions alike.
+    public List<Result> results(List<Outcome> past, Outcome outcome) {
+        List<Event> earlier = past.stream().flatMap(step -> step.events().stream()).filter(each -> !(each instanceof Event.Move)).toList();
+        boolean isMaintenance = earlier.size() == 1 && earlier.getFirst() instanceof Event.Shutdown;
+        if (!earlier.isEmpty() && !isMaintenance) {
+            return List.of();
+        }
         GoalFailures failures = new GoalFailures(whatIf, new Lazy<>(() -> new ConfigurationShapes(whatIf)));
         GoalFailure failure = failures.failure(outcome.events());
         Requirements requirements = new Requirements(whatIf.facts(), design);
@@ -66,8 +81,8 @@ public final class StepGoals {
                 for (Requirement requirement : requirements.of(service, kind)) {
                     GoalVerdict verdict = requirement.verdict(effect);
                     boolean isAccepted = verdict == GoalVerdict.NOT_MET && waivers.stream().anyMatch(each -> failure.isAccepted(service, each));
-                    if ((requirement.isGoal() || isAccepted) && (!isMaintenance || requirement.duringMaintenance())) {
-                        results.add(new Result(service, requirement.text(kind), isAccepted ? GoalVerdict.ACCEPTED : verdict));
+                    if (!isMaintenance || requirement.duringMaintenance()) {
+                        results.add(new Result(service, kind, requirement, effect, isAccepted ? GoalVerdict.ACCEPTED : verdict));
                     }
                 }
             }
@@ -77,7 +92,7 @@ public final class StepGoals {
 
     private static ServiceImpact.Goal goal(List<Result> same) {
         Result first = same.getFirst();
-        String goal = "%s must %s: ".formatted(Ranges.sorted(same.stream().map(each -> each.service.name()).toList()), first.goal);
+        String goal = "%s must %s: ".formatted(Ranges.sorted(same.stream().map(each -> each.service.name()).toList()), first.goal());
         return switch (first.verdict) {
             case MET -> new ServiceImpact.Goal(ServiceImpact.Goal.Result.MET, goal + "met for this failure.");
             case UNKNOWN -> new ServiceImpact.Goal(ServiceImpact.Goal.Result.UNKNOWN, goal + "unknown.");

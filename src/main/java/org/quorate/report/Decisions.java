@@ -1,0 +1,95 @@
+package org.quorate.report;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.quorate.analysis.Part;
+import org.quorate.simulate.goal.GoalCause;
+import org.quorate.simulate.goal.GoalCell;
+import org.quorate.simulate.goal.GoalGap;
+import org.quorate.simulate.goal.GoalMiss;
+import org.quorate.simulate.goal.GoalTrial;
+import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.goal.ScenarioVerdict;
+import org.quorate.text.Names;
+
+/// Lists what must be decided before sign-off: missed goals, failed scenarios, unknown verdicts, and outages without a goal.
+final class Decisions {
+
+    private static final int MOST_ROWS = 20;
+
+    private final Review review;
+    private final FailureResults results;
+    private final FailureWords words;
+    private final Table table = new Table().column("Failure", 22).column("Impact", 57).column("Decision", 11).column("Owner", 10);
+    private int count;
+    private int advised;
+
+    Decisions(Review review, FailureResults results, ExternalRisks external) {
+        this.review = review;
+        this.results = results;
+        words = new FailureWords(review, results);
+        addMissedGoals();
+        addScenarios();
+        addUnknownGoals();
+        if (!review.isRefused()) {
+            words.folded(results.in(FailureResults.Category.UNDECIDED).stream().map(results::open).toList())
+                    .forEach(group -> add(Sign.ONLY, group, "No goal covers this failure."));
+        }
+        external.all().forEach(risk -> add(Sign.ONLY, risk.what(), risk.stops() + ".", risk.advice().orElse("")));
+    }
+
+    int count() {
+        return count;
+    }
+
+    FirstPage.Section section() {
+        String more = count <= MOST_ROWS ? "" : "%d more not shown. Run quorate sweep to list all failures.".formatted(count - MOST_ROWS);
+        return new FirstPage.Section("Required decisions", table, "decide", count == 0 ? "None." : more);
+    }
+
+    /// A failure with several causes is listed under the first one.
+    private void addMissedGoals() {
+        Set<List<Part>> listed = new HashSet<>();
+        for (GoalCause cause : GoalCause.of(review.fresh().facts(), review.goals().misses().stream().filter(GoalMiss::isOpen).toList())) {
+            List<FailureResult> group = cause.failures().stream().filter(each -> listed.add(each.parts())).map(results::of).toList();
+            if (!group.isEmpty()) {
+                List<String> goals = results.misses(group.getFirst()).stream().filter(GoalMiss::isOpen)
+                        .map(miss -> miss.requirement().text(miss.kind())).distinct().toList();
+                add(Sign.ERROR, group.stream().map(results::open).toList(), "Goal: %s.".formatted(Names.listed(goals, 2)));
+            }
+        }
+    }
+
+    private void addScenarios() {
+        for (ScenarioVerdict saved : review.goals().scenarios()) {
+            if (saved.verdict() == GoalVerdict.NOT_MET || saved.verdict() == GoalVerdict.UNKNOWN) {
+                add(Sign.of(saved.verdict()), "Scenario: " + saved.scenario().name(), String.join(" ", saved.problems()), "");
+            }
+        }
+    }
+
+    private void addUnknownGoals() {
+        List<GoalCell> unknown = review.goals().cells().stream().filter(cell -> cell.is(GoalVerdict.UNKNOWN)).toList();
+        for (List<GoalCell> cells : Groups.of(unknown, cell -> cell.gap().map(GoalGap::label))) {
+            String services = Wording.services(cells.stream().map(cell -> cell.service().name()).toList());
+            add(Sign.UNKNOWN, Wording.capitalised(Promises.failures(review, cells)), "The goal of %s cannot be checked.".formatted(services),
+                    cells.getFirst().gap().map(GoalGap::text).orElse(""));
+        }
+    }
+
+    private void add(Sign sign, List<FailureResult> group, String goal) {
+        Optional<GoalTrial> example = group.getFirst().trials().stream().findFirst().filter(_ -> count < MOST_ROWS);
+        add(sign, words.named(group), words.wholeImpact(group),
+                goal + example.map(trial -> " " + new RiskAdvice(review).of(trial, advised++)).orElse(""));
+    }
+
+    private void add(Sign sign, String failure, String impact, String detail) {
+        if (++count <= MOST_ROWS) {
+            Html choices = Html.of("td", Html.of("div", Table.box(), sign == Sign.UNKNOWN ? " add data" : " accept"),
+                    Html.of("div", Table.box(), " change")).styled("dec");
+            table.row(List.of(sign.html(), failure), List.of(impact, Html.of("small", detail)), choices, Table.blank());
+        }
+    }
+}

@@ -1,0 +1,138 @@
+package org.quorate.report;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.quorate.analysis.Resources;
+import org.quorate.model.FailureKind;
+import org.quorate.model.Resource;
+import org.quorate.simulate.goal.GoalCell;
+import org.quorate.simulate.goal.GoalService;
+import org.quorate.simulate.goal.GoalTrial;
+import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.goal.Requirement;
+import org.quorate.simulate.whatif.impact.Services;
+import org.quorate.simulate.whatif.timeline.Downtime;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
+import org.quorate.text.Ranges;
+
+/// States in sentences what the goal matrix promises, and what it does not.
+record Promises(Review review) {
+
+    private static final int MOST_SENTENCES = 4;
+
+    String promised() {
+        List<GoalCell> kept = cells(cell -> cell.is(GoalVerdict.MET));
+        if (kept.isEmpty()) {
+            return review.goals().required().isEmpty() ? "Nothing. Add goals to specify what each service must survive." : "Nothing yet.";
+        }
+        List<List<GoalCell>> byService = Groups.of(kept, cell -> List.of(cell.service().name(), cell.kind() == FailureKind.NODES, terms(cell)));
+        List<String> sentences = Groups.of(byService, own -> promise(own, 1)).stream()
+                .sorted(Comparator.comparing(alike -> alike.getFirst().getFirst().kind() == FailureKind.NODES))
+                .map(alike -> subject(alike.stream().map(List::getFirst).toList()) + " "
+                        + promise(alike.getFirst(), alike.size()))
+                .toList();
+        return abridged(sentences, "The table shows the other promises.");
+    }
+
+    private static Object terms(GoalCell cell) {
+        Requirement goal = cell.requirement().orElseThrow();
+        return List.of( goal.within(), goal.instances(), goal.duringMaintenance());
+    }
+
+    private String promise(List<GoalCell> cells, int services) {
+        Requirement goal = cells.getFirst().requirement().orElseThrow();
+        // A time limit alone is met even if hardware is missing from the design.
+        boolean isGeneral = cells.stream().allMatch(cell -> cell.requirement().orElseThrow().mustSurvive());
+        return Count.form(services, "recovers", "recover") + goal.limit().map(" "::concat).orElse("") + " from "
+                + (isGeneral ? "" : "the simulated ") + failures(review, cells)
+                + (goal.instances() > 1 ? " with at least %d instances".formatted(goal.instances()) : "")
+                + (goal.duringMaintenance() ? ", also during maintenance" : "") + ".";
+    }
+
+    String notPromised() {
+        List<String> sentences = new ArrayList<>();
+        Predicate<GoalCell> stops =
+                cell -> cell.trials().stream().anyMatch(trial -> trial.effect().isDown() && !trial.failure().events().isEmpty());
+        sentences.addAll(risks(GoalCell::mayLoseData, "can lose committed data"));
+        sentences.addAll(risks(stops, "can stay down until repair"));
+        sentences.addAll(risks(stops.negate().and(cell -> !cell.misses().isEmpty()), "can miss a goal"));
+        return "Any result without a tick below, and other combinations of failures. " + abridged(sentences, "The table shows more risks.");
+    }
+
+    /// Kinds of failure share a sentence if they affect the same services.
+    private List<String> risks(Predicate<GoalCell> wanted, String risk) {
+        return Groups.of(Groups.of(cells(wanted), GoalCell::kind), this::subject).stream()
+                .map(alike -> "%s %s after %s.".formatted(subject(alike.getFirst()), risk,
+                        failures(review, alike.stream().map(List::getFirst).toList())))
+                .toList();
+    }
+
+    /// @param cells one for each service
+    private String subject(List<GoalCell> cells) {
+        return cells.size() > 2 && cells.size() == review.goals().services().size() ? "All services"
+                : Wording.services(cells.stream().map(cell -> cell.service().name()).toList());
+    }
+
+    /// Describes the slowest automatic recovery; empty if no failure interrupts a service.
+    String slowest() {
+        Optional<GoalTrial> slowest = review.goals().slowest();
+        boolean isCertain = slowest.flatMap(trial -> trial.effect().downtime()).filter(time -> !time.isPartial()).isPresent();
+        List<String> untimed = cells(cell -> cell.trials().stream().flatMap(trial -> trial.effect().downtime().stream())
+                .anyMatch(Downtime::isPartial)).stream().map(cell -> cell.service().name()).toList();
+        return slowest.map(trial -> "Slowest automatic failover: if %s, %s.".formatted(trial.failure().phrase(),
+                new FailureResult(trial.failure(), List.of(trial), List.of()).impact())).orElse("")
+                + (isCertain && !untimed.isEmpty()
+                        ? " Possibly slower: %s, whose recovery time is unknown.".formatted(Wording.services(untimed)) : "");
+    }
+
+    /// Names the services that are interrupted when another service restarts.
+    String dependents() {
+        Resources resources = review.facts().resources();
+        Set<String> services = Services.of(review.facts()).names();
+        Map<String, Set<String>> dependents = new LinkedHashMap<>();
+        for (GoalCell cell : cells(each -> each.kind() == FailureKind.CRASH)) {
+            GoalService service = cell.service();
+            String name = service.instances() > 1 ? "all %d instances of %s".formatted(service.instances(), service.name()) : service.name();
+            cell.trials().stream().filter(trial -> trial.service().equals(service.name()) && trial.effect().downtime().isPresent())
+                    .flatMap(trial -> trial.failure().parts().stream())
+                    .flatMap(part -> review.facts().topology().find(part.element(), Resource.class).stream())
+                    .map(crashed -> resources.outermost(crashed).name()).filter(other -> services.contains(other) && !other.equals(service.name()))
+                    .forEach(other -> dependents.computeIfAbsent(other, _ -> new HashSet<>()).add(name));
+        }
+        return abridged(dependents.entrySet().stream()
+                .map(each -> "Recovering %s also restarts %s.".formatted(each.getKey(), Ranges.sorted(each.getValue()))).toList(),
+                "Services by lane shows the other dependencies.");
+    }
+
+    private static String abridged(List<String> sentences, String rest) {
+        return sentences.stream().limit(MOST_SENTENCES).collect(Collectors.joining(" ")) + (sentences.size() > MOST_SENTENCES ? " " + rest : "");
+    }
+
+    private List<GoalCell> cells(Predicate<GoalCell> wanted) {
+        return review.goals().cells().stream().filter(wanted).toList();
+    }
+
+    /// Names the kinds of some cells: `crash, host and rack failures`.
+    static String failures(Review review, List<GoalCell> cells) {
+        Set<FailureKind> kinds = cells.stream().map(GoalCell::kind).collect(Collectors.toCollection(TreeSet::new));
+        List<String> phrases = new ArrayList<>();
+        boolean hasNodes = kinds.remove(FailureKind.NODES);
+        if (!kinds.isEmpty()) {
+            phrases.add(Names.listed(kinds.stream().map(FailureKind::word).toList()) + " failures");
+        }
+        if (hasNodes) {
+            phrases.add("the loss of " + Count.of(review.facts().topology().intentions().survive().orElse(1), "cluster node"));
+        }
+        return String.join(", and ", phrases);
+    }
+}
