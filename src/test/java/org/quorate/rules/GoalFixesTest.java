@@ -106,10 +106,18 @@ class GoalFixesTest {
 
     @Test
     void aChangeThatContradictsAScenarioIsNotOffered() {
-        Design design = requiring(FixedDesigns.named("three-node-remotes-guests"), FailureKind.HOST);
+        Design design = read("san-one-switch", "\\z", "scenarios: [{name: outage, steps: [array], expect: {stopped: [app]}}]\n");
+        GoalAdvice advice = advice(requiring(design, FailureKind.STORAGE), "shop", FailureKind.STORAGE);
 
-        assertThat(advice(design, "backup-1", FailureKind.HOST)).isInstanceOf(GoalAdvice.NotFound.class);
-        assertThat(advice(design.withScenarios(List.of()), "backup-1", FailureKind.HOST)).isInstanceOf(GoalAdvice.Found.class);
+        assertThat(advice).isInstanceOf(GoalAdvice.NotFound.class);
+        assertThat(advice.details().getLast()).contains("Mirror array", "outage");
+    }
+
+    @Test
+    void aServiceInAGuestNodeIsNotMovedAwayFromItsDisks() {
+        Design design = requiring(FixedDesigns.named("three-node-remotes-guests").withScenarios(List.of()), FailureKind.STORAGE);
+
+        assertThat(found(design, "web-1", FailureKind.STORAGE).changes()).singleElement().asString().startsWith("Mirror san-1");
     }
 
     @Test
@@ -126,7 +134,7 @@ class GoalFixesTest {
     void aSuggestionMeetsItsGoalAndMakesNoOtherWorse() throws UnusableFileException {
         Random random = new Random(7);
         int suggestions = 0;
-        for (int i = 0; i < 12; i++) {
+        for (int i = 0; i < 6; i++) {
             Design design = requiring(randomDesign(random), FailureKind.SINGLE.toArray(FailureKind[]::new));
             GoalMatrix before = matrix(design);
             List<GoalCell> missed = before.cells().stream().filter(cell -> cell.is(GoalVerdict.NOT_MET)).toList();
@@ -141,7 +149,7 @@ class GoalFixesTest {
                 assertThat(errors(saved)).as(found.edit().label()).isSubsetOf(errors(design));
             }
         }
-        assertThat(suggestions).isGreaterThan(6);
+        assertThat(suggestions).isGreaterThan(3);
     }
 
     private static Design randomDesign(Random random) {

@@ -198,7 +198,7 @@ public final class CompareMode implements Mode {
     public void propose(Edit edit, List<String> remarks) {
         leave();
         Design changed = edit.apply(session.design());
-        Version proposed = new Version("With the change", () -> Opened.fresh(changed, List.of()));
+        Version proposed = new Version("changed design", () -> Opened.fresh(changed, List.of()));
         isProposal = true;
         view.ask(Optional.of(new CompareView.Question(edit.label() + "?", remarks, "Apply", "mdi2c-check", () -> {
             leave();

@@ -26,10 +26,14 @@ public sealed interface GoalAdvice {
             return changes.size() == 1 ? changes : IntStream.range(0, changes.size()).mapToObj(i -> (i + 1) + ". " + changes.get(i)).toList();
         }
 
+        /// Returns the hardware and the result.
+        public String summary() {
+            return hardware.isEmpty() ? result : "Needs %s. %s".formatted(Names.listed(hardware), result);
+        }
+
         @Override
         public List<String> details() {
-            String needs = hardware.isEmpty() ? "" : "Needs %s. ".formatted(Names.listed(hardware));
-            return Stream.concat(Stream.of(needs + result), caveats.stream()).toList();
+            return Stream.concat(Stream.of(summary()), caveats.stream()).toList();
         }
     }
 

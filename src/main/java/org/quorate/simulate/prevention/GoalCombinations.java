@@ -39,6 +39,8 @@ final class GoalCombinations {
     private final Queue<Step> queue = new PriorityQueue<>(Comparator
             .comparing((Step step) -> step.from().costWith(step.candidate()), ChangedDesign.Cost.ORDER).thenComparingInt(Step::number));
     private final Set<Set<String>> tried = new HashSet<>();
+    /// Counterexamples from failed confirmations. They reject similar designs without another full search.
+    private final List<GoalMiss> learned = new ArrayList<>();
     private Optional<String> closest = Optional.empty();
     private int steps;
     private int trials;
@@ -127,7 +129,7 @@ final class GoalCombinations {
             }
             design = repeated.orElse(design);
         }
-        return extend(design, open) ? Optional.empty() : confirm(design);
+        return extend(design, open) || extend(design, List.copyOf(learned)) ? Optional.empty() : confirm(design);
     }
 
     /// Applies the countermeasure of a step to another object with the same weakness, such as the next host with one power supply.
@@ -145,6 +147,7 @@ final class GoalCombinations {
         GoalMatrix after = judge.goals(changed.design(), changed.facts());
         List<GoalMiss> misses = target.missesIn(after);
         if (!misses.isEmpty()) {
+            learned.add(misses.getFirst());
             extend(changed, misses);
             return Optional.empty();
         }

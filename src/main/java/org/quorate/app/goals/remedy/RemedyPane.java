@@ -119,7 +119,7 @@ public final class RemedyPane extends VBox {
 
     private void showAdvice(GoalAdvice advice) {
         if (advice instanceof GoalAdvice.Found found) {
-            fill(found.numbered(), found.details(), "goal-fix-card", "found");
+            fill(found.numbered(), List.of(found.summary()), "goal-fix-card", "found");
             Button open = button("goal-fix-preview", "Preview…", () -> preview(found));
             open.getStyleClass().add("accent");
             card.getChildren().add(open);
