@@ -65,6 +65,7 @@ class GoalFixesTest {
         Design changed = found.edit().apply(design);
 
         assertThat(found.changes()).hasSize(3);
+        assertThat(found.hardware()).containsExactly("1 array", "1 switch", "1 port", "4 power connections");
         assertThat(matrix(changed).verdict()).contains(GoalVerdict.MET);
         SharedStorage mirror = changed.topology().named(SharedStorage.class, "array-a-2").orElseThrow();
         assertThat(mirror.ports()).isNotEmpty().allMatch(port -> port.address().isEmpty());
@@ -106,7 +107,7 @@ class GoalFixesTest {
 
     @Test
     void aChangeThatContradictsAScenarioIsNotOffered() {
-        Design design = read("san-one-switch", "\\z", "scenarios: [{name: outage, steps: [array], expect: {stopped: [app]}}]\n");
+        Design design = read("san-one-switch", "\\z", "scenarios: [{scenario: outage, steps: [[array]], expect: {stopped: [app]}}]\n");
         GoalAdvice advice = advice(requiring(design, FailureKind.STORAGE), "shop", FailureKind.STORAGE);
 
         assertThat(advice).isInstanceOf(GoalAdvice.NotFound.class);

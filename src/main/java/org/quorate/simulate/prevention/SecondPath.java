@@ -3,6 +3,7 @@ package org.quorate.simulate.prevention;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.analysis.Part;
 import org.quorate.model.Element;
@@ -82,10 +83,29 @@ final class SecondPath implements Countermeasure {
         String name = trouble.freeName(failed.name());
         Switch second = new Switch(NaturalId.free(trouble.topology().elements(), Switch.class, name), name, place, networks,
                 installation.supplies(failed, place), failed.uplinks());
-        List<Element> changed = new ArrayList<>(connected(failed, second, networks, trouble));
+        boolean isBeside = installation.isSameSite(place, failed.place());
+        List<Element> changed = new ArrayList<>(isBeside ? connected(failed, second, networks, trouble) : local(failed, second, installation));
         changed.addFirst(second);
         String carried = Names.listed(networks.stream().map(trouble::name).toList(), NAMED);
-        return candidate("Add a second switch for %s%s".formatted(carried, installation.in(place)), failed, changed);
+        Candidate candidate = candidate("Add a second switch for %s%s".formatted(carried, installation.in(place)), failed, changed);
+        return isBeside ? candidate : candidate.withCaveat("Move the cables in that site from %s to %s.".formatted(failed.name(), name));
+    }
+
+    /// Returns the objects in the site of the second switch, which use it instead of the failed switch in another site.
+    private static List<Element> local(Switch failed, Switch second, Installation installation) {
+        Predicate<Port> moves = port -> port.through().equals(Optional.of(failed.id())) && second.carries(port.network());
+        List<Element> changed = new ArrayList<>();
+        for (Element bonded : connected(failed, second, second.networks(), installation.trouble())) {
+            Optional<ElementId> site = installation.site(Optional.of(bonded.id()));
+            if (bonded instanceof Switch || site.isEmpty()) {
+                changed.add(bonded);
+            } else if (site.equals(installation.site(second.place()))) {
+                List<Port> ports = new ArrayList<>(Installation.ports(installation.trouble().topology().find(bonded.id()).orElseThrow()));
+                ports.replaceAll(port -> moves.test(port) ? new Port(port.network(), Optional.of(second.id()), port.address()) : port);
+                changed.add(Installation.withPorts(bonded, ports));
+            }
+        }
+        return changed;
     }
 
     /// Returns the objects that depend on the failed switch, each with ports or an uplink to the second one.
