@@ -26,7 +26,6 @@ import org.quorate.app.view.Views;
 import org.quorate.finding.Finding;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.ElementId;
-import org.quorate.model.Host;
 import org.quorate.model.Rack;
 import org.quorate.model.Scenario;
 import org.quorate.model.Site;
@@ -56,7 +55,7 @@ final class WorkArea {
         cluster = new ClusterView(work.session(), work.selection(), program.themes(), work.tasks(), work.actions());
         TablesView table = new TablesView(tables, TableTabs.of(tables), canvas);
         GoalsView goals = new GoalsView(work.session(), work.tasks(), work.goals(), dialogs,
-                new GoalNavigation(scenario -> play.accept(scenario), this::showInHardware, this::inspect, () -> showHosts(table)),
+                new GoalNavigation(scenario -> play.accept(scenario), this::showInHardware, this::inspect, this::editHardware),
                 new RemedyPane(work.session(), work.tasks(), work.checker(), (edit, remarks) -> preview.accept(edit, remarks)),
                 work.sight()::showsFixes);
         views = new Views(List.of(canvas, cluster, new ServicesView(work.session(), work.selection(), program.themes(), work.tasks()),
@@ -163,9 +162,9 @@ final class WorkArea {
         frame.open(panels.inspector());
     }
 
-    private void showHosts(TablesView table) {
-        views.show(table);
-        table.reveal(work.session().design().topology().all(Host.class).limit(1).map(Host::id).toList());
+    private void editHardware() {
+        views.show(canvas);
+        showInspector();
     }
 
     private void showFindings() {

@@ -104,10 +104,10 @@ final class GoalDetails extends VBox {
         add(box);
     }
 
-    /// Returns the way to the hosts if there is nothing to simulate, or to the resource whose typical time is missing.
+    /// Returns the way to the hardware if there is nothing to simulate, or to the resource whose typical time is missing.
     private Optional<Runnable> missingData(CellFocus focus) {
         if (focus.trial().isEmpty()) {
-            return Optional.of(navigation.editHosts());
+            return Optional.of(navigation.editHardware());
         }
         Facts facts = editing.session().facts();
         Resource service = focus.cell().service().resource();

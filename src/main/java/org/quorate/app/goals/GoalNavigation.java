@@ -10,9 +10,9 @@ import org.quorate.model.Scenario;
 /// @param play       plays events in what-if
 /// @param inHardware selects objects in the Hardware view
 /// @param inspect    opens an object in the inspector
-/// @param editHosts  opens the table of hosts
+/// @param editHardware  opens the Hardware view and the inspector
 public record GoalNavigation(Consumer<Scenario> play, Consumer<List<ElementId>> inHardware, Consumer<ElementId> inspect,
-        Runnable editHosts) {
+        Runnable editHardware) {
 
     void playSteps(List<List<String>> steps) {
         play.accept(new Scenario("", "", steps, Scenario.Expectation.NONE));

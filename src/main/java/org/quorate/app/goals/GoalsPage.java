@@ -47,7 +47,7 @@ final class GoalsPage extends BorderPane {
         this.navigation = navigation;
         this.details = details;
         header = new GoalsHeader(editing, task.progressProperty());
-        footer = new GoalsFooter(details, navigation.editHosts());
+        footer = new GoalsFooter(details, navigation.editHardware());
         VBox main = new VBox(header, grid, Labels.wrapped(GoalTable.NOTE + "; press Space to require or release one.", "muted"), footer);
         main.setId("goals-main");
         main.setMinSize(0, 0);

@@ -24,14 +24,16 @@ public record GoalOverview(GoalMatrix matrix, GoalTable table, String causes) {
 
     private static final int NAMED = 3;
 
-    /// Simulates some counterexamples again, to name their causes.
+    /// Simulates the first counterexamples of the table again, to name their causes.
     public static GoalOverview of(GoalMatrix matrix, Facts facts) {
         return new GoalOverview(matrix, GoalTable.of(matrix, facts), causes(matrix, facts));
     }
 
     private static String causes(GoalMatrix matrix, Facts facts) {
         Map<String, GoalMiss> byFailure = new LinkedHashMap<>();
-        matrix.misses().stream().filter(GoalMiss::isOpen).forEach(miss -> byFailure.putIfAbsent(miss.trial().failure().name(), miss));
+        matrix.rows().stream().flatMap(row -> matrix.columns().stream().map(column -> row.cell(column.kind())))
+                .flatMap(cell -> cell.misses().stream().limit(1)).filter(GoalMiss::isOpen)
+                .forEach(miss -> byFailure.putIfAbsent(miss.trial().failure().name(), miss));
         List<String> clauses = byFailure.values().stream().limit(NAMED)
                 .map(miss -> CauseChain.of(GoalSearch.of(facts).whatIf(), miss).clause()).distinct().toList();
         List<String> gaps = matrix.required().stream().filter(cell -> cell.is(GoalVerdict.UNKNOWN)).flatMap(cell -> cell.gap().stream())

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
@@ -177,6 +178,10 @@ class GoalsViewTest {
     void theMatrixIsExportedAsAPicture() throws Exception {
         show(missed);
         Path file = window.home().resolve("goals.svg");
+        window.dialogs().willFill(form -> {
+            ComboBox<?> format = (ComboBox<?>) form.lookup("#picture-format");
+            format.getSelectionModel().select(format.getItems().stream().map(String::valueOf).toList().indexOf("SVG"));
+        });
         window.dialogs().willAgree();
         window.dialogs().willChoose(file);
         run(Command.EXPORT_PICTURE);

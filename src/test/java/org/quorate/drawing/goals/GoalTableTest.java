@@ -1,0 +1,30 @@
+package org.quorate.drawing.goals;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.quorate.analysis.Facts;
+import org.quorate.model.Design;
+import org.quorate.model.FailureKind;
+import org.quorate.simulate.goal.GoalSearch;
+import org.quorate.simulate.whatif.Workloads;
+
+class GoalTableTest {
+
+    @Test
+    void possibleDataLossIsMarkedAndOldCellsFillTheMissingKinds() {
+        Design design = Workloads.load("postgresql-paf");
+        Facts facts = Facts.of(design.topology());
+        GoalTable host = GoalTable.of(GoalSearch.of(facts).matrix(design, LocalDate.EPOCH, List.of(FailureKind.HOST)), facts);
+        GoalTable rack = GoalTable.of(GoalSearch.of(facts).matrix(design, LocalDate.EPOCH, List.of(FailureKind.RACK)), facts);
+        int column = host.kinds().indexOf(FailureKind.HOST);
+
+        assertThat(IntStream.range(0, host.quorumLine()).mapToObj(line -> host.spoken(line, column)))
+                .anyMatch(text -> text.contains(GoalTable.DATA_LOSS));
+        assertThat(rack.spoken(0, column)).endsWith("computing");
+        assertThat(rack.completedFrom(host).spoken(0, column)).isEqualTo(host.spoken(0, column));
+    }
+}
