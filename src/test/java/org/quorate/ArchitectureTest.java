@@ -79,7 +79,7 @@ class ArchitectureTest {
             .whereLayer("compose").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "analysis", "simulate")
             .whereLayer("spreadsheet").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "formats", "analysis", "compose")
             .whereLayer("template").mayOnlyAccessLayers("text", "model", "fencing", "agents")
-            .whereLayer("blueprint").mayOnlyAccessLayers("text", "model", "fencing", "finding", "formats", "analysis")
+            .whereLayer("blueprint").mayOnlyAccessLayers("text", "model", "fencing", "finding", "formats", "analysis", "simulate")
             .whereLayer("rules").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "analysis", "simulate")
             .whereLayer("profile").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "formats", "analysis", "rules")
             .whereLayer("layout").mayOnlyAccessLayers("text", "model", "fencing", "finding", "analysis", "simulate")

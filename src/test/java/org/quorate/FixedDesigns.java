@@ -8,7 +8,7 @@ import org.quorate.designfile.DesignFile;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 
-/// Reads copies of the samples of version 0.2.0. Tests that depend on a weakness, a time or a count use them, so that the samples can
+/// Reads copies of the samples without goals. Tests that depend on a weakness, a time or a count use them, so that the samples can
 /// improve. Tests of the shipped designs read `samples` or the templates.
 public final class FixedDesigns {
 

@@ -46,8 +46,10 @@ class SamplesCorosyncTest {
         });
         assertThat(pcs.run(folder, setup)).satisfies(outcome -> assertThat(outcome.exit()).as(outcome.said()).isZero());
         for (QuorumDevice device : design.topology().quorumDevice().stream().toList()) {
-            List<String> add = List.of("quorum", "device", "add", "--corosync_conf", file.toString(), "model", "net",
-                    "host=" + device.host().orElseThrow(), "algorithm=" + device.algorithm().orElseThrow());
+            List<String> add = new ArrayList<>(List.of("quorum", "device", "add", "--corosync_conf", file.toString()));
+            device.options().entrySet().stream().filter(option -> !option.getKey().equals("votes"))
+                    .forEach(option -> add.add(option.getKey() + "=" + option.getValue()));
+            add.addAll(List.of("model", "net", "host=" + device.host().orElseThrow(), "algorithm=" + device.algorithm().orElseThrow()));
             assertThat(pcs.run(folder, add)).satisfies(outcome -> assertThat(outcome.exit()).as(outcome.said()).isZero());
         }
 

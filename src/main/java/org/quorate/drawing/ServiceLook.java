@@ -72,7 +72,8 @@ final class ServiceLook implements Look {
             pen.icon(left, middle - 5.5, 11, icon, Token.SVC);
             left += 15;
         }
-        names.write(placed, left, middle + 3.6, font, right, pen);
+        // In a low row, descenders would touch the frame.
+        names.write(placed, left, framed ? Math.min(middle + 3.6, pen.height() - 2.9) : middle + 3.6, font, right, pen);
     }
 
     private void group(Placed placed, Pen pen) {

@@ -191,7 +191,7 @@ class LegibilityTest {
     void smallAddressesHavePlainZeros() {
         assertThat(drawing("three-node-remotes-guests").list(View.at(0.8), LinkSet.NONE).groups().stream()
                 .flatMap(group -> group.shapes().stream())
-                .filter(Shape.Text.class::isInstance).map(Shape.Text.class::cast).filter(text -> text.text().equals("10.0.0.102")))
+                .filter(Shape.Text.class::isInstance).map(Shape.Text.class::cast).filter(text -> text.text().equals("10.0.2.102")))
                 .singleElement().matches(text -> text.font().face() == Font.Face.TEXT);
     }
 

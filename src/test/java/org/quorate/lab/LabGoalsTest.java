@@ -65,7 +65,7 @@ class LabGoalsTest {
             Facts facts = Facts.of(design.topology());
             GoalMatrix matrix = GoalSearch.of(facts).required(design, LocalDate.MAX);
             List<GoalCell> survived = matrix.required().stream()
-                    .filter(cell -> cell.misses().isEmpty() && cell.requirement().orElseThrow().mustSurvive()).toList();
+                    .filter(cell -> cell.misses().isEmpty() && cell.trials().stream().noneMatch(each -> each.effect().isDown())).toList();
             GoalCell slowest = survived.stream().filter(cell -> cell.worst().isPresent() && limit(cell, design).isPresent())
                     .max(Comparator.comparing(cell -> cell.worst().orElseThrow(), GoalTrial.BY_IMPACT)).orElseThrow();
             GoalTrial trial = slowest.worst().orElseThrow();

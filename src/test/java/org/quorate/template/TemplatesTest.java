@@ -76,7 +76,7 @@ class TemplatesTest {
 
     @ParameterizedTest
     @MethodSource("templates")
-    void theLessonEditionIsTheReleasedDesign(Template template) {
+    void theLessonEditionDoesNotChange(Template template) {
         assertThat(DesignText.print(template.create(Map.of(), Edition.LESSON), Comments.NONE))
                 .isEqualTo(DesignText.print(FixedDesigns.named(template.name()), Comments.NONE));
     }
