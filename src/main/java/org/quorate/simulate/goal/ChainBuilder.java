@@ -93,9 +93,10 @@ final class ChainBuilder {
         return end(Kind.DEPENDENCY, names, Phrase.of("%s %s", listed(names), text), down);
     }
 
-    /// A share that is mounted by its address has no name in the design.
+    /// A share that is mounted by its address, and a VM disk without a listed volume, have no name in the design.
     static String volume(Flow flow) {
-        return flow.destinations().getFirst().address().isPresent() ? "the data" : flow.subject();
+        boolean isUnnamed = flow.destinations().stream().anyMatch(each -> each.address().isPresent() || each.name().equals(flow.subject()));
+        return isUnnamed ? "the data" : flow.subject();
     }
 
     static List<String> destinations(Flow flow) {
