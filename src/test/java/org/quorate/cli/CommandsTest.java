@@ -110,7 +110,7 @@ class CommandsTest {
     void findingsAsJsonHaveTheDocumentedForm() throws IOException {
         JsonNode report = new ObjectMapper().readTree(run("check", EXAMPLE, "--format", "json").out());
 
-        assertThat(report.fieldNames()).toIterable().containsExactly("findings", "accepted", "unjudged", "summary");
+        assertThat(report.fieldNames()).toIterable().containsExactly("findings", "accepted", "unjudged", "goals", "summary");
         assertThat(report.get("summary").fieldNames()).toIterable().containsExactly("error", "warning", "info");
         assertThat(report.get("findings")).isNotEmpty().allSatisfy(finding -> assertThat(finding.fieldNames()).toIterable()
                 .containsExactly("rule", "severity", "title", "message", "objects", "file", "line", "column", "because", "harm", "correction", "why", "fix", "fixable", "source"));
@@ -400,7 +400,7 @@ class CommandsTest {
         Outcome outcome = runWith(SMALL, "sweep", "-", "--order", "2");
 
         assertThat(outcome.code()).isZero();
-        assertThat(outcome.out()).startsWith("""
+        assertThat(outcome.out()).startsWith("1 of 2 scenarios is not as expected.").contains("""
                 0 of 4 single failures leave services stopped.
                 4 combinations of failures stop further services or lose quorum.
                 """).contains("""
@@ -425,9 +425,10 @@ class CommandsTest {
     @Test
     void sweepsSayTogetherWhatIsAlike() {
         String out = run("sweep", "src/test/resources/fixed-designs/scale-out-16-64-64.yaml").out();
-        assertThat(out).containsPattern("\nguest33 +kept +vm-guest33, db33\n31 similar failures +kept +2 resources each");
-        assertThat(out.lines().takeWhile(line -> !line.startsWith("Quorum:"))).hasSizeLessThan(17);
-        assertThat(Answer.to("sweep", "src/test/resources/fixed-designs/scale-out-16-64-64.yaml", "--verbose").out()).contains("\nguest64 ", " san-1; individually: guest01, ");
+        assertThat(out).contains("\nweb01 to web32 ", "\ndb33 to db64 ", "(guest01 to guest64)").doesNotContain("\nguest33 ");
+        assertThat(out.lines().dropWhile(line -> !line.contains("single failures")).takeWhile(line -> !line.startsWith("Quorum:")))
+                .hasSizeBetween(1, 16);
+        assertThat(Answer.to("sweep", "src/test/resources/fixed-designs/scale-out-16-64-64.yaml", "--verbose").out()).contains(" san-1; individually: guest01, ");
     }
 
     @Test

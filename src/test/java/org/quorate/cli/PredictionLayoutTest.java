@@ -47,11 +47,32 @@ class PredictionLayoutTest {
     }
 
     @Test
-    void sweepStartsWithTheNumberOfHarmfulFailures() {
+    void sweepStartsWithTheMatrix() {
         assertThat(printed("sweep", SAMPLE)).isEqualTo("""
-                11 of 43 single failures leave services stopped. 1 also causes loss of quorum.
-                6 single failures interrupt services during failover, for up to about 171 s (rack-a).
-                Possibly slower: about 171 s (rack-b) plus the database's own recovery.
+                The verdict is unknown for 1 of 6 services.
+
+                SERVICE          CRASH      HOST      NETWORK    POWER      STORAGE    RACK       SITE    NODES
+                db-3             48 s + ?   63 s + ?  No outage  No outage  Stops      171 s + ?  Stops   63 s + ?
+                  failure        vm-guest3  node2                           san-1      rack-b     hall-1  node2
+                  goal           unknown    unknown                                    unknown            unknown
+                web-1 and web-2  48 s       63 s      No outage  No outage  Stops      171 s      Stops   63 s
+                  failure        vm-guest1  node3                           san-1      rack-a     hall-1  node3
+                  goal           met        met                                        met                met
+                mail-4           48 s       63 s      No outage  No outage  Stops      171 s      Stops   63 s
+                  failure        vm-guest4  node3                           san-1      rack-a     hall-1  node3
+                  goal           met        met                                        met                met
+                backup-1…2       35 s       Stops     Stops      No outage  No outage  Stops      Stops   No outage
+                  failure        backup-1   remote1   sw-1                             rack-a     hall-1
+                  goal           met                                                                      met
+                Quorum           Kept       Kept      Kept       Kept       Kept       Kept       Lost    Kept
+                Fencing          VM stop    Level 1   Level 1    –          –          Level 3    –       Level 1
+
+                Unknown: The database's recovery time is unknown. Specify its typical start and promote times.
+                Slowest failover: about 171 s (web-2, if rack-a fails).
+                Possibly slower: about 171 s plus the database's own recovery (db-3, if rack-b fails).
+
+                7 of 39 single failures leave services stopped. 1 also causes loss of quorum.
+                6 single failures interrupt services during failover.
                 Assumption: Pacemaker cannot verify sbd and the watchdog on remote1 and remote2: assuming that both
                             work. Otherwise, resources can run twice.
 
@@ -59,12 +80,9 @@ class PredictionLayoutTest {
                 hall-1                  LOST    all 4 VMs, all 6 services
                 san-1                   kept    all 4 VMs, web-1, web-2, db-3, mail-4
                 sw-1                    kept    backup-1, backup-2
-                guest1                  kept    vm-guest1, web-1
-                guest2                  kept    vm-guest2, web-2
-                guest3                  kept    vm-guest3, db-3
-                guest4                  kept    vm-guest4, mail-4
                 rack-a or host:remote1  kept    backup-1
                 rack-b or host:remote2  kept    backup-2
+                Not counted: a destroyed VM cannot restart (guest1 to guest4).
 
                 Quorum:   3 votes, 2 required. Tolerates the loss of 1 cluster node.
                 Fencing:  All 9 nodes can be fenced.

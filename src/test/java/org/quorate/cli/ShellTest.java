@@ -134,6 +134,6 @@ class ShellTest {
 
         assertThat(fish.run(folder, "--no-config", "-c",
                 "source " + script + "; complete -C 'quorate check --fail-on w'; complete -C 'quorate swe'").said())
-                .contains("warning", "sweep\tSimulate the failure of every");
+                .contains("warning", "sweep\tShow which service survives what");
     }
 }
