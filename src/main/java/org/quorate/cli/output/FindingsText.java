@@ -73,7 +73,8 @@ final class FindingsText {
             out.field(INDENT, "Related:");
         }
         for (List<Finding> similar : related) {
-            print(similar.getFirst(), out.isVerbose());
+            // the reasons of a missed goal name its other services and failures
+            print(similar.getFirst(), out.isVerbose() || similar.getFirst().counterexample().isPresent());
             printReplay(similar.getFirst());
             printOthers(similar);
         }
@@ -121,6 +122,9 @@ final class FindingsText {
     private void printAccepted(List<CheckResult.Muted> similar) {
         CheckResult.Muted first = similar.getFirst();
         out.field("Accepted " + first.finding().rule() + ": ", "%s (%s)".formatted(first.finding().message(), acceptance(first)));
+        if (first.finding().counterexample().filter(example -> example.risks().size() > 1).isPresent()) {
+            first.finding().because().forEach(reason -> out.field(INDENT, reason));
+        }
         printOthers(similar.stream().map(CheckResult.Muted::finding).toList());
     }
 

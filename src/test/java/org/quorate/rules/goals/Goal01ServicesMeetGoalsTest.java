@@ -46,6 +46,14 @@ class Goal01ServicesMeetGoalsTest {
     }
 
     @Test
+    void aSwitchIsOneCauseAndItsPortsAreAnother() {
+        String design = GoalCases.text("san-one-switch", "{survive: [network]}");
+        assertThat(check(GoalCases.parsed(design), LocalDate.EPOCH).findings()).map(each -> each.counterexample().orElseThrow().risks().size())
+                .containsExactly(1, 3);
+        assertThat(Answer.typing(design + "settings: {waivers: [{rule: GOAL-01, reason: r}]}\n", "check", "-").out()).contains("n3/port3");
+    }
+
+    @Test
     void differentCausesStayApart() {
         assertThat(CheckAnswer.typing(GoalCases.text("array-in-one-room", "{survive: [crash, storage], within: 1}")).of(RULE))
                 .map(finding -> finding.json().path("fix").asText()).hasSize(2).doesNotHaveDuplicates();
