@@ -15,12 +15,14 @@ import javafx.scene.Node;
 import javafx.scene.Parent;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.analysis.Facts;
 import org.quorate.app.action.Command;
 import org.quorate.finding.Severity;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
+import org.quorate.simulate.goal.GoalVerdict;
 
 /// Performs the numbered steps of `docs/tutorial.md` in the real window. Each step begins with one of these sentences:
 ///
@@ -71,6 +73,7 @@ class TutorialTest {
 
         Design saved = TestWindow.read(window.home().resolve("shop.yaml"));
         assertThat(new Checker(Rules.standard()).check(saved).findings()).allMatch(finding -> finding.severity() == Severity.INFO);
+        assertThat(new Checker(Rules.standard()).goals(saved, Facts.of(saved.topology())).verdict()).contains(GoalVerdict.MET);
         assertThat(saved.topology().all(ColocationConstraint.class)).singleElement()
                 .extracting(ColocationConstraint::resource, ColocationConstraint::with).containsExactly("vip", "web1");
         assertThat(window.home().resolve("shop.sh")).isExecutable().content()
