@@ -337,7 +337,7 @@ final class EvidenceSections {
         if (!unseen.isEmpty()) {
             lines.add("The CPUs, memory and network interfaces of %s are unknown.".formatted(Ranges.of(unseen)));
         }
-        lines.add("Times are estimates. Worst cases and time limits assume that every step takes as long as its timeout allows.");
+        lines.add("Times are estimates. Goals apply to typical times. Other time limits in the tests are sums of timeouts.");
         lines.add(
                 "Not checked: the applications and their configuration, replication, data and backups; "
                         + "whether passwords are correct; "

@@ -33,7 +33,7 @@ final class FailuresSection {
     private final Map<List<Part>, List<String>> unfenceable = new HashMap<>();
     private final List<Outcome> examples = new ArrayList<>();
     private final Table tolerated = new Table().column("Failure", 23).column("Worst impact on services and redundancy", 57)
-            .numbers("Downtime", 10).numbers("Worst case", 10);
+            .numbers("Downtime", 10).numbers("Timeouts", 10);
 
     FailuresSection(Review review, FailureResults results) {
         this.review = review;
@@ -64,7 +64,8 @@ final class FailuresSection {
             section.addAll(List.of(Html.of("h2", "Outages that no goal covers"), outages.html("survive")));
         }
         if (!tolerated.isEmpty()) {
-            section.addAll(List.of(Html.of("h2", "Tolerated failures"), tolerated.html("survive")));
+            section.addAll(List.of(Html.of("h2", "Tolerated failures"), tolerated.html("survive"),
+                    Html.of("p", "Timeouts: the downtime if every step takes as long as its timeout allows.").styled("small")));
         }
         Stream.concat(new FailureNotes(review, results).all(), external.spared().stream()).forEach(text -> section.add(Html.of("p", text)));
         return section;

@@ -66,7 +66,8 @@ record Promises(Review review) {
         sentences.addAll(risks(GoalCell::mayLoseData, "can lose committed data"));
         sentences.addAll(risks(stops, "can stay down until repair"));
         sentences.addAll(risks(stops.negate().and(cell -> !cell.misses().isEmpty()), "can miss a goal"));
-        return "Any result without a tick below, and other combinations of failures. " + abridged(sentences, "The table shows more risks.");
+        return "Results without a tick below, other combinations of failures, and times if a step is slower than typical. "
+                + abridged(sentences, "The table shows more risks.");
     }
 
     /// Kinds of failure share a sentence if they affect the same services.

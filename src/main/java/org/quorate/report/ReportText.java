@@ -28,7 +28,7 @@ public final class ReportText {
             "table{-fs-table-paginate:paginate;-fs-page-break-min-height:26mm}.tests{-fs-page-break-min-height:65mm}"
                     + ".prepare{-fs-page-break-min-height:38mm}"
                     + ".tests tbody{-fs-page-break-min-height:27mm}.sign,.votes{display:inline-block}h2{-fs-page-break-min-height:32mm}"
-                    + ".first h2,.first table{-fs-page-break-min-height:0}\n";
+                    + "tbody,.first h2,.first table{-fs-page-break-min-height:0}\n";
 
     private ReportText() {
     }
