@@ -20,6 +20,7 @@ import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
+import org.quorate.model.ServiceGoal;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.edit.Changes;
 import org.quorate.simulate.goal.GoalCell;
@@ -95,6 +96,15 @@ class GoalFixesTest {
 
         assertThat(found(requiring(design, FailureKind.RACK), "wiki", FailureKind.RACK).changes()).satisfiesExactly(
                 first -> assertThat(first).contains("quorum device"), second -> assertThat(second).contains("watchdog"));
+    }
+
+    @Test
+    void noChangeUndoesAnEarlierOne() {
+        Design design = read("base")
+                .withGoals(List.of(new ServiceGoal(List.of(), List.of(FailureKind.HOST), Optional.empty(), Optional.empty(), true)));
+
+        assertThat(found(design, "app", FailureKind.HOST).changes()).satisfiesExactly(
+                first -> assertThat(first).startsWith("Add a quorum device"), second -> assertThat(second).startsWith("Set wait_for_all"));
     }
 
     @Test

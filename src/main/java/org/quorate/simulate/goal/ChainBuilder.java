@@ -109,7 +109,8 @@ final class ChainBuilder {
 
     /// @param down the parts that the last link is about
     CauseChain end(Kind kind, List<String> names, Phrase cause, List<Part> down) {
-        if (!failure.events().isEmpty() && !links.getLast().name().equals(failure.label())) {
+        String last = links.getLast().name();
+        if (!failure.events().isEmpty() && !last.equals(failure.label()) && !last.equals(failure.name())) {
             addFailure(down);
         }
         return new CauseChain(List.copyOf(links), new CauseChain.Root(kind, names), cause.clause(), cause.capitalised() + ".");

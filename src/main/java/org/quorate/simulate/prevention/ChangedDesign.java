@@ -52,8 +52,14 @@ record ChangedDesign(List<List<Candidate>> changes, Design design, Facts facts, 
     private Optional<ChangedDesign> applying(Candidate next, List<List<Candidate>> earlier, List<Candidate> last) {
         Design changed = next.edit().apply(design);
         Facts after = Facts.withoutFixes(changed.topology(), Optional.empty());
-        return addresses(changed) > addresses(design) || !Legality.holds(facts, after) ? Optional.empty()
+        return addresses(changed) > addresses(design) || isUndoneIn(changed) || !Legality.holds(facts, after) ? Optional.empty()
                 : Optional.of(new ChangedDesign(Stream.concat(earlier.stream(), Stream.of(last)).toList(), changed, after, hasRelocated));
+    }
+
+    /// A quorum device removes the quorum options that exclude it, which an earlier change may have set.
+    private boolean isUndoneIn(Design changed) {
+        return candidates().filter(each -> each.effort() == Effort.OPTION).map(each -> each.edit().apply(changed))
+                .anyMatch(again -> !again.topology().cluster().corosync().equals(changed.topology().cluster().corosync()));
     }
 
     private static long addresses(Design design) {
