@@ -30,7 +30,7 @@ final class FencingReach {
         Item connection = work.problem.connections[node];
         return connection == null ? work.standing.unclean[node] && !canFence(node)
                 : connection.container != null ? !canFenceGuest(work.rsc(connection.container))
-                : !feasibility.runs(work.rsc(connection)) && unfenced(work.rsc(connection)) >= 0;
+                : connection.connection && !feasibility.runs(work.rsc(connection)) && unfenced(work.rsc(connection)) >= 0;
     }
 
     /// Whether the fencing of some node is planned and fails, so that nothing comes of what is planned for afterwards: every start, and every promotion,
