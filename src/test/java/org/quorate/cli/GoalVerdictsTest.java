@@ -104,7 +104,8 @@ class GoalVerdictsTest {
     @Test
     void diffShowsASlowerFailoverAndItsRepair() {
         assertThat(Answer.to("diff", GoalCases.file("base"), GoalCases.file("slow-start")).out())
-                .containsSubsequence("Worse after", "warning Goal of app", "Before: met", "not met", "180 s", "Cause:", "typical times", "Changes");
+                .containsSubsequence("Worse afterwards: 1 goal result.", "warning Goal of app", "Before: met", "not met", "180 s", "Cause:",
+                        "typical times", "Changes");
         assertThat(Answer.to("diff", GoalCases.file("slow-start"), GoalCases.file("base")).out())
                 .contains("Nothing gets worse", "improved Goal of app");
         assertThat(Answer.to("diff", GoalCases.file("base"), GoalCases.file("scenario-fails")).out()).contains("warning Scenario \"two-down\"");

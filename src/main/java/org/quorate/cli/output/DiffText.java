@@ -1,9 +1,9 @@
 package org.quorate.cli.output;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.diff.ChangePattern;
 import org.quorate.diff.Comparison;
@@ -77,13 +77,18 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         return comparison.changes().stream().filter(change -> change.kind() == kind).count();
     }
 
+    /// Goals are counted apart, because `check` reports all goals with one cause as one finding.
     private String regressions() {
-        List<Severity> worse = consequences(false).stream().flatMap(each -> each.severity().stream()).toList();
-        return worse.isEmpty() ? "Nothing gets worse."
-                : Stream.of(Severity.values()).filter(worse::contains)
-                        .map(severity -> Count.of(worse.stream().filter(severity::equals).count(),
-                                severity == Severity.INFO ? "info finding" : severity.word()))
-                        .collect(Collectors.joining(", ", "Worse afterwards: ", "."));
+        List<Severity> worse = consequences(false).stream().filter(each -> !each.isOfGoals()).flatMap(each -> each.severity().stream())
+                .toList();
+        List<String> counts = new ArrayList<>();
+        Stream.of(Severity.values()).filter(worse::contains).forEach(severity -> counts
+                .add(Count.of(Collections.frequency(worse, severity), severity == Severity.INFO ? "info finding" : severity.word())));
+        int goals = consequences(false).size() - worse.size();
+        if (goals > 0) {
+            counts.add(Count.of(goals, "goal result"));
+        }
+        return counts.isEmpty() ? "Nothing gets worse." : "Worse afterwards: %s.".formatted(String.join(", ", counts));
     }
 
     private String interruption() {
