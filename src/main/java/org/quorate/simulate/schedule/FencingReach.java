@@ -19,7 +19,9 @@ final class FencingReach {
     /// A node where the resource may still run and that cannot be fenced; -1: none.
     int unfenced(Rsc rsc) {
         for (int node : rsc.runningOn) {
-            if (rsc.item.requires == Item.Requires.FENCING && isFencedInVain(node) || isOutOfReach(node)) {
+            // A connection that has the name of its VM also gets the VM's node, which can be its own.
+            boolean isOwnNode = work.problem.connections[node] == rsc.item;
+            if (rsc.item.requires == Item.Requires.FENCING && isFencedInVain(node) || !isOwnNode && isOutOfReach(node)) {
                 return node;
             }
         }
@@ -30,7 +32,7 @@ final class FencingReach {
         Item connection = work.problem.connections[node];
         return connection == null ? work.standing.unclean[node] && !canFence(node)
                 : connection.container != null ? !canFenceGuest(work.rsc(connection.container))
-                : connection.connection && !feasibility.runs(work.rsc(connection)) && unfenced(work.rsc(connection)) >= 0;
+                : !feasibility.runs(work.rsc(connection)) && unfenced(work.rsc(connection)) >= 0;
     }
 
     /// Whether the fencing of some node is planned and fails, so that nothing comes of what is planned for afterwards: every start, and every promotion,
