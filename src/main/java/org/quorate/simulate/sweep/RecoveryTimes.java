@@ -1,6 +1,5 @@
 package org.quorate.simulate.sweep;
 
-import java.util.Comparator;
 import java.util.Optional;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
@@ -13,11 +12,6 @@ import org.quorate.simulate.whatif.timeline.Downtime;
 /// @param settled         the typical time until the cluster is stable, in ms
 /// @param settledAtLatest the same if every step takes as long as its timeout allows
 public record RecoveryTimes(Optional<Downtime> downtime, boolean fences, long settled, long settledAtLatest) {
-
-    /// Orders by the longest downtime, then by the time until the cluster is stable.
-    public static final Comparator<RecoveryTimes> BY_DOWNTIME =
-            Comparator.comparingLong((RecoveryTimes each) -> each.downtime().map(Downtime::typical).orElse(-1L))
-                    .thenComparing(RecoveryTimes::fences).thenComparingLong(RecoveryTimes::settled);
 
     static RecoveryTimes of(Outcome outcome, ServiceImpact impact) {
         return new RecoveryTimes(impact.longest(), !outcome.fenced().isEmpty(), outcome.settled(), outcome.settledAtLatest());
