@@ -26,8 +26,8 @@ class EditedTextLawTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void eachEditIsSavedInPlace(long seed) throws IOException, UnusableFileException {
-        DesignText.Parsed text =
-                TextLaw.byHand(Files.readString(Path.of("samples", SAMPLES.get((int) seed % SAMPLES.size()) + ".yaml")), seed);
+        Path file = Path.of("src/test/resources/fixed-designs", SAMPLES.get((int) seed % SAMPLES.size()) + ".yaml");
+        DesignText.Parsed text = TextLaw.byHand(Files.readString(file), seed);
         Bench bench = Bench.of(text.design());
         RandomUser user = new RandomUser(seed, bench);
         for (int i = 0; i < 8; i++) {
