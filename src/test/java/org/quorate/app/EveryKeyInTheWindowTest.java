@@ -15,7 +15,10 @@ import java.util.stream.Stream;
 import javafx.event.Event;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
+import javafx.scene.Scene;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.ContextMenu;
+import javafx.scene.control.MenuButton;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
@@ -84,6 +87,7 @@ class EveryKeyInTheWindowTest {
             deleteEverything(window, explorer);
         });
         arrange(window);
+        editGoals(window);
         listening.unsubscribe();
 
         Map<String, Set<KeyCoverage.Change>> missing = coverage.missing();
@@ -211,6 +215,32 @@ class EveryKeyInTheWindowTest {
         }
         window.settle();
         window.run(Command.RELEASE_LINE);
+    }
+
+    private static void editGoals(TestWindow window) {
+        window.run(Command.VIEW_GOALS);
+        answerGoalDialog(window, "#goals-add", "Add", "2", "#goal-service-web-1", "#goal-maintenance");
+        answerGoalDialog(window, "#goals-edit", "Save", "3", "#goal-service-web-2", "#goal-maintenance", "#goal-kind-rack");
+        answerGoalDialog(window, "#goals-edit", "Save", "", "#goal-others");
+        answerGoalDialog(window, "#goals-edit", "Remove goal", "");
+    }
+
+    private static void answerGoalDialog(TestWindow window, String button, String verb, String number, String... boxes) {
+        window.dialogs().forget();
+        window.dialogs().willAnswer(verb);
+        window.dialogs().willFill(form -> {
+            new Scene(form).getRoot().applyCss();
+            Stream.of("#goal-within", "#goal-instances").forEach(id -> ((TextField) form.lookup(id)).setText(number));
+            Stream.of(boxes).forEach(id -> ((CheckBox) form.lookup(id)).fire());
+        });
+        window.fire(button);
+        if (window.lookup(button).query() instanceof MenuButton menu) {
+            Frames.after(() -> {
+                menu.show();
+                menu.hide();
+                menu.getItems().getFirst().fire();
+            });
+        }
     }
 
     private void startWith(TestWindow window, Design design) {

@@ -3,6 +3,8 @@ package org.quorate.app.goals;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import javafx.beans.binding.Bindings;
+import javafx.beans.binding.DoubleBinding;
 import javafx.beans.property.DoubleProperty;
 import javafx.beans.property.SimpleDoubleProperty;
 import javafx.css.PseudoClass;
@@ -43,6 +45,7 @@ final class GoalGrid extends ScrollPane {
     private final ListView<Integer> lines = new ListView<>();
     private final VBox content = new VBox(header, lines);
     private final DoubleProperty columnWidth = new SimpleDoubleProperty(LEAST_COLUMN);
+    private final DoubleBinding scrolled = hvalueProperty().multiply(Bindings.max(0, content.minWidthProperty().subtract(widthProperty())));
     private GoalTable table = new GoalTable(List.of(), List.of(), List.of());
     private Set<FailureKind> dimmed = Set.of();
     private Position current = new Position(0, 0);
@@ -200,11 +203,14 @@ final class GoalGrid extends ScrollPane {
         return region;
     }
 
-    private static Region name(Entry text) {
+    /// The names stay in view when a narrow window scrolls sideways.
+    private Region name(Entry text) {
         String detail = text.detail().length() > NAME_LETTERS ? text.detail().replaceFirst(" · ", "\n") : text.detail();
         Region name = twoLines(new Entry(text.value(), detail), "goal-name");
         name.setPrefWidth(NAME_WIDTH);
         name.setMinWidth(NAME_WIDTH);
+        name.setViewOrder(-1);
+        name.translateXProperty().bind(scrolled);
         return name;
     }
 

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import javafx.animation.PauseTransition;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.layout.Region;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.analysis.ClusterSoftware;
 import org.quorate.analysis.FencingMatrix;
@@ -167,6 +168,7 @@ public final class StatusItems {
     }
 
     private void showLines() {
+        List.of(goals, problems).forEach(item -> item.setMinWidth(lent.isEmpty() ? Region.USE_PREF_SIZE : Region.USE_COMPUTED_SIZE));
         List<Line> shown = lent.isEmpty() ? own : lent;
         for (int i = 0; i < shown.size(); i++) {
             items().get(i).show(shown.get(i));

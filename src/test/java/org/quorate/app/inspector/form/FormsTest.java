@@ -23,6 +23,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Elements;
 import org.quorate.model.Foreign;
 import org.quorate.model.Score;
+import org.quorate.model.ServiceGoal;
 import org.quorate.model.TargetVersions;
 import org.quorate.model.Topology;
 import org.quorate.model.Value;
@@ -33,9 +34,10 @@ class FormsTest {
     /// Records that one field shows as a whole.
     private static final Set<Class<?>> WHOLE = Set.of(ElementId.class, Foreign.class, Foreign.Fragment.class, AgentName.class, Score.class,
             Value.Absent.class, TargetVersions.class);
-    /// Edited elsewhere: elements by their own forms, the picture on the canvas, own agents in the profile, the target in Info.
+    /// Edited elsewhere: elements by their own forms, the picture on the canvas, own agents in the profile, the target in Info,
+    /// goals in their view.
     private static final Map<Class<?>, Set<String>> ELSEWHERE =
-            Map.of(Topology.class, Set.of("elements", "ownAgents", "target"), Design.class, Set.of("diagram"));
+            Map.of(Topology.class, Set.of("elements", "ownAgents", "target"), Design.class, Set.of("diagram", "goals"));
 
     private final Set<Class<?>> records = new LinkedHashSet<>();
     private final List<Form<?>> forms = new Forms().all();
@@ -98,7 +100,8 @@ class FormsTest {
     private void collect(Class<?> kind) {
         if (kind.isSealed()) {
             Arrays.stream(kind.getPermittedSubclasses()).forEach(this::collect);
-        } else if (kind.isRecord() && !WHOLE.contains(kind) && kind != Diagram.class && kind != Elements.class && records.add(kind)) {
+        } else if (kind.isRecord() && !WHOLE.contains(kind) && kind != Diagram.class && kind != Elements.class
+                && kind != ServiceGoal.class && records.add(kind)) {
             Arrays.stream(kind.getRecordComponents()).map(RecordComponent::getGenericType).forEach(this::collect);
         }
     }
