@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
+import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.model.FailureKind;
 import org.quorate.simulate.goal.RestingPlaces.Place;
@@ -99,8 +100,9 @@ final class KindSearch {
         List<Place> places = context.allPlaces().values().stream().flatMap(List::stream).toList();
         if (context.isExhaustive()) {
             Set<Object> seen = new HashSet<>();
-            places.forEach(place -> context.places().reach(place).filter(state -> seen.add(placement(state)))
-                    .ifPresent(state -> add(run(state))));
+            Set<Node> busy = places.stream().filter(place -> place.move().isEmpty()).map(Place::node).collect(Collectors.toSet());
+            Stream.concat(places.stream().flatMap(place -> context.places().reach(place).stream()), context.places().withIdleGuestMoved(busy))
+                    .filter(state -> seen.add(placement(state))).forEach(state -> add(run(state)));
             return;
         }
         add(run(context.places().start()));

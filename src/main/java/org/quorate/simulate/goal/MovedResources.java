@@ -21,6 +21,7 @@ final class MovedResources {
     private final Facts facts;
     private final Set<ElementId> resources = new HashSet<>();
     private final Set<Node> nodes = new HashSet<>();
+    private boolean areSticky = true;
 
     MovedResources(SearchContext context, ClusterCondition condition) {
         runner = context.runner();
@@ -31,6 +32,7 @@ final class MovedResources {
             condition.running().roles(primitive.name()).forEach((node, role) -> {
                 if (before.get(node) != role) {
                     add(primitive.name(), node, condition);
+                    areSticky &= start.problem().instances(primitive.name()).stream().allMatch(start.problem()::isSticky);
                 }
             });
         });
@@ -49,7 +51,11 @@ final class MovedResources {
         }
     }
 
+    /// Without stickiness, any failure can move a resource to balance the load.
     boolean concern(GoalFailure failure) {
+        if (!areSticky) {
+            return true;
+        }
         Part part = failure.parts().getFirst();
         if (failure.events().getFirst() instanceof Event.Crash) {
             return resources.contains(part.element());

@@ -59,6 +59,12 @@ final class RestingPlaces {
         return places;
     }
 
+    /// Returns the states in which a guest node is moved that runs no service at the start. It can still take one over.
+    Stream<StableState> withIdleGuestMoved(Set<Node> busy) {
+        return facts.nodes().of(Node.Kind.GUEST).filter(guest -> !busy.contains(guest)).flatMap(guest -> vm(guest).stream())
+                .flatMap(vm -> targets(vm).flatMap(host -> move(vm, host).flatMap(this::reach).stream()));
+    }
+
     private static Optional<Event.Move> move(Resource resource, Node node) {
         return Optional.of(new Event.Move(resource.name(), node.name()));
     }
@@ -88,7 +94,11 @@ final class RestingPlaces {
 
     /// Returns the cluster with the service at the place. Empty if the service does not stay there, or if that stops another resource.
     Optional<StableState> reach(Place place) {
-        return place.move().map(move -> states.computeIfAbsent(move, _ -> new Lazy<>(() -> after(move))).get()).orElse(Optional.of(start));
+        return place.move().map(this::reach).orElse(Optional.of(start));
+    }
+
+    private Optional<StableState> reach(Event.Move move) {
+        return states.computeIfAbsent(move, _ -> new Lazy<>(() -> after(move))).get();
     }
 
     private Optional<StableState> after(Event.Move move) {

@@ -3,13 +3,14 @@ package org.quorate.simulate.goal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.LocalDate;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -35,7 +36,6 @@ import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.impact.ServiceResult;
 import org.quorate.simulate.whatif.impact.Services;
-import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.simulate.whatif.timeline.Downtime;
 
 /// Compares the verdicts with plain simulations of every failure at every resting place.
@@ -97,27 +97,39 @@ class GoalLawTest {
     private static void check(Topology topology) {
         Facts facts = Facts.of(topology);
         WhatIf whatIf = WhatIf.of(facts);
-        Set<ClusterCondition> states = restingStates(whatIf);
+        Collection<StableState> states = restingStates(whatIf);
         List<GoalSearch> searches = List.of(GoalSearch.of(facts), new GoalSearch(facts, 0));
         for (FailureKind kind : FailureKind.SINGLE) {
-            Map<String, Long> worst = new HashMap<>();
-            for (ClusterCondition state : states) {
-                new GoalFailures(whatIf, new Lazy<>(() -> new ConfigurationShapes(whatIf))).of(kind, state).forEach(failure ->
-                        downtimes(whatIf, whatIf.next(state, failure.events())).forEach((name, time) -> worst.merge(name, time, Math::max)));
-            }
+            Map<String, Witness> worst = worst(whatIf, states, kind);
             // Each service gets a limit that its slowest recovery misses by one second.
             List<ServiceGoal> goals = Services.of(facts).names().stream().sorted().map(name -> new ServiceGoal(List.of(name), List.of(kind),
-                    Optional.ofNullable(worst.get(name)).filter(time -> time > 0 && time < DOWN).map(time -> (int) (time - 1)))).toList();
+                    Optional.ofNullable(worst.get(name)).map(Witness::seconds).filter(time -> time < DOWN).map(time -> (int) (time - 1)))).toList();
             for (GoalSearch search : searches) {
                 for (GoalCell cell : search.matrix(Design.of(topology).withGoals(goals), TODAY, List.of(kind)).cells()) {
                     if (cell.is(GoalVerdict.MET)) {
-                        assertThat(worst.getOrDefault(cell.service().name(), 0L))
-                                .as("%s, %s, search %d: %s", cell.service().name(), kind, searches.indexOf(search), cell.value()).isZero();
+                        assertThat(worst.get(cell.service().name()))
+                                .as("%s, %s, search %d: %s", cell.service().name(), kind, searches.indexOf(search), cell.value()).isNull();
                     }
                     cell.misses().stream().limit(2).forEach(miss -> checkReplay(whatIf, miss));
                 }
             }
         }
+    }
+
+    private record Witness(long seconds, List<Event> moves, String failure) {
+    }
+
+    private static Map<String, Witness> worst(WhatIf whatIf, Collection<StableState> states, FailureKind kind) {
+        GoalFailures failures = new GoalFailures(whatIf, new Lazy<>(() -> new ConfigurationShapes(whatIf)));
+        Map<String, Witness> worst = new HashMap<>();
+        for (StableState state : states) {
+            for (GoalFailure failure : failures.of(kind, state.condition())) {
+                downtimes(whatIf, whatIf.next(state.condition(), failure.events())).forEach((name, time) -> worst.merge(name,
+                        new Witness(time, state.steps(), failure.name()), BinaryOperator.maxBy(Comparator.comparingLong(Witness::seconds))));
+            }
+        }
+        worst.values().removeIf(each -> each.seconds() == 0);
+        return worst;
     }
 
     private static void checkReplay(WhatIf whatIf, GoalMiss miss) {
@@ -134,19 +146,19 @@ class GoalLawTest {
                 Collectors.toMap(ServiceResult::name, each -> each.isDown() ? DOWN : each.downtime().map(Downtime::seconds).orElse(0L)));
     }
 
-    private static Set<ClusterCondition> restingStates(WhatIf whatIf) {
-        Map<Object, ClusterCondition> states = new LinkedHashMap<>();
-        states.put(whatIf.next(whatIf.running(), List.of()).placement(), whatIf.running());
+    private static Collection<StableState> restingStates(WhatIf whatIf) {
+        Map<Object, StableState> states = new LinkedHashMap<>();
+        states.put(whatIf.next(whatIf.running(), List.of()).placement(), new StableState(List.of(), whatIf.running()));
         for (Services.Unit unit : Services.of(whatIf.facts()).units()) {
             for (Node node : whatIf.facts().nodes().all()) {
                 Outcome moved = whatIf.next(whatIf.running(), List.of(new Event.Move(unit.name(), node.name())));
                 boolean stays = moved.fates().stream()
                         .anyMatch(fate -> unit.members().contains(fate.resource()) && fate.to().equals(Optional.of(node.name())));
                 if (stays && moved.lost().isEmpty() && unit.kind() != Services.Kind.SUPPORT) {
-                    states.putIfAbsent(moved.placement(), moved.after());
+                    states.putIfAbsent(moved.placement(), new StableState(moved.events(), moved.after()));
                 }
             }
         }
-        return new LinkedHashSet<>(states.values());
+        return states.values();
     }
 }
