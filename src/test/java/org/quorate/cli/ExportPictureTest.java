@@ -75,4 +75,10 @@ class ExportPictureTest {
         }
         assertThat(Answer.to("export", design, "--format", "svg", "--view", "goals", "--select", "shop").code()).isEqualTo(2);
     }
+
+    @Test
+    void theGoalsViewCallsVotesAssumedWithoutCorosyncConf() {
+        assertThat(Answer.to("export", "src/test/resources/workloads/postgresql-paf.crm", "--format", "svg", "--view", "goals").out())
+                .contains(">assumed: no corosync.conf<");
+    }
 }

@@ -86,7 +86,7 @@ final class GoalGrid extends ScrollPane {
         if (lines.getItems().size() != next.lines().size()) {
             lines.getItems().setAll(IntStream.range(0, next.lines().size()).boxed().toList());
         }
-        lines.setPrefHeight(next.lines().size() * LINE_HEIGHT + 2);
+        lines.setPrefHeight(next.lines().size() * LINE_HEIGHT + SCROLL_BAR);
         lines.refresh();
         fitColumns();
     }

@@ -45,6 +45,9 @@ public record ClusterRows(Facts facts) {
     }
 
     public Entry quorumHeading() {
+        if (!facts.origins().corosync()) {
+            return new Entry("Quorum", "assumed: no corosync.conf");
+        }
         Votes votes = facts.votes();
         return new Entry("Quorum", "%s, %d required".formatted(Count.of(votes.expected(), "vote"), votes.quorum()));
     }
