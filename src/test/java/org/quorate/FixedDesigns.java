@@ -14,7 +14,8 @@ public final class FixedDesigns {
 
     private static final Map<String, Design> READ = new ConcurrentHashMap<>();
 
-    private FixedDesigns() {}
+    private FixedDesigns() {
+    }
 
     public static Design named(String name) {
         return READ.computeIfAbsent(name, FixedDesigns::read);

@@ -56,7 +56,8 @@ final class FormatVersion {
         Topology topology = design.topology();
         Stream<String> events = design.scenarios().stream().flatMap(each -> each.steps().stream()).flatMap(List::stream);
         return topology.all(SharedStorage.class).anyMatch(storage -> topology.find(storage.place(), Machine.class).isPresent())
-                || events.anyMatch(event -> event.startsWith("unreachable:") || event.startsWith("move:") || returnsAddress(event, topology));
+                || events.anyMatch(
+                        event -> event.startsWith("unreachable:") || event.startsWith("move:") || returnsAddress(event, topology));
     }
 
     private static boolean returnsAddress(String event, Topology topology) {

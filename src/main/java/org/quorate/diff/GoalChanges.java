@@ -58,8 +58,9 @@ record GoalChanges(GoalMatrix before, GoalMatrix after, BiFunction<String, Sever
     List<Consequence> consequences() {
         Map<Object, GoalCell> old = new HashMap<>();
         before.cells().forEach(cell -> old.put(position(cell), cell));
-        Map<String, List<Change>> byService = after.cells().stream().map(cell -> new Change(Optional.ofNullable(old.get(position(cell))), cell))
-                .collect(Collectors.groupingBy(change -> change.now.service().name(), LinkedHashMap::new, Collectors.toList()));
+        Map<String, List<Change>> byService =
+                after.cells().stream().map(cell -> new Change(Optional.ofNullable(old.get(position(cell))), cell))
+                        .collect(Collectors.groupingBy(change -> change.now.service().name(), LinkedHashMap::new, Collectors.toList()));
         List<Consequence> all = new ArrayList<>();
         for (List<Change> changes : byService.values()) {
             ofVerdicts(changes.stream().filter(each -> each.direction() < 0).toList(), true).ifPresent(all::add);
@@ -77,15 +78,16 @@ record GoalChanges(GoalMatrix before, GoalMatrix after, BiFunction<String, Sever
     private Optional<Consequence> ofVerdicts(List<Change> changes, boolean isWorse) {
         Comparator<Change> worstFirst = Comparator.comparing(Change::severity)
                 .thenComparingLong(each -> -Change.downtime(isWorse ? each.now : each.old.orElseThrow()));
-        return changes.stream().min(worstFirst).filter(shown -> severities.apply(GoalMiss.RULE, shown.severity()).isPresent()).map(shown -> {
-            GoalService service = shown.now.service();
-            String kinds = changes.stream().map(each -> each.now.kind().word()).collect(Collectors.joining(", "));
-            Optional<Severity> severity = shown.now.is(GoalVerdict.NOT_MET) ? severities.apply(GoalMiss.RULE, shown.severity())
-                    : Optional.of(shown.severity()).filter(_ -> isWorse);
-            return new Consequence(KEY + isWorse + " " + service.name(), "Goal of %s (%s)".formatted(service.name(), kinds), severity,
-                    shown.old.filter(cell -> cell.verdict().isPresent()).map(GoalChanges::text).orElse("no goal"), text(shown.now),
-                    List.of(service.resource().id()), false, Optional.empty(), KEY + severity + shown.now.verdict() + kinds);
-        });
+        return changes.stream().min(worstFirst).filter(shown -> severities.apply(GoalMiss.RULE, shown.severity()).isPresent())
+                .map(shown -> {
+                    GoalService service = shown.now.service();
+                    String kinds = changes.stream().map(each -> each.now.kind().word()).collect(Collectors.joining(", "));
+                    Optional<Severity> severity = shown.now.is(GoalVerdict.NOT_MET) ? severities.apply(GoalMiss.RULE, shown.severity())
+                            : Optional.of(shown.severity()).filter(_ -> isWorse);
+                    return new Consequence(KEY + isWorse + " " + service.name(), "Goal of %s (%s)".formatted(service.name(), kinds), severity,
+                            shown.old.filter(cell -> cell.verdict().isPresent()).map(GoalChanges::text).orElse("no goal"), text(shown.now),
+                            List.of(service.resource().id()), false, Optional.empty(), KEY + severity + shown.now.verdict() + kinds);
+                });
     }
 
     private static String text(GoalCell cell) {
@@ -105,7 +107,8 @@ record GoalChanges(GoalMatrix before, GoalMatrix after, BiFunction<String, Sever
         GoalService service = changes.getFirst().now.service();
         return changes.stream().filter(each -> each.old.filter(cell -> !cell.mayLoseData()).isPresent())
                 .flatMap(each -> each.now.trials().stream()).filter(trial -> trial.effect().mayLoseData()).findFirst()
-                .map(trial -> new Consequence(KEY + "data " + service.name(), "Data of " + service.name(), Optional.of(Severity.WARNING), "",
+                .map(trial -> new Consequence(KEY + "data " + service.name(), "Data of " + service.name(), Optional.of(Severity.WARNING),
+                        "",
                         "Committed data may now be lost%s.".formatted(condition(trial)), List.of(service.resource().id()), false,
                         Optional.empty(), KEY + "data"));
     }
@@ -121,7 +124,8 @@ record GoalChanges(GoalMatrix before, GoalMatrix after, BiFunction<String, Sever
         }
         Severity severity = now.verdict() == GoalVerdict.NOT_MET ? ofMiss.get() : Severity.INFO;
         return Optional.of(new Consequence(KEY + "scenario " + name, "Scenario \"%s\"".formatted(name),
-                Optional.of(severity).filter(_ -> direction < 0), old.map(GoalChanges::text).orElse("no such scenario"), text(now), List.of()));
+                Optional.of(severity).filter(_ -> direction < 0), old.map(GoalChanges::text).orElse("no such scenario"), text(now),
+                List.of()));
     }
 
     private static String text(ScenarioVerdict result) {

@@ -59,7 +59,8 @@ public record SimilarFindings(List<Finding> findings) {
     private static Optional<Fault> fault(Finding finding, Elements elements) {
         Optional<String> option = finding.target().option();
         Optional<String> operation = finding.target().value().filter(_ -> option.equals(Optional.of(FindingTarget.OPERATION)));
-        return finding.subjects().stream().findFirst().filter(_ -> finding.counterexample().isEmpty()).flatMap(elements::find).map(Names::kind)
+        return finding.subjects().stream().findFirst().filter(_ -> finding.counterexample().isEmpty()).flatMap(elements::find)
+                .map(Names::kind)
                 .map(kind -> new Fault(finding.rule(), finding.severity(), finding.caseId(), option, operation, finding.traits(), kind));
     }
 

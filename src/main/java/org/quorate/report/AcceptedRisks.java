@@ -28,7 +28,8 @@ final class AcceptedRisks {
         List<GoalMiss> misses = review.goals().misses().stream().filter(miss -> !miss.isOpen()).toList();
         Groups.of(misses, miss -> terms(miss.waiver().orElseThrow())).forEach(this::addGoals);
         review.goals().scenarios().forEach(saved -> saved.waiver().ifPresent(
-                waiver -> add(List.of("Scenario: " + saved.scenario().name(), Html.of("small", String.join(" ", saved.problems()))), waiver)));
+                waiver -> add(List.of("Scenario: " + saved.scenario().name(), Html.of("small", String.join(" ", saved.problems()))),
+                        waiver)));
         List<CheckResult.Muted> findings = review.result().muted().stream().filter(muted -> muted.waiver().isPresent()).toList();
         Groups.of(findings, muted -> terms(muted.waiver().orElseThrow())).forEach(this::addFindings);
     }
@@ -54,7 +55,8 @@ final class AcceptedRisks {
         }
         accepted.sort(FailureResult.BY_IMPACT.reversed());
         String others = notRequired.isEmpty() ? "" : " Also down, outside any goal: %s.".formatted(Ranges.sorted(notRequired));
-        add(List.of(words.named(accepted), Html.of("small", words.wholeImpact(accepted) + others)), misses.getFirst().waiver().orElseThrow());
+        add(List.of(words.named(accepted), Html.of("small", words.wholeImpact(accepted) + others)),
+                misses.getFirst().waiver().orElseThrow());
     }
 
     private void addFindings(List<CheckResult.Muted> muted) {

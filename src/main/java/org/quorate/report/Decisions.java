@@ -74,7 +74,8 @@ final class Decisions {
         List<GoalCell> unknown = review.goals().cells().stream().filter(cell -> cell.is(GoalVerdict.UNKNOWN)).toList();
         for (List<GoalCell> cells : Groups.of(unknown, cell -> cell.gap().map(GoalGap::label))) {
             String services = Wording.services(cells.stream().map(cell -> cell.service().name()).toList());
-            add(Sign.UNKNOWN, Wording.capitalised(Promises.failures(review, cells)), "The goal of %s cannot be checked.".formatted(services),
+            add(Sign.UNKNOWN, Wording.capitalised(Promises.failures(review, cells)),
+                    "The goal of %s cannot be checked.".formatted(services),
                     cells.getFirst().gap().map(GoalGap::text).orElse(""));
         }
     }

@@ -217,8 +217,9 @@ final class EvidenceSections {
     private static Object[] cells(List<FencingMatrix.ByDevice> alike, int ways) {
         FencingMatrix.ByDevice row = alike.getFirst();
         List<Object> cells = new ArrayList<>();
-        boolean isExample = alike.stream().map(each -> List.of(each.verdict(), each.ways().stream().map(FencingMatrix.Way::verdict).toList()))
-                .distinct().count() > 1;
+        boolean isExample =
+                alike.stream().map(each -> List.of(each.verdict(), each.ways().stream().map(FencingMatrix.Way::verdict).toList()))
+                        .distinct().count() > 1;
         cells.add(name(Ranges.of(alike.stream().map(each -> each.node().name()).toList()),
                 row.node().kind().term() + (alike.size() == 1 ? "" : "s") + (isExample ? "; details for " + row.node().name() : "")));
         if (row.ways().isEmpty() || !row.enabled()) {
@@ -313,8 +314,9 @@ final class EvidenceSections {
         int rules = review.rules().checks().size();
         long silent = review.result().unjudged().stream().map(CheckResult.Unjudged::rule).distinct().count();
         List<String> lines = new ArrayList<>();
-        lines.add("Quorate checked the design against %d rules and skipped %s. It simulated %s, with each service where it can come to rest."
-                .formatted(rules, silent == 0 ? "none" : silent + " of them", Count.of(failures, "failure")));
+        lines.add(
+                "Quorate checked the design against %d rules and skipped %s. It simulated %s, with each service where it can come to rest."
+                        .formatted(rules, silent == 0 ? "none" : silent + " of them", Count.of(failures, "failure")));
         Set<String> stated = Stream.of(gaps.stream().map(gap -> gap.text() + ".").toList(), review.granted().quorum(),
                 review.granted().fencing(), review.granted().storage()).flatMap(List::stream).collect(Collectors.toSet());
         review.goals().assumptions().stream().filter(text -> !stated.contains(text)).forEach(lines::add);
@@ -323,7 +325,8 @@ final class EvidenceSections {
                 .filter(verdict -> verdict.kind() == Verdict.Kind.CONDITIONAL).flatMap(verdict -> verdict.reasons().stream())
                 .distinct().toList();
         List<String> conditions = Folds.of(reasons, Verdict.Reason::cause).stream()
-                .map(alike -> alike.getFirst().text() + (alike.size() == 1 ? "" : " (and %d similar)".formatted(alike.size() - 1))).toList();
+                .map(alike -> alike.getFirst().text() + (alike.size() == 1 ? "" : " (and %d similar)".formatted(alike.size() - 1)))
+                .toList();
         if (!conditions.isEmpty()) {
             lines.add("Assumptions about fencing: %s.".formatted(String.join("; ", conditions)));
         }

@@ -59,7 +59,8 @@ final class FailureResults {
     }
 
     private void addMatrix(GoalMatrix matrix) {
-        Set<GoalFailure> inquorate = matrix.columns().stream().flatMap(column -> column.withoutQuorum().stream()).collect(Collectors.toSet());
+        Set<GoalFailure> inquorate =
+                matrix.columns().stream().flatMap(column -> column.withoutQuorum().stream()).collect(Collectors.toSet());
         matrix.columns().forEach(column -> column.failures().forEach(failure -> add(failure, List.of(), inquorate.contains(failure))));
         List<GoalTrial> trials = Stream.concat(matrix.cells().stream().flatMap(cell -> cell.trials().stream()),
                 matrix.misses().stream().map(GoalMiss::trial)).toList();

@@ -92,14 +92,16 @@ final class FailureWords {
             return "one of %d %s, such as %s".formatted(group.size(), noun.many(), name(first));
         }
         String names = Ranges.sorted(group.stream().map(each -> name(each.failure())).toList());
-        return first.events().getFirst() instanceof Event.Crash ? "crash of one of " + names : "one of the %s %s".formatted(noun.many(), names);
+        return first.events().getFirst() instanceof Event.Crash ? "crash of one of " + names
+                : "one of the %s %s".formatted(noun.many(), names);
     }
 
     /// Describes the first failure, and names it if the others differ.
     String impact(List<FailureResult> group) {
         FailureResult first = group.getFirst();
         String impact = first.impact();
-        return group.stream().map(FailureResult::impact).allMatch(impact::equals) ? impact : "if %s, %s".formatted(first.failure().phrase(), impact);
+        return group.stream().map(FailureResult::impact).allMatch(impact::equals) ? impact
+                : "if %s, %s".formatted(first.failure().phrase(), impact);
     }
 
     /// The same as sentences, with the services that only the other failures affect.

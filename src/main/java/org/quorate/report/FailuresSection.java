@@ -97,7 +97,8 @@ final class FailuresSection {
         Optional<Downtime> time = group.stream().flatMap(each -> each.downtime().stream()).reduce(Downtime::max);
         tolerated.row(List.of(cautions.isEmpty() ? "" : Sign.ONLY.html(), words.named(group)),
                 List.of(words.impact(group), Html.of("small", String.join(" ", details))),
-                Table.number(time.map(Downtime::brief).orElse("–")), Table.number(time.map(each -> each.worstSeconds() + " s").orElse("–")));
+                Table.number(time.map(Downtime::brief).orElse("–")),
+                Table.number(time.map(each -> each.worstSeconds() + " s").orElse("–")));
     }
 
     private List<String> cautions(List<FailureResult> group, List<Outcome> outcomes) {

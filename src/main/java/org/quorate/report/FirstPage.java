@@ -29,7 +29,8 @@ final class FirstPage {
             Section section = sections.get(i);
             Table table = section.table();
             int more = table.size() - shown[i];
-            page.add(Html.of("h2", section.title() + (more == 0 ? "" : " (%s)".formatted(Count.of(more, "more row follows", "more rows follow")))));
+            page.add(Html.of("h2",
+                    section.title() + (more == 0 ? "" : " (%s)".formatted(Count.of(more, "more row follows", "more rows follow")))));
             if (!table.isEmpty()) {
                 page.add(table.slice(0, shown[i]).html(section.style()));
             }

@@ -51,7 +51,8 @@ final class MatrixSection {
     }
 
     private static Html cell(GoalCell cell) {
-        return Html.of("td", cell.verdict().map(MatrixSection::sign).stream().toList(), lines(new ClusterRows.Entry(cell.value(), cell.detail())),
+        return Html.of("td", cell.verdict().map(MatrixSection::sign).stream().toList(),
+                lines(new ClusterRows.Entry(cell.value(), cell.detail())),
                 cell.mayLoseData() ? Html.of("small", "may lose data") : "").styled(cell.verdict().map(GoalVerdict::word).orElse("none"));
     }
 
@@ -60,7 +61,8 @@ final class MatrixSection {
     }
 
     private static List<Object> legend(Review review) {
-        List<Object> parts = new ArrayList<>(List.of("Each cell shows the worst failure of its kind and the typical downtime (+ ?: plus an unknown time). "));
+        List<Object> parts = new ArrayList<>(
+                List.of("Each cell shows the worst failure of its kind and the typical downtime (+ ?: plus an unknown time). "));
         for (GoalVerdict verdict : List.of(GoalVerdict.values()).reversed()) {
             parts.addAll(List.of(Html.of("span", sign(verdict), verdict.text() + ";").styled("nb"), " "));
         }

@@ -35,7 +35,8 @@ record Promises(Review review) {
         if (kept.isEmpty()) {
             return review.goals().required().isEmpty() ? "Nothing. Add goals to specify what each service must survive." : "Nothing yet.";
         }
-        List<List<GoalCell>> byService = Groups.of(kept, cell -> List.of(cell.service().name(), cell.kind() == FailureKind.NODES, terms(cell)));
+        List<List<GoalCell>> byService =
+                Groups.of(kept, cell -> List.of(cell.service().name(), cell.kind() == FailureKind.NODES, terms(cell)));
         List<String> sentences = Groups.of(byService, own -> promise(own, 1)).stream()
                 .sorted(Comparator.comparing(alike -> alike.getFirst().getFirst().kind() == FailureKind.NODES))
                 .map(alike -> subject(alike.stream().map(List::getFirst).toList()) + " "
@@ -46,7 +47,7 @@ record Promises(Review review) {
 
     private static Object terms(GoalCell cell) {
         Requirement goal = cell.requirement().orElseThrow();
-        return List.of( goal.within(), goal.instances(), goal.duringMaintenance());
+        return List.of(goal.within(), goal.instances(), goal.duringMaintenance());
     }
 
     private String promise(List<GoalCell> cells, int services) {
@@ -103,11 +104,13 @@ record Promises(Review review) {
         Map<String, Set<String>> dependents = new LinkedHashMap<>();
         for (GoalCell cell : cells(each -> each.kind() == FailureKind.CRASH)) {
             GoalService service = cell.service();
-            String name = service.instances() > 1 ? "all %d instances of %s".formatted(service.instances(), service.name()) : service.name();
+            String name =
+                    service.instances() > 1 ? "all %d instances of %s".formatted(service.instances(), service.name()) : service.name();
             cell.trials().stream().filter(trial -> trial.service().equals(service.name()) && trial.effect().downtime().isPresent())
                     .flatMap(trial -> trial.failure().parts().stream())
                     .flatMap(part -> review.facts().topology().find(part.element(), Resource.class).stream())
-                    .map(crashed -> resources.outermost(crashed).name()).filter(other -> services.contains(other) && !other.equals(service.name()))
+                    .map(crashed -> resources.outermost(crashed).name())
+                    .filter(other -> services.contains(other) && !other.equals(service.name()))
                     .forEach(other -> dependents.computeIfAbsent(other, _ -> new HashSet<>()).add(name));
         }
         return abridged(dependents.entrySet().stream()
@@ -116,7 +119,8 @@ record Promises(Review review) {
     }
 
     private static String abridged(List<String> sentences, String rest) {
-        return sentences.stream().limit(MOST_SENTENCES).collect(Collectors.joining(" ")) + (sentences.size() > MOST_SENTENCES ? " " + rest : "");
+        return sentences.stream().limit(MOST_SENTENCES).collect(Collectors.joining(" "))
+                + (sentences.size() > MOST_SENTENCES ? " " + rest : "");
     }
 
     private List<GoalCell> cells(Predicate<GoalCell> wanted) {

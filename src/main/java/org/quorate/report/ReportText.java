@@ -146,7 +146,8 @@ public final class ReportText {
         String revision = review.design().info().revision();
         // a page may be read alone
         String head = Stream.of(revision.isBlank() ? "" : "Revision " + css(revision), review.isAheadOfCluster() ? "with the changes" : "",
-                review.isRefused() || review.hasOpenGoals() ? "not accepted" : "").filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
+                review.isRefused() || review.hasOpenGoals() ? "not accepted" : "").filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(", "));
         return DataFile.text(ReportText.class, "report.css")
                 .replace("@@TITLE@@", css(review.title()))
                 .replace("@@REVISION@@", head.isEmpty() ? "" : head.substring(0, 1).toUpperCase(Locale.ROOT) + head.substring(1))

@@ -65,7 +65,8 @@ final class Table {
     /// Estimates the height of a row on page 1, in mm.
     double height(int row) {
         List<Html> cells = rows.get(row).children();
-        return PADDING + LINE * IntStream.range(0, cells.size()).map(i -> cells.get(i).lines(widths.get(i) * LETTERS_IN_LINE / 100)).max().orElse(1);
+        return PADDING + LINE
+                * IntStream.range(0, cells.size()).map(i -> cells.get(i).lines(widths.get(i) * LETTERS_IN_LINE / 100)).max().orElse(1);
     }
 
     /// Returns some rows of a table without groups.

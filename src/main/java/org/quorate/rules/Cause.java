@@ -34,7 +34,8 @@ public record Cause(Finding finding, List<Finding> consequences) {
     /// Groups the findings of a design, by trying each remedy. Every finding is in one group; the group with the worst one comes first.
     public static List<Cause> of(Checker checker, Design design, CheckResult result) {
         List<Finding> findings = result.findings();
-        List<Cause> causes = new ArrayList<>(byFix(checker, design, findings.stream().filter(each -> each.counterexample().isEmpty()).toList()));
+        List<Cause> causes =
+                new ArrayList<>(byFix(checker, design, findings.stream().filter(each -> each.counterexample().isEmpty()).toList()));
         findings.forEach(finding -> finding.counterexample().ifPresent(example -> addMissedGoal(causes, finding, example)));
         IdentityHashMap<Finding, Integer> places = new IdentityHashMap<>();
         findings.forEach(finding -> places.put(finding, places.size()));

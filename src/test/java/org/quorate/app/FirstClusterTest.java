@@ -80,7 +80,8 @@ class FirstClusterTest {
     void takesTenActionsAsAPlan(TestWindow shown) throws Exception {
         Stage stage = FxToolkit.setupFixture(() -> new Stage());
         DesignerWindow second =
-                FxToolkit.setupFixture(() -> shown.startWith(stage, Path.of("src/test/resources/fixed-designs/two-node-qdevice.yaml"), WindowDialogs::new));
+                FxToolkit.setupFixture(() -> shown.startWith(stage, Path.of("src/test/resources/fixed-designs/two-node-qdevice.yaml"),
+                        WindowDialogs::new));
         try {
             Frames.until(() -> !second.isOpening());
             Platform.runLater(() -> second.work().actions().run(Command.PLAN));

@@ -24,9 +24,11 @@ class NamesTest {
 
     @Test
     void aHostWithoutPowerNamesItsLastSupply() {
-        assertThat(SimulateAnswer.to("src/test/resources/fixed-designs/three-node-remotes-guests.yaml", "--fail", "pdu-b1", "--then", "pdu-b2").dead())
+        assertThat(SimulateAnswer
+                .to("src/test/resources/fixed-designs/three-node-remotes-guests.yaml", "--fail", "pdu-b1", "--then", "pdu-b2").dead())
                 .contains("host:node2 < host:node2/psu2", "host:node2/bmc < host:node2/psu2");
-        assertThat(SimulateAnswer.to("src/test/resources/fixed-designs/three-node-remotes-guests.yaml", "--fail", "pdu-b2", "--then", "pdu-b1").dead())
+        assertThat(SimulateAnswer
+                .to("src/test/resources/fixed-designs/three-node-remotes-guests.yaml", "--fail", "pdu-b2", "--then", "pdu-b1").dead())
                 .contains("host:node2 < host:node2/psu1", "host:node2/bmc < host:node2/psu1");
     }
 }

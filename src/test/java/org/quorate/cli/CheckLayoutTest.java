@@ -29,7 +29,8 @@ class CheckLayoutTest {
         assertThat(lines).anyMatch(line -> line.startsWith(REVIEW + "/cib.xml: warning QUO-19: ")).contains("  Related:");
         assertThat(lines.getLast()).isEqualTo("11 errors, 2 warnings. Apply 7 automatic fixes: quorate fix " + REVIEW + " -o shop.yaml");
         assertThat(lines).filteredOn(line -> !line.startsWith(REVIEW)).allMatch(line -> line.length() <= 100);
-        assertThat(check("check", HEALTHY)).containsExactly("Check passed: 0 errors, 0 warnings. The verdict is unknown for 1 of 6 services.",
+        assertThat(check("check", HEALTHY)).containsExactly(
+                "Check passed: 0 errors, 0 warnings. The verdict is unknown for 1 of 6 services.",
                 "", "Skipped GOAL-01: The verdict for db-3 is unknown (crash, host, rack, nodes). The database's recovery",
                 "time is unknown. Specify its typical start and promote times.");
     }

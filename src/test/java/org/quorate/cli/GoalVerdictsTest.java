@@ -42,7 +42,7 @@ class GoalVerdictsTest {
 
     @ParameterizedTest
     @CsvSource({"array-in-one-room, site, null", "service-in-one-room, site, null", "survive-two, nodes, null", "slow-start, host, 421",
-        "switches-in-one-room, site, null", "qnetd-on-node, nodes, null", "idle-node, power, 91"})
+            "switches-in-one-room, site, null", "qnetd-on-node, nodes, null", "idle-node, power, 91"})
     void aMissedIntentionIsAWarningThatReplays(String name, String kind, String downtime) {
         String file = GoalCases.file(name);
         CheckAnswer answer = CheckAnswer.to(file);
@@ -87,7 +87,8 @@ class GoalVerdictsTest {
     @ParameterizedTest
     @ValueSource(strings = {"{survive: [crash, host, storage, site], within: 30}", "{survive: [host], duringMaintenance: true, within: 5}"})
     void simulateRepeatsTheVerdictOfEachCell(String entry) {
-        String design = GoalCases.text("array-in-one-room", entry) + "settings: {waivers: [{rule: GOAL-01, failure: array-a, reason: r}]}\n";
+        String design =
+                GoalCases.text("array-in-one-room", entry) + "settings: {waivers: [{rule: GOAL-01, failure: array-a, reason: r}]}\n";
         Map<String, String> endings = Map.of("met", "met for this failure.", "not-met", "not met.", "accepted", "is accepted.");
         assertThat(CheckAnswer.typing(design).json().path("goals")).isNotEmpty()
                 .allSatisfy(goal -> assertThat(Answer.typing(design, simulate("-", goal)).lines("Goal:")).singleElement().asString()
@@ -108,7 +109,8 @@ class GoalVerdictsTest {
                         "typical times", "Changes");
         assertThat(Answer.to("diff", GoalCases.file("slow-start"), GoalCases.file("base")).out())
                 .contains("Nothing gets worse", "improved Goal of app");
-        assertThat(Answer.to("diff", GoalCases.file("base"), GoalCases.file("scenario-fails")).out()).contains("warning Scenario \"two-down\"");
+        assertThat(Answer.to("diff", GoalCases.file("base"), GoalCases.file("scenario-fails")).out())
+                .contains("warning Scenario \"two-down\"");
     }
 
     @Test

@@ -106,7 +106,8 @@ class OneFigureLawTest {
 
     private static int replayed(String file, GoalTrial trial) {
         String out = Answer.to(Stream.concat(Stream.of("simulate", file), trial.replay().stream()).toArray(String[]::new)).out();
-        return figure(out.replaceAll("\\s+", " "), "If " + Pattern.quote(trial.failure().phrase()) + ".*?down for about (?:\\d+ to )?(\\d+)");
+        return figure(out.replaceAll("\\s+", " "),
+                "If " + Pattern.quote(trial.failure().phrase()) + ".*?down for about (?:\\d+ to )?(\\d+)");
     }
 
     @Test

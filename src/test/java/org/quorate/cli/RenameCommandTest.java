@@ -60,7 +60,8 @@ class RenameCommandTest {
 
     @Test
     void aDefinitionThatKeepsTheOldNameIsTold() {
-        assertThat(CommandsTest.run("rename", "src/test/resources/fixed-designs/three-node-remotes-guests.yaml", "guest1", "mail", "-o", "-").err())
+        assertThat(CommandsTest
+                .run("rename", "src/test/resources/fixed-designs/three-node-remotes-guests.yaml", "guest1", "mail", "-o", "-").err())
                 .contains("Assumed libvirt definition: vm-mail still uses /etc/libvirt/qemu/guest1.xml.");
     }
 

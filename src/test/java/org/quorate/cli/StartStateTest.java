@@ -37,7 +37,8 @@ class StartStateTest {
         assertThat(Answer.to(command, RUNNING, "--format", "json").out()).containsPattern("startState\\W+fresh");
         assertThat(Answer.to(command, RUNNING, "--format", "json", "--now").out()).containsPattern("startState\\W+imported");
         assertThat(Answer.to(command, RUNNING).out()).contains("fresh start");
-        assertThat(Answer.to(command, "src/test/resources/fixed-designs/three-node-remotes-guests.yaml", "--format", "json").out()).doesNotContain("startState");
+        assertThat(Answer.to(command, "src/test/resources/fixed-designs/three-node-remotes-guests.yaml", "--format", "json").out())
+                .doesNotContain("startState");
     }
 
     @Test

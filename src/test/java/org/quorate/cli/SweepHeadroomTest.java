@@ -29,7 +29,8 @@ class SweepHeadroomTest {
     @Test
     void aDesignWithoutGuestsNeedsASize() throws IOException {
         assertThat(headroom("src/test/resources/fixed-designs/two-node-qdevice.yaml").isNull()).isTrue();
-        assertThat(headroom("src/test/resources/fixed-designs/two-node-qdevice.yaml", "--guest-memory", "32G").findValuesAsText("room")).startsWith("4", "2");
+        assertThat(headroom("src/test/resources/fixed-designs/two-node-qdevice.yaml", "--guest-memory", "32G").findValuesAsText("room"))
+                .startsWith("4", "2");
     }
 
     @Test

@@ -76,9 +76,10 @@ class TypicalTimesTest {
             """)
     void aTimeLimitNeedsTheTimeOfADatabaseThatStarts(String times, String steps, int limit, boolean met, boolean unknown)
             throws IOException {
-        String design = Files.readString(Path.of("src/test/resources/fixed-designs/two-node-qdevice.yaml")).replace("quorate: 1", "quorate: 3")
-                .replace("- primitive: db1\n", "- primitive: db1\n      times: {" + times + "}\n")
-                + "  - {scenario: limit, steps: %s, expect: {within: %d}}\n".formatted(steps, limit);
+        String design =
+                Files.readString(Path.of("src/test/resources/fixed-designs/two-node-qdevice.yaml")).replace("quorate: 1", "quorate: 3")
+                        .replace("- primitive: db1\n", "- primitive: db1\n      times: {" + times + "}\n")
+                        + "  - {scenario: limit, steps: %s, expect: {within: %d}}\n".formatted(steps, limit);
         JsonNode check = SimulateAnswer.typing(design, "--scenario", "limit").json().get("expected").get(0);
 
         assertThat(check.path("met").asBoolean()).isEqualTo(met);

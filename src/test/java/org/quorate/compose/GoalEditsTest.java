@@ -51,7 +51,8 @@ class GoalEditsTest {
 
     @Test
     void anExemptionFromTheDefaultGoalIsSaved(@TempDir Path folder) throws Exception {
-        Design released = edits.release(WEB, HOST).apply(design.withGoals(List.of(new ServiceGoal(List.of(), List.of(HOST), Optional.empty()))));
+        Design released =
+                edits.release(WEB, HOST).apply(design.withGoals(List.of(new ServiceGoal(List.of(), List.of(HOST), Optional.empty()))));
         DesignFile.write(folder.resolve("a.yaml"), released, Comments.NONE);
         assertThat(DesignFile.read(folder.resolve("a.yaml")).design().goals()).hasSize(2).isEqualTo(released.goals());
     }

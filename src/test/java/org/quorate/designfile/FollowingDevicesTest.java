@@ -26,7 +26,8 @@ class FollowingDevicesTest {
 
     private static DesignText.Parsed sample(String resources) throws Exception {
         return DesignText.parse("x.yaml",
-                Files.readString(Path.of("src/test/resources/fixed-designs/three-nodes-by-hand.yaml")).replace("  resources:\n", resources));
+                Files.readString(Path.of("src/test/resources/fixed-designs/three-nodes-by-hand.yaml")).replace("  resources:\n",
+                        resources));
     }
 
     private static Design duplicated(DesignText.Parsed parsed) {

@@ -58,7 +58,8 @@ class LabGoalsTest {
     /// The part that runs as an ordinary user.
     public static final class SlowestFailure {
 
-        private SlowestFailure() {}
+        private SlowestFailure() {
+        }
 
         public static void main(String[] arguments) throws Exception {
             Design design = DesignFile.read(Path.of(arguments[0])).design();

@@ -77,8 +77,9 @@ class LabPlanTest {
 
     @Test
     void heuristicsAreRemoved() throws Exception {
-        LabPlan plan = LabPlan.of(DesignText.parse("design", Files.readString(Path.of("src/test/resources/fixed-designs/two-node-qdevice.yaml"))
-                .replace("options: {votes: 1}", "heuristics: {mode: sync, exec_check: /tmp/named}")).design());
+        LabPlan plan =
+                LabPlan.of(DesignText.parse("design", Files.readString(Path.of("src/test/resources/fixed-designs/two-node-qdevice.yaml"))
+                        .replace("options: {votes: 1}", "heuristics: {mode: sync, exec_check: /tmp/named}")).design());
 
         assertThat(plan.omissions()).containsExactly(Omission.HEURISTICS);
         assertThat(LabConfiguration.of(plan, "2.1.5").corosync()).contains("ffsplit").doesNotContain("/tmp/named");

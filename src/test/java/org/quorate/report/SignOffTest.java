@@ -106,7 +106,8 @@ class SignOffTest {
     @Test
     void anUnknownVerdictIsNotReady() throws Exception {
         assertThat(text(withGoals("base", "goals: [{survive: [rack]}]\n")))
-                .contains("Not ready: the verdict is unknown", "The design has no racks.", "Promised: Nothing yet.").doesNotContain("Ready for");
+                .contains("Not ready: the verdict is unknown", "The design has no racks.", "Promised: Nothing yet.")
+                .doesNotContain("Ready for");
     }
 
     @ParameterizedTest
@@ -131,7 +132,8 @@ class SignOffTest {
     @Test
     void aTestThatMissesItsGoalCannotBePassed() {
         assertThat(text(review(FixedDesigns.named("stretched-two-site"))))
-                .contains("available again within 180 s. The prediction is 239 s. cannot pass", "623/udp", "161/udp", "site link north-south")
+                .contains("available again within 180 s. The prediction is 239 s. cannot pass", "623/udp", "161/udp",
+                        "site link north-south")
                 .doesNotContain("826 s");
     }
 
@@ -139,10 +141,12 @@ class SignOffTest {
     void theSlowestPromiseIsTestedAfterAMove() throws Exception {
         Review review = withGoals("idle-node", "goals: [{survive: [power], within: 100}]\n");
         AcceptanceTest test =
-                AcceptanceTests.of(review).stream().filter(each -> each.title().equals("The slowest promised failover")).findFirst().orElseThrow();
+                AcceptanceTests.of(review).stream().filter(each -> each.title().equals("The slowest promised failover")).findFirst()
+                        .orElseThrow();
 
         assertThat(test.stages().getFirst().deeds()).map(Deed::text)
-                .containsExactly("crm_resource --resource app --move --node n3", "crm_resource --wait", "crm_resource --resource app --clear");
+                .containsExactly("crm_resource --resource app --move --node n3", "crm_resource --wait",
+                        "crm_resource --resource app --clear");
         assertThat(test.stages().getLast().goals()).map(Line::bound).containsExactly(100_000L);
         assertThat(text(review)).contains("Slowest automatic failover: if feed-b fails, app is down for about 91 s");
     }
@@ -158,7 +162,8 @@ class SignOffTest {
         Pattern downtime = Pattern.compile("down for about (?:\\d+ to )?(\\d+) s");
         List<Integer> times = downtime.matcher(report).results().map(each -> Integer.valueOf(each.group(1))).toList();
 
-        assertThat(report).contains("Recovering licence also restarts all 40 instances of worker-clone.", "head1 on esx-a and head2 on esx-b");
+        assertThat(report).contains("Recovering licence also restarts all 40 instances of worker-clone.",
+                "head1 on esx-a and head2 on esx-b");
         assertThat(ReportText.html(review)).contains("2 services").doesNotContainPattern("\\d\\d services");
         assertThat(times.getFirst()).as("the slowest failover").isEqualTo(Collections.max(times));
         assertThat(section(report, "Tolerated failures")).doesNotContain("stops", "stopped", "blocked");
@@ -172,9 +177,11 @@ class SignOffTest {
         for (String name : names) {
             designs = designs.resource(name).confine(name, "node" + (1 + names.indexOf(name) / 2));
         }
-        String waivers = names.stream().limit(6).map("{rule: GOAL-01, object: %1$s, reason: The licence of %1$s is tied to its host}"::formatted)
-                .collect(Collectors.joining(", ", "settings: {waivers: [", "]}\n"));
-        Review review = review(DesignText.print(designs.design(), Comments.NONE).replaceFirst("quorate: \\d", "quorate: 4") + NETWORK + waivers);
+        String waivers =
+                names.stream().limit(6).map("{rule: GOAL-01, object: %1$s, reason: The licence of %1$s is tied to its host}"::formatted)
+                        .collect(Collectors.joining(", ", "settings: {waivers: [", "]}\n"));
+        Review review =
+                review(DesignText.print(designs.design(), Comments.NONE).replaceFirst("quorate: \\d", "quorate: 4") + NETWORK + waivers);
 
         try (PDDocument pdf = Loader.loadPDF(ReportText.pdf(review))) {
             assertThat(firstPage(pdf)).contains("Not ready", "more rows follow", "Required decisions", "The licence of servicea");
@@ -184,7 +191,8 @@ class SignOffTest {
 
     @Test
     void theShippedReferenceDeploymentFitsTwelvePages() throws IOException {
-        try (PDDocument pdf = Loader.loadPDF(ReportText.pdf(review(Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of()))))) {
+        try (PDDocument pdf =
+                Loader.loadPDF(ReportText.pdf(review(Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of()))))) {
             assertThat(pdf.getNumberOfPages()).isLessThanOrEqualTo(12);
             assertThat(firstPage(pdf)).contains("Promised:", "Which service survives what", "Required decisions", "Accepted risks")
                     .doesNotContain("more row");

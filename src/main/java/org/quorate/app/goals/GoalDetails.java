@@ -93,7 +93,8 @@ final class GoalDetails extends VBox {
         FailureKind kind = focus.cell().kind();
         focus.miss().map(GoalMiss::requirement).or(focus.cell()::requirement).ifPresent(requirement -> {
             String text = "%s: %s.".formatted(requirement.isGoal() ? "Goal" : "Cluster-wide goal", requirement.text(kind));
-            add(withLink(Labels.wrapped(GoalControls.unbroken(text), "muted"), link("goal-edit", "Edit…", () -> editing.edit(requirement))));
+            add(withLink(Labels.wrapped(GoalControls.unbroken(text), "muted"),
+                    link("goal-edit", "Edit…", () -> editing.edit(requirement))));
         });
         boolean isRequired = editing.isRequired(focus.row(), kind);
         CheckBox box = GoalControls.box("goal-required", "Must survive any " + focus.noun(), isRequired);
@@ -208,7 +209,8 @@ final class GoalDetails extends VBox {
     void showFencing(GoalColumn column) {
         column.hardestFencing().ifPresentOrElse(fencing -> {
             String means = fencing.devices().isEmpty() ? fencing.doer() : String.join(" and ", fencing.devices());
-            showText(fencing.node() + (fencing.possible() ? " is fenced by " + means : " cannot be fenced"), "Reason: " + fencing.why() + ".");
+            showText(fencing.node() + (fencing.possible() ? " is fenced by " + means : " cannot be fenced"),
+                    "Reason: " + fencing.why() + ".");
             add(button("goal-hardware", "Show in Hardware", () -> navigation.inHardware().accept(List.of(fencing.element()))));
         }, () -> showText("Fencing", "No node is fenced after a failure of this kind."));
     }

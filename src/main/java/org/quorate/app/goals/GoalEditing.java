@@ -92,7 +92,8 @@ record GoalEditing(DesignSession session, Dialogs dialogs) {
                 LocalDate.now(ZoneId.systemDefault()));
         List<GoalMiss> shown = focus.missesOfFailure().stream().filter(GoalMiss::isOpen).toList();
         List<GoalMiss> all = focus.missesOfCell().stream().filter(GoalMiss::isOpen).toList();
-        List<String> others = all.stream().filter(miss -> !shown.contains(miss)).map(miss -> miss.trial().failure().label()).distinct().toList();
+        List<String> others =
+                all.stream().filter(miss -> !shown.contains(miss)).map(miss -> miss.trial().failure().label()).distinct().toList();
         CheckBox also = GoalControls.box("accept-others", "", false);
         VBox form = new VBox(8, Labels.wrapped(focus.title() + "."), fields);
         form.setPrefWidth(480);

@@ -37,7 +37,8 @@ final class GoalsHeader extends VBox {
         edit.setId("goals-edit");
         edit.setMinWidth(USE_PREF_SIZE);
         edit.setOnShowing(_ -> {
-            edit.getItems().setAll(editing.session().design().goals().stream().map(goal -> item(text(goal), () -> editing.edit(goal))).toList());
+            edit.getItems()
+                    .setAll(editing.session().design().goals().stream().map(goal -> item(text(goal), () -> editing.edit(goal))).toList());
             edit.getItems().add(item("Cluster-wide goals…", editing::editIntentions));
         });
         HBox line = new HBox(8, headline, progress, edit, GoalControls.button("goals-add", "Add goal…", editing::add));

@@ -41,7 +41,8 @@ public final class CheckText {
         boolean isOpen = hasUnreadInput || designs.stream().anyMatch(CheckText::hasOpenGoals);
         out.line(hasFailed ? Style.BAD : isOpen ? Style.WARNING : Style.GOOD,
                 "Check %s: %s%s".formatted(result, counts(designs),
-                        designs.size() > 1 ? " (%d designs)".formatted(designs.size()) : headline(designs.getFirst()).map(". "::concat).orElse("")));
+                        designs.size() > 1 ? " (%d designs)".formatted(designs.size())
+                                : headline(designs.getFirst()).map(". "::concat).orElse("")));
         if (designs.size() == 1) {
             skipped(designs.getFirst()).printMissingInput();
         }

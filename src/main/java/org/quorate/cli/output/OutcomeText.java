@@ -139,7 +139,8 @@ public final class OutcomeText {
 
     private void destroyedVms(Outcome outcome) {
         List<String> names = outcome.events().stream()
-                .filter(event -> event instanceof Event.Fail(Part part) && facts.endpoints().isManagedVm(part)).map(whatIf.words()::of).toList();
+                .filter(event -> event instanceof Event.Fail(Part part) && facts.endpoints().isManagedVm(part)).map(whatIf.words()::of)
+                .toList();
         if (!names.isEmpty()) {
             out.line("%s %s destroyed and cannot restart. To simulate a crash, use --do crash:%s.".formatted(Ranges.of(names),
                     Count.form(names.size(), "is", "are"), names.getFirst()));

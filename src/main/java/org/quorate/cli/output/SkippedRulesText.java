@@ -43,7 +43,8 @@ final class SkippedRulesText {
     /// Prints the goals and scenarios that have no verdict.
     void printUnknownGoals() {
         design.result().unjudged().stream().filter(this::isOfGoals).forEach(rule -> out
-                .line(rule.missing() == MissingData.GOAL_DATA ? Style.BOLD : Style.DIM, "Skipped %s: %s".formatted(rule.rule(), rule.reason())));
+                .line(rule.missing() == MissingData.GOAL_DATA ? Style.BOLD : Style.DIM,
+                        "Skipped %s: %s".formatted(rule.rule(), rule.reason())));
     }
 
     private boolean isOfGoals(Unjudged rule) {

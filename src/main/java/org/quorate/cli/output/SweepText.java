@@ -130,8 +130,10 @@ final class SweepText {
     private void printFailovers(List<Failure> failovers) {
         Optional<Downtime> longest = failovers.stream().flatMap(each -> each.times().flatMap(RecoveryTimes::downtime).stream())
                 .reduce(Downtime::max);
-        longest.ifPresent(time -> out.line("%s %s.".formatted(Count.of(failovers.size(), "single failure interrupts", "single failures interrupt"),
-                Services.of(facts).names().isEmpty() ? "guest VMs for up to about %d s".formatted(time.seconds()) : "services during failover")));
+        longest.ifPresent(
+                time -> out.line("%s %s.".formatted(Count.of(failovers.size(), "single failure interrupts", "single failures interrupt"),
+                        Services.of(facts).names().isEmpty() ? "guest VMs for up to about %d s".formatted(time.seconds())
+                                : "services during failover")));
     }
 
     private void printDestroyedVms() {

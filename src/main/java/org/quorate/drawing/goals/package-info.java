@@ -1,2 +1,1 @@
 package org.quorate.drawing.goals;
-

@@ -38,7 +38,8 @@ final class GoalReferences {
     static Design renamed(Elements before, Design after, Element element, String name) {
         boolean isService = element instanceof Resource || element instanceof Tag;
         List<ServiceGoal> goals = after.goals().stream().map(goal -> goal
-                .withServices(goal.services().stream().map(each -> isService && each.equals(element.name()) ? name : each).toList())).toList();
+                .withServices(goal.services().stream().map(each -> isService && each.equals(element.name()) ? name : each).toList()))
+                .toList();
         return withRisks(before, after.withGoals(goals));
     }
 
@@ -99,7 +100,8 @@ final class GoalReferences {
     }
 
     private static boolean isServiceGone(Settings.Waiver waiver, Elements before, Elements left) {
-        return waiver.object().isPresent() && before.ids().stream().anyMatch(waiver::covers) && left.ids().stream().noneMatch(waiver::covers);
+        return waiver.object().isPresent() && before.ids().stream().anyMatch(waiver::covers)
+                && left.ids().stream().noneMatch(waiver::covers);
     }
 
     private static boolean isFailureGone(Settings.Waiver waiver, Names oldNames, Elements left) {

@@ -40,11 +40,12 @@ record ReportedCause(Facts facts, GoalCause cause) {
         return switch (cause.chain().root().kind()) {
             case QUORUM -> (coverage == Coverage.QUORUM && isDown) || (finding.has(Trait.TOO_FEW_VOTES) && isNodeLoss)
                     || (finding.has(Trait.VOTES_FAIL_TOGETHER) && down.containsAll(finding.subjects()));
-            case FENCING -> coverage == Coverage.FENCING && finding.subjects().stream().limit(1).allMatch(id -> down.contains(id) || isLink(id));
+            case FENCING ->
+                    coverage == Coverage.FENCING && finding.subjects().stream().limit(1).allMatch(id -> down.contains(id) || isLink(id));
             case TWO_WRITERS -> coverage == Coverage.DANGER
                     || (concernsService(finding) && rule.page().harm().equals(Optional.of(Harm.DATA_DAMAGED)));
             case NODES, RESOURCE, INSTANCES ->
-                concernsService(finding) && (coverage == Coverage.PLACEMENT || (finding.has(Trait.NO_FAILOVER_NODE) && isDown));
+                    concernsService(finding) && (coverage == Coverage.PLACEMENT || (finding.has(Trait.NO_FAILOVER_NODE) && isDown));
             case TIME, DEPENDENCY, PATH, PORT -> false;
         };
     }

@@ -117,7 +117,7 @@ final class CauseTracer {
         return switch (reason) {
             case FateReason.MayStillRun _, FateReason.StartsWait _ when unfenced().isPresent() -> withoutFencing(user);
             case FateReason.Unplaced(Reason why) when (why == Reason.FENCING || why == Reason.UNFENCED) && unfenced().isPresent() ->
-                withoutFencing(user);
+                    withoutFencing(user);
             default -> Optional.of(user).filter(_ -> isConnection && !origin.equals(user)).flatMap(this::withoutNode)
                     .orElseGet(() -> unplaced(needing(user, origin.name()), reason));
         };
@@ -193,7 +193,8 @@ final class CauseTracer {
         if (largest == null) {
             List<Node> all = facts.nodes().clusterNodes();
             chain.add(user, "needs a running cluster node");
-            return chain.end(Kind.NODES, all.stream().map(Node::name).toList(), Phrase.of("all cluster nodes are down"), machines(all.stream()));
+            return chain.end(Kind.NODES, all.stream().map(Node::name).toList(), Phrase.of("all cluster nodes are down"),
+                    machines(all.stream()));
         }
         chain.add(user, "needs a partition with quorum");
         List<CutFlow> disks = cuts(Flow.Purpose.SBD);

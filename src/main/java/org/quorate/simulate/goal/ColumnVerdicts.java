@@ -56,7 +56,7 @@ final class ColumnVerdicts {
     /// A time limit alone gives no verdict where nothing recovers, and never shows a service that stops as met.
     private static boolean applies(GoalCell cell) {
         return cell.requirement().orElseThrow().mustSurvive() || !cell.misses().isEmpty()
-                || (cell.worst().flatMap(trial -> trial.effect().downtime()).isPresent());
+                || cell.worst().flatMap(trial -> trial.effect().downtime()).isPresent();
     }
 
     private GoalCell cell(GoalService service, Optional<ServiceEffect> atRest, Requirement requirement, Optional<GoalGap> missing) {
@@ -96,7 +96,8 @@ final class ColumnVerdicts {
     private static GoalGap gap(GoalTrial trial) {
         return trial.effect().doubt()
                 .map(text -> new GoalGap("left to chance", "If %s, the result is uncertain. %s".formatted(trial.failure().phrase(), text)))
-                .orElse(new GoalGap("no typical time", "The database's recovery time is unknown. Specify its typical start and promote times."));
+                .orElse(new GoalGap("no typical time",
+                        "The database's recovery time is unknown. Specify its typical start and promote times."));
     }
 
     /// Adds the trials of a service, and returns whether they are complete. A miss is never inferred from an equivalent service: the

@@ -42,6 +42,6 @@ public record GoalCell(GoalService service, FailureKind kind, Optional<Requireme
             return GoalVerdict.ACCEPTED.text();
         }
         return gap.filter(_ -> worst.isEmpty() || is(GoalVerdict.UNKNOWN)).map(GoalGap::label)
-                .or(() -> worst.map(trial -> trial.failure().label())).orElse("");
+                .or(() -> worst.map(trial -> trial.failure().events().isEmpty() ? "without failure" : trial.failure().label())).orElse("");
     }
 }

@@ -95,6 +95,7 @@ public record GoalMatrix(List<GoalColumn> columns, List<GoalCell> cells, List<Sc
     }
 
     private Collection<List<GoalCell>> byService() {
-        return cells.stream().collect(Collectors.groupingBy(cell -> cell.service().name(), LinkedHashMap::new, Collectors.toList())).values();
+        return cells.stream().collect(Collectors.groupingBy(cell -> cell.service().name(), LinkedHashMap::new, Collectors.toList()))
+                .values();
     }
 }

@@ -37,6 +37,7 @@ public final class GoalSearch {
 
     /// A design with at most this many nodes and moves is searched without classes of equivalent places.
     private static final int SMALL = 24;
+    private static final String BY_CLASSES = "Services were moved to one node of each class: assuming the same result on alike nodes.";
 
     private static final Comparator<FencingOutcome> BY_DIFFICULTY =
             Comparator.comparing((FencingOutcome each) -> !each.possible()).thenComparingInt(each -> each.level().orElse(0));
@@ -119,7 +120,8 @@ public final class GoalSearch {
         List<GoalCell> cells = new ArrayList<>();
         for (GoalService service : effects.get().services()) {
             Optional<GoalGap> awaited = awaited(service);
-            Optional<GoalGap> gap = awaited.or(() -> common).or(() -> takesStorage ? missing.ofVolumes(withVms(service)) : Optional.empty());
+            Optional<GoalGap> gap =
+                    awaited.or(() -> common).or(() -> takesStorage ? missing.ofVolumes(withVms(service)) : Optional.empty());
             ServiceEffect usual = ServiceEffect.of(service.instances() > 0 ? State.SERVES : State.STOPS, service.instances());
             boolean isExempt = effects.get().isDisabled(service) && !requirements.isNamed(service.name());
             cells.add(verdicts.cell(service, Optional.of(atRest.get().getOrDefault(service.name(), usual)).filter(_ -> awaited.isEmpty()),
@@ -133,7 +135,8 @@ public final class GoalSearch {
         boolean mayWait = service.instances() == 0 && !effects.get().isDisabled(service)
                 && (facts.topology().all(TicketConstraint.class).findAny().isPresent() || !facts.toldAttributes().unknown().isEmpty());
         return Optional.of(new GoalGap("not started",
-                "%s does not start, and may be waiting for a ticket or a node attribute. Check it with simulate.".formatted(service.name())))
+                "%s does not start, and may be waiting for a ticket or a node attribute. Check it with simulate."
+                        .formatted(service.name())))
                 .filter(_ -> mayWait);
     }
 
@@ -156,7 +159,8 @@ public final class GoalSearch {
     private List<String> assumptions(List<GoalColumn> columns) {
         SweepAssumptions outside = SweepAssumptions.of(facts);
         return Stream.of(facts.gaps().stream().map(gap -> gap.text() + "."), outside.quorum().stream(), outside.fencing().stream(),
-                outside.storage().stream(), cabling(columns), missing.assumptions(columns.stream().map(GoalColumn::kind).toList()))
+                outside.storage().stream(), cabling(columns), Stream.of(BY_CLASSES).filter(_ -> !context.get().isExhaustive()),
+                missing.assumptions(columns.stream().map(GoalColumn::kind).toList()))
                 .flatMap(each -> each).distinct().toList();
     }
 

@@ -101,7 +101,8 @@ final class KindSearch {
         if (context.isExhaustive()) {
             Set<Object> seen = new HashSet<>();
             Set<Node> busy = places.stream().filter(place -> place.move().isEmpty()).map(Place::node).collect(Collectors.toSet());
-            Stream.concat(places.stream().flatMap(place -> context.places().reach(place).stream()), context.places().withIdleGuestMoved(busy))
+            Stream.concat(places.stream().flatMap(place -> context.places().reach(place).stream()),
+                    context.places().withIdleGuestMoved(busy))
                     .filter(state -> seen.add(placement(state))).forEach(state -> add(run(state)));
             return;
         }
@@ -111,7 +112,8 @@ final class KindSearch {
     }
 
     private static Object placement(StableState state) {
-        return List.of(state.condition().placement(), state.condition().replication().states().stream().map(ReplicaState::primary).toList());
+        return List.of(state.condition().placement(),
+                state.condition().replication().states().stream().map(ReplicaState::primary).toList());
     }
 
     private void add(Map<String, List<GoalTrial>> more) {

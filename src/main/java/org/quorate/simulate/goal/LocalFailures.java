@@ -21,7 +21,8 @@ import org.quorate.simulate.whatif.event.Event;
 
 /// Shares simulations among the many failures that concern one resource, remote node or guest node of a large design.
 ///
-/// Two such failures are alike if the services there have equivalent resting places. A result is shared only if it affects no other service.
+/// Two such failures are alike if the services there have equivalent resting places. A result is shared only if it affects
+/// no other service.
 final class LocalFailures {
 
     /// @param services those that the failure concerns
@@ -96,7 +97,8 @@ final class LocalFailures {
 
     private Local local(GoalFailure failure, Object failed, List<Place> places) {
         List<String> services = places.stream().map(place -> place.service().name()).toList();
-        return new Local(failure, List.of(failed, places.stream().map(classes::of).toList(), services.stream().map(this::classesOf).toList()),
+        return new Local(failure,
+                List.of(failed, places.stream().map(classes::of).toList(), services.stream().map(this::classesOf).toList()),
                 services);
     }
 

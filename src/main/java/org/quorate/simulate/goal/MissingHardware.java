@@ -98,7 +98,8 @@ final class MissingHardware {
     }
 
     private Optional<Host> host(Node node) {
-        return topology.find(topology.find(node.machine(), VirtualMachine.class).flatMap(VirtualMachine::host).or(node::machine), Host.class);
+        return topology.find(topology.find(node.machine(), VirtualMachine.class).flatMap(VirtualMachine::host).or(node::machine),
+                Host.class);
     }
 
     private boolean hasHypervisor(Node node) {

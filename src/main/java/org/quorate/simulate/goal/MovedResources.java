@@ -21,10 +21,14 @@ final class MovedResources {
     private final Facts facts;
     private final Set<ElementId> resources = new HashSet<>();
     private final Set<Node> nodes = new HashSet<>();
+    /// Another resource there can be ordered with a moved one, or get the node fenced.
+    private final Set<String> targets = new HashSet<>();
+    private final ClusterState state;
     private boolean areSticky = true;
 
     MovedResources(SearchContext context, ClusterCondition condition) {
         runner = context.runner();
+        state = condition.running();
         facts = context.whatIf().facts();
         ClusterState start = context.whatIf().running().running();
         facts.topology().all(Primitive.class).filter(each -> !each.isFenceDevice() && !each.isRemoteConnection()).forEach(primitive -> {
@@ -32,12 +36,14 @@ final class MovedResources {
             condition.running().roles(primitive.name()).forEach((node, role) -> {
                 if (before.get(node) != role) {
                     add(primitive.name(), node, condition);
+                    targets.add(node);
                     areSticky &= start.problem().instances(primitive.name()).stream().allMatch(start.problem()::isSticky);
                 }
             });
         });
         condition.placement().forEach((instance, node) -> start.problem().replicaOf(instance)
-                .filter(_ -> !node.equals(context.whatIf().running().placement().get(instance))).ifPresent(_ -> add(instance, node, condition)));
+                .filter(_ -> !node.equals(context.whatIf().running().placement().get(instance)))
+                .ifPresent(_ -> add(instance, node, condition)));
     }
 
     /// A resource in a guest node also depends on the VM and its host.
@@ -58,7 +64,8 @@ final class MovedResources {
         }
         Part part = failure.parts().getFirst();
         if (failure.events().getFirst() instanceof Event.Crash) {
-            return resources.contains(part.element());
+            return resources.contains(part.element()) || facts.topology().find(part.element()).stream()
+                    .flatMap(crashed -> state.roles(crashed.name()).keySet().stream()).anyMatch(targets::contains);
         }
         Optional<Node> owner = facts.nodes().on(part.element());
         if (part.aspect() == Part.Aspect.PORT && owner.isPresent()) {

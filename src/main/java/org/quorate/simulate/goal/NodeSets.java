@@ -31,7 +31,8 @@ record NodeSets(List<List<Node>> sets, boolean isComplete) {
         List<List<Node>> chosen = new ArrayList<>();
         Services.of(facts).units().stream().map(unit -> facts.colocations().places(unit.resource(), facts.locations()))
                 .filter(own -> own.size() > 1 && own.size() <= size && nodes.containsAll(own)).distinct().forEach(chosen::add);
-        choose(List.copyOf(nodes.stream().collect(Collectors.groupingBy(classOf, LinkedHashMap::new, Collectors.toList())).values()), size, List.of(), chosen);
+        choose(List.copyOf(nodes.stream().collect(Collectors.groupingBy(classOf, LinkedHashMap::new, Collectors.toList())).values()), size,
+                List.of(), chosen);
         return new NodeSets(chosen.stream().distinct().toList(), chosen.size() <= MOST);
     }
 

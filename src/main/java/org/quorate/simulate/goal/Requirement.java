@@ -9,7 +9,8 @@ import org.quorate.simulate.whatif.timeline.Downtime;
 /// @param entry       the position in `goals`, from 0; empty: it comes from `intentions`
 /// @param mustSurvive false for `intentions.failOver` alone, which limits only the recoveries that succeed
 /// @param within      the longest typical downtime, in seconds
-public record Requirement(Optional<Integer> entry, boolean mustSurvive, Optional<Integer> within, int instances, boolean duringMaintenance) {
+public record Requirement(Optional<Integer> entry, boolean mustSurvive, Optional<Integer> within, int instances,
+        boolean duringMaintenance) {
 
     /// Missing an entry of `goals` is an error. Missing an intention is a warning.
     public boolean isGoal() {

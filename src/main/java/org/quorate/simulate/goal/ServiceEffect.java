@@ -13,7 +13,8 @@ import org.quorate.text.Count;
 /// @param restarts    the downtimes of those instances of a clone that were interrupted, the shortest first
 /// @param mayLoseData whether committed data may be lost
 /// @param doubt       a sentence that tells why the real result can be worse
-public record ServiceEffect(State state, Optional<Downtime> downtime, int instances, List<Downtime> restarts, boolean mayLoseData, Optional<String> doubt) {
+public record ServiceEffect(State state, Optional<Downtime> downtime, int instances, List<Downtime> restarts, boolean mayLoseData,
+        Optional<String> doubt) {
 
     /// Orders effects from the mildest to the worst.
     public static final Comparator<ServiceEffect> BY_IMPACT = Comparator.comparing(ServiceEffect::state)

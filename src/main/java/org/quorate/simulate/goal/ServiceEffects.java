@@ -62,7 +62,8 @@ public final class ServiceEffects {
             case Bundle _ -> "bundle";
             case Group group -> "group of " + Resources.children(group).size();
             default -> Optional.ofNullable(whatIf.running().placement().get(unit.name())).flatMap(facts.nodes()::find)
-                    .filter(node -> !node.isClusterNode()).map(node -> node.kind() == Node.Kind.GUEST ? "in a guest node" : "on a remote node")
+                    .filter(node -> !node.isClusterNode())
+                    .map(node -> node.kind() == Node.Kind.GUEST ? "in a guest node" : "on a remote node")
                     .orElse("resource");
         };
     }
@@ -84,7 +85,8 @@ public final class ServiceEffects {
     /// A group's members after a disabled one do not run either.
     private Stream<Primitive> disabled(Services.Unit unit) {
         return facts.resources().primitives(unit.resource()).dropWhile(each -> facts.resources()
-                .inherited(each, "target-role", facts.topology().cluster().resourceDefaults()).filter("Stopped"::equalsIgnoreCase).isEmpty());
+                .inherited(each, "target-role", facts.topology().cluster().resourceDefaults()).filter("Stopped"::equalsIgnoreCase)
+                .isEmpty());
     }
 
     /// An instance of a cloned group serves once its last member runs.
@@ -99,7 +101,8 @@ public final class ServiceEffects {
     /// Returns the effect on each service that is affected, by its name.
     public Map<String, ServiceEffect> of(Outcome outcome) {
         Set<String> unavailable = outcome.unavailable().stream().map(Unavailable::instance).collect(Collectors.toSet());
-        List<Fate> serving = outcome.fates().stream().filter(fate -> fate.to().isPresent() && !unavailable.contains(fate.instance())).toList();
+        List<Fate> serving =
+                outcome.fates().stream().filter(fate -> fate.to().isPresent() && !unavailable.contains(fate.instance())).toList();
         Map<String, Long> counts = counts(serving.stream().map(Fate::instance));
         Set<String> twice = TwoWriters.after(facts, outcome);
         Optional<String> doubt = outcome.warnings().stream().filter(each -> each.danger() == Warning.Danger.CHANCE).findFirst()

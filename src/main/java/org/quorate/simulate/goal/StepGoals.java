@@ -54,8 +54,9 @@ public final class StepGoals {
             return impact.goals();
         }
         Map<Object, List<Result>> alike = results(past, outcome).stream()
-                .filter(each -> each.requirement.isGoal() || each.verdict == GoalVerdict.ACCEPTED).sorted(Comparator.comparing(Result::verdict)).collect(
-                Collectors.groupingBy(each -> List.of(each.goal(), each.verdict), LinkedHashMap::new, Collectors.toList()));
+                .filter(each -> each.requirement.isGoal() || each.verdict == GoalVerdict.ACCEPTED)
+                .sorted(Comparator.comparing(Result::verdict)).collect(
+                        Collectors.groupingBy(each -> List.of(each.goal(), each.verdict), LinkedHashMap::new, Collectors.toList()));
         return Stream.concat(impact.goals().stream(), alike.values().stream().map(StepGoals::goal)).toList();
     }
 
@@ -80,7 +81,8 @@ public final class StepGoals {
                 }
                 for (Requirement requirement : requirements.of(service, kind)) {
                     GoalVerdict verdict = requirement.verdict(effect);
-                    boolean isAccepted = verdict == GoalVerdict.NOT_MET && waivers.stream().anyMatch(each -> failure.isAccepted(service, each));
+                    boolean isAccepted =
+                            verdict == GoalVerdict.NOT_MET && waivers.stream().anyMatch(each -> failure.isAccepted(service, each));
                     if (!isMaintenance || requirement.duringMaintenance()) {
                         results.add(new Result(service, kind, requirement, effect, isAccepted ? GoalVerdict.ACCEPTED : verdict));
                     }

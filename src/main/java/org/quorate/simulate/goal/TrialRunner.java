@@ -60,7 +60,8 @@ final class TrialRunner {
         Situation unchanged = plan(state, GoalFailure.NONE).situation();
         return LongWork.mapInParallel(phase, failures, failure -> {
             List<GoalTrial> trials = new ArrayList<>();
-            effects(state, unchanged, failure).forEach((name, effect) -> trials.add(new GoalTrial(name, words, condition, failure, effect)));
+            effects(state, unchanged, failure)
+                    .forEach((name, effect) -> trials.add(new GoalTrial(name, words, condition, failure, effect)));
             return trials;
         }).stream().flatMap(List::stream).toList();
     }
@@ -79,6 +80,7 @@ final class TrialRunner {
         Lazy<Simulation> own = new Lazy<>(() -> new Simulation(plan, effects.of(whatIf.next(state.condition(), failure.events()))));
         Simulation simulation = simulations.computeIfAbsent(shared.orElse(List.of(state.steps(), failure)), _ -> own).get();
         UnaryOperator<String> counterpart = shared.isPresent() ? equivalents.counterparts(simulation.plan(), plan) : name -> name;
-        return simulation.effects().entrySet().stream().collect(Collectors.toMap(each -> counterpart.apply(each.getKey()), Map.Entry::getValue));
+        return simulation.effects().entrySet().stream()
+                .collect(Collectors.toMap(each -> counterpart.apply(each.getKey()), Map.Entry::getValue));
     }
 }

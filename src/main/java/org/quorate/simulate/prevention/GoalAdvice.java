@@ -23,7 +23,8 @@ public sealed interface GoalAdvice {
 
         /// Returns the changes, with numbers if there are several.
         public List<String> numbered() {
-            return changes.size() == 1 ? changes : IntStream.range(0, changes.size()).mapToObj(i -> (i + 1) + ". " + changes.get(i)).toList();
+            return changes.size() == 1 ? changes
+                    : IntStream.range(0, changes.size()).mapToObj(i -> (i + 1) + ". " + changes.get(i)).toList();
         }
 
         /// Returns the hardware and the result.

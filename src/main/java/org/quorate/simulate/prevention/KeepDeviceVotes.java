@@ -17,7 +17,8 @@ final class KeepDeviceVotes implements Countermeasure {
         return trouble.topology().quorumDevice().stream()
                 .filter(device -> !device.isFfsplit() && !trouble.outage().works(device.id()) && trouble.harm().has(Harm.Kind.QUORUM))
                 .map(device -> Candidate.of("Set wait_for_all, so that the nodes keep the votes of %s if it fails".formatted(device.name()),
-                        Optional.empty(), Candidate.Effort.OPTION, design -> Changes.quorumOption(design, "wait_for_all", Optional.of("1"))))
+                        Optional.empty(), Candidate.Effort.OPTION,
+                        design -> Changes.quorumOption(design, "wait_for_all", Optional.of("1"))))
                 .toList();
     }
 }

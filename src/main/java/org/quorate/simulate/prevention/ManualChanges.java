@@ -68,8 +68,9 @@ final class ManualChanges {
         return switch (root.kind()) {
             case DEPENDENCY, PATH -> "Duplicate %s, so that one remains %s.".formatted(names, survives);
             case PORT -> "Duplicate this port.";
-            case QUORUM -> root.names().isEmpty() ? "Add cluster nodes or a quorum device, so that a majority remains %s.".formatted(survives)
-                    : "Give %s a location and a path that remain %s.".formatted(names, survives);
+            case QUORUM ->
+                    root.names().isEmpty() ? "Add cluster nodes or a quorum device, so that a majority remains %s.".formatted(survives)
+                            : "Give %s a location and a path that remain %s.".formatted(names, survives);
             case FENCING -> "Add a second fencing method that works %s.".formatted(survives);
             case NODES, RESOURCE -> "Provide another node that can run %s %s.".formatted(miss.service().name(), survives);
             case INSTANCES -> "Add %s on nodes that remain %s."

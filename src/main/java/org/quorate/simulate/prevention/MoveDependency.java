@@ -48,11 +48,11 @@ final class MoveDependency implements Countermeasure {
     private static List<Candidate> moves(Element element, Trouble trouble) {
         return switch (element) {
             case VirtualMachine vm when !trouble.works(vm.host()) && !isManaged(vm, trouble) ->
-                toOtherHost(vm, vm.host(), trouble, vm::withHost);
+                    toOtherHost(vm, vm.host(), trouble, vm::withHost);
             case SharedStorage served when trouble.topology().find(served.place(), Machine.class).isPresent() ->
-                trouble.works(served.place()) ? List.of() : toOtherHost(served, served.place(), trouble, served::withPlace);
+                    trouble.works(served.place()) ? List.of() : toOtherHost(served, served.place(), trouble, served::withPlace);
             case Equipment equipment when !trouble.works(equipment.place()) && nodesOn(equipment, trouble) == 0 ->
-                new Installation(trouble).otherPlaces(equipment).stream().map(place -> toPlace(equipment, place, trouble)).toList();
+                    new Installation(trouble).otherPlaces(equipment).stream().map(place -> toPlace(equipment, place, trouble)).toList();
             default -> List.of();
         };
     }

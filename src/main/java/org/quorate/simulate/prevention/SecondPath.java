@@ -84,7 +84,8 @@ final class SecondPath implements Countermeasure {
         Switch second = new Switch(NaturalId.free(trouble.topology().elements(), Switch.class, name), name, place, networks,
                 installation.supplies(failed, place), failed.uplinks());
         boolean isBeside = installation.isSameSite(place, failed.place());
-        List<Element> changed = new ArrayList<>(isBeside ? connected(failed, second, networks, trouble) : local(failed, second, installation));
+        List<Element> changed =
+                new ArrayList<>(isBeside ? connected(failed, second, networks, trouble) : local(failed, second, installation));
         changed.addFirst(second);
         String carried = Names.listed(networks.stream().map(trouble::name).toList(), NAMED);
         Candidate candidate = candidate("Add a second switch for %s%s".formatted(carried, installation.in(place)), failed, changed);

@@ -51,7 +51,8 @@ public final class PredictionCaveats {
                         "The former primary of %s on %s needs manual recovery: assuming that it stays stopped until %s"
                                 .formatted(each.resource(), each.node(), each.until())));
         return Stream.of(ofAgents, ReplicaCaveats.gaps(facts, outcome), ofOperators, ofClients, ofPower(facts.topology(), outcome).stream(),
-                PathCaveats.ofLinks(facts, outcome.after()), ofCycles(facts, outcome), ofTargets(facts, outcome), ofZones(facts, outcome), RecoveryCaveats.in(facts, outcome),
+                PathCaveats.ofLinks(facts, outcome.after()), ofCycles(facts, outcome), ofTargets(facts, outcome), ofZones(facts, outcome),
+                RecoveryCaveats.in(facts, outcome),
                 ofStorage(facts, outcome::isDown).stream())
                 .flatMap(gaps -> gaps);
     }

@@ -109,7 +109,8 @@ class DeletingTest {
 
     @Test
     void itNamesWhatAShortFormHadMadeForANode(TestWindow window) throws Exception {
-        window.open(Files.copy(Path.of("src/test/resources/fixed-designs/three-nodes-by-hand.yaml"), window.home().resolve("by-hand.yaml")));
+        window.open(
+                Files.copy(Path.of("src/test/resources/fixed-designs/three-nodes-by-hand.yaml"), window.home().resolve("by-hand.yaml")));
         window.settle();
         window.select(window.design().topology().named(Host.class, "node2").orElseThrow().id());
         window.run(Command.DELETE);

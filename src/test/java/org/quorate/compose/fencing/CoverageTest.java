@@ -59,7 +59,8 @@ class CoverageTest {
 
     @Test
     void theQuickPredictionAgreesWithTheWholeSimulation() throws Exception {
-        Facts facts = Facts.of(DesignFile.read(Path.of("src/test/resources/fixed-designs/three-node-remotes-guests.yaml")).design().topology());
+        Facts facts =
+                Facts.of(DesignFile.read(Path.of("src/test/resources/fixed-designs/three-node-remotes-guests.yaml")).design().topology());
         WhatIf whatIf = WhatIf.of(facts);
         assertThat(facts.topology().all(PhysicalElement.class).filter(element -> element instanceof Host || element instanceof Rack))
                 .isNotEmpty().allSatisfy(element -> {

@@ -48,7 +48,8 @@ class Goal01ServicesMeetGoalsTest {
     @Test
     void aSwitchIsOneCauseAndItsPortsAreAnother() {
         String design = GoalCases.text("san-one-switch", "{survive: [network]}");
-        assertThat(check(GoalCases.parsed(design), LocalDate.EPOCH).findings()).map(each -> each.counterexample().orElseThrow().risks().size())
+        assertThat(check(GoalCases.parsed(design), LocalDate.EPOCH).findings())
+                .map(each -> each.counterexample().orElseThrow().risks().size())
                 .containsExactly(1, 3);
         assertThat(Answer.typing(design + "settings: {waivers: [{rule: GOAL-01, reason: r}]}\n", "check", "-").out()).contains("n3/port3");
     }

@@ -27,7 +27,8 @@ class Goal03GoalsAreValidTest {
 
     @Test
     void aFailureDoesNotLimitTheWaiverOfAnotherRule() {
-        assertThat(CheckAnswer.typing(GoalCases.text("base") + "settings: {waivers: [{rule: DOM-01, failure: sw0, reason: r}]}\n").warnings())
+        assertThat(
+                CheckAnswer.typing(GoalCases.text("base") + "settings: {waivers: [{rule: DOM-01, failure: sw0, reason: r}]}\n").warnings())
                 .containsExactly("GOAL-03");
     }
 }

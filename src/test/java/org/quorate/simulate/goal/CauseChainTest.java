@@ -61,7 +61,8 @@ class CauseChainTest {
         assertThat(chain(design, "web-1", FailureKind.STORAGE).root())
                 .isEqualTo(new CauseChain.Root(CauseChain.Kind.DEPENDENCY, List.of("san-1")));
         assertThat(chain(design, "web-1", FailureKind.STORAGE).summary()).doesNotContain("copy of san-1");
-        assertThat(chain(design, "backup-1", FailureKind.RACK).root()).isEqualTo(new CauseChain.Root(CauseChain.Kind.NODES, List.of("remote1")));
+        assertThat(chain(design, "backup-1", FailureKind.RACK).root())
+                .isEqualTo(new CauseChain.Root(CauseChain.Kind.NODES, List.of("remote1")));
     }
 
     @Test

@@ -103,7 +103,8 @@ class GoalLawTest {
             Map<String, Witness> worst = worst(whatIf, states, kind);
             // Each service gets a limit that its slowest recovery misses by one second.
             List<ServiceGoal> goals = Services.of(facts).names().stream().sorted().map(name -> new ServiceGoal(List.of(name), List.of(kind),
-                    Optional.ofNullable(worst.get(name)).map(Witness::seconds).filter(time -> time < DOWN).map(time -> (int) (time - 1)))).toList();
+                    Optional.ofNullable(worst.get(name)).map(Witness::seconds).filter(time -> time < DOWN).map(time -> (int) (time - 1))))
+                    .toList();
             for (GoalSearch search : searches) {
                 for (GoalCell cell : search.matrix(Design.of(topology).withGoals(goals), TODAY, List.of(kind)).cells()) {
                     if (cell.is(GoalVerdict.MET)) {
@@ -125,7 +126,8 @@ class GoalLawTest {
         for (StableState state : states) {
             for (GoalFailure failure : failures.of(kind, state.condition())) {
                 downtimes(whatIf, whatIf.next(state.condition(), failure.events())).forEach((name, time) -> worst.merge(name,
-                        new Witness(time, state.steps(), failure.name()), BinaryOperator.maxBy(Comparator.comparingLong(Witness::seconds))));
+                        new Witness(time, state.steps(), failure.name()),
+                        BinaryOperator.maxBy(Comparator.comparingLong(Witness::seconds))));
             }
         }
         worst.values().removeIf(each -> each.seconds() == 0);

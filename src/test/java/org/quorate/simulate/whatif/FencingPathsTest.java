@@ -33,7 +33,8 @@ class FencingPathsTest {
 
     @Test
     void theWatchdogFencesBehindACutSiteLink() throws IOException, UnusableFileException {
-        Outcome outcome = Play.on(DesignFile.read(Path.of("src/test/resources/fixed-designs/stretched-two-site.yaml")).design()).then("north-south");
+        Outcome outcome =
+                Play.on(DesignFile.read(Path.of("src/test/resources/fixed-designs/stretched-two-site.yaml")).design()).then("north-south");
         assertThat(outcome.fenced()).isNotEmpty().allSatisfy(each -> assertThat(each.devices()).containsExactly("watchdog"));
     }
 

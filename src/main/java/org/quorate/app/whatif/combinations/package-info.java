@@ -1,2 +1,1 @@
 package org.quorate.app.whatif.combinations;
-
