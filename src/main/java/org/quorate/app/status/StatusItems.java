@@ -72,6 +72,7 @@ public final class StatusItems {
         saved.setId("status-saved");
         objects.setId("status-objects");
         target.setId("status-target");
+        saved.setMinWidth(Region.USE_PREF_SIZE);
         patience.setOnFinished(_ -> fade());
         check.listen(() -> show(check));
         verdict.listen(() -> {
