@@ -48,6 +48,10 @@ public record Endpoint(String name, Optional<String> address, List<Part> needs, 
         return new Endpoint(name, address, needs, attachments, site, host, newResource);
     }
 
+    Endpoint withSite(Optional<ElementId> newSite) {
+        return new Endpoint(name, address, needs, attachments, newSite, host, resource);
+    }
+
     Endpoint needing(Part part) {
         List<Part> all = Stream.concat(Stream.of(part), needs.stream()).distinct().toList();
         return new Endpoint(name, address, all, attachments, site, host, resource);

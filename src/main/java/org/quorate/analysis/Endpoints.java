@@ -84,10 +84,26 @@ public final class Endpoints {
         return at(owners.size() == 1 ? of(owners.getFirst()) : Endpoint.unknown(address), address);
     }
 
-    /// Returns the location of a qnetd host: its `place`, or else the only object with its address.
+    /// Returns the location of a qnetd host: the only object with its address, or else its `place`.
     public Optional<ElementId> place(QuorumDevice device) {
-        return device.place().or(() -> device.host().map(addressBook()::owners).filter(owners -> owners.size() == 1)
-                .map(owners -> owners.getFirst().element()));
+        return places(device).findFirst();
+    }
+
+    /// Returns the only object with the address of a qnetd host, and its `place`. If they differ, the host fails with either.
+    public Stream<ElementId> places(QuorumDevice device) {
+        return Stream.concat(owner(device).stream(), device.place().stream()).distinct();
+    }
+
+    private Optional<ElementId> owner(QuorumDevice device) {
+        return device.host().map(addressBook()::owners).filter(owners -> owners.size() == 1).map(owners -> owners.getFirst().element());
+    }
+
+    /// Returns a qnetd host. Its `place` supplies the site if the object with its address has none.
+    Endpoint of(QuorumDevice device) {
+        String address = device.host().orElse(device.name());
+        Endpoint host = at(address);
+        Endpoint placed = device.place().map(place -> at(of(Part.of(place)), address)).orElse(host);
+        return owner(device).isEmpty() ? placed : host.withSite(host.site().or(placed::site));
     }
 
     /// Narrows an endpoint to the network of one of its addresses.

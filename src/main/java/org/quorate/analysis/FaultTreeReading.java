@@ -51,7 +51,7 @@ final class FaultTreeReading {
         FaultTreeReading reading = new FaultTreeReading(topology, facts.links());
         topology.all(PhysicalElement.class).forEach(reading::add);
         topology.all(ClusterNode.class).forEach(reading::addNode);
-        topology.all(QuorumDevice.class).forEach(device -> reading.all(Part.of(device.id()), facts.endpoints().place(device).stream()));
+        topology.all(QuorumDevice.class).forEach(device -> reading.all(Part.of(device.id()), facts.endpoints().places(device)));
         topology.all(Resource.class).forEach(resource -> reading.needs.put(Part.of(resource.id()), Needs.NOTHING));
         topology.fenceDevices().flatMap(device -> Platform.of(facts.agent(device)).stream())
                 .forEach(cloud -> reading.needs.put(cloud.api(), Needs.NOTHING));

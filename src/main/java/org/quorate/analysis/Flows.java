@@ -163,9 +163,6 @@ public final class Flows {
     }
 
     Endpoint qnetd(QuorumDevice device) {
-        String address = device.host().orElse(device.name());
-        Endpoint host =
-                device.place().map(place -> endpoints.at(endpoints.of(Part.of(place)), address)).orElseGet(() -> endpoints.at(address));
-        return host.needing(Part.of(device.id())).withName(device.name());
+        return endpoints.of(device).needing(Part.of(device.id())).withName(device.name());
     }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.stream.Stream;
 import org.quorate.model.Clone;
 import org.quorate.model.Group;
 import org.quorate.model.LocationConstraint;
@@ -50,7 +51,12 @@ public final class Locations {
 
     /// Whether no constraint on the promoted role bans an outermost resource from a node.
     boolean allowsPromotion(Resource outermost, Node node) {
-        return parts(outermost).stream().flatMap(part -> preferences.scoringAtMost(-Score.LIMIT, part, node, true)).findAny().isEmpty();
+        return promotionBans(outermost, node).findAny().isEmpty();
+    }
+
+    /// Returns the constraints that ban the promoted role of an outermost resource from a node.
+    public Stream<LocationConstraint> promotionBans(Resource outermost, Node node) {
+        return parts(outermost).stream().flatMap(part -> preferences.scoringAtMost(-Score.LIMIT, part, node, true));
     }
 
     /// Whether Pacemaker looks for a resource on all nodes, also on those where it may not run; a constraint with `resource-discovery`

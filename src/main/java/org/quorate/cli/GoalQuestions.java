@@ -1,6 +1,5 @@
 package org.quorate.cli;
 
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -76,16 +75,30 @@ final class GoalQuestions {
                 misses.getFirst().requirement().text(kind), failures));
         streams.err().flush();
         GoalAdvice advice = fixes.meeting(misses.getFirst().service().name(), kind).orElseThrow();
-        List<Fix> choices = new ArrayList<>();
-        if (advice instanceof GoalAdvice.Found found) {
-            choices.add(new Fix(found.edit().label(), found.edit(), true));
-            text.field("  1  ", found.changes().getFirst());
-            found.changes().stream().skip(1).forEach(change -> text.field("   + ", change));
-        } else {
-            text.field("     ", GoalAdvice.NotFound.HEADING + ".");
+        List<Fix> choices = offer(advice).stream().toList();
+        Optional<Fix> chosen =
+                asking.choose(choices, reason -> misses.stream().map(miss -> miss.acceptance(reason, "", Optional.empty())).toList());
+        if (advice instanceof GoalAdvice.NotFound && chosen.filter(choices::contains).isPresent()) {
+            // The search continues after a first step.
+            asked.remove(List.of(row.label(), kind));
         }
-        advice.details().forEach(detail -> text.field("     ", detail));
-        return asking.choose(choices, reason -> misses.stream().map(miss -> miss.acceptance(reason, "", Optional.empty())).toList())
-                .map(fix -> Edit.of(fix.label(), fix.edit()::apply));
+        return chosen.map(fix -> Edit.of(fix.label(), fix.edit()::apply));
+    }
+
+    private Optional<Fix> offer(GoalAdvice advice) {
+        return switch (advice) {
+            case GoalAdvice.Found found -> {
+                text.field("  1  ", found.changes().getFirst());
+                found.changes().stream().skip(1).forEach(change -> text.field("   + ", change));
+                found.details().forEach(detail -> text.field("     ", detail));
+                yield Optional.of(new Fix(found.edit().label(), found.edit(), true));
+            }
+            case GoalAdvice.NotFound none -> {
+                text.field("     ", GoalAdvice.NotFound.HEADING + ".");
+                none.details().forEach(detail -> text.field("     ", detail));
+                none.firstStep().ifPresent(_ -> text.field("  ", GoalAdvice.NotFound.FIRST_STEP + ":"));
+                yield none.firstStep().flatMap(this::offer);
+            }
+        };
     }
 }

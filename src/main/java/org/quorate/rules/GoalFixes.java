@@ -1,14 +1,21 @@
 package org.quorate.rules;
 
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
 import org.quorate.finding.Finding;
 import org.quorate.finding.FindingChanges;
+import org.quorate.finding.Fix;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
+import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
+import org.quorate.model.edit.Edit;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalVerdict;
@@ -22,13 +29,13 @@ public final class GoalFixes implements GoalJudge {
     private final Checker checker;
     private final Design design;
     private final Facts facts;
-    private final Lazy<List<Finding>> errors;
+    private final Lazy<List<Finding>> findings;
 
     public GoalFixes(Checker checker, Design design, Facts facts) {
         this.checker = checker;
         this.design = checker.described(design);
         this.facts = checker.goalSearch(design, facts).whatIf().facts();
-        errors = new Lazy<>(() -> errors(design, facts));
+        findings = new Lazy<>(() -> checker.check(design, facts).findings());
     }
 
     /// Prefers changes that also cover the alike services in the same row of the matrix.
@@ -52,10 +59,17 @@ public final class GoalFixes implements GoalJudge {
 
     @Override
     public Optional<String> addedError(Design changed, Facts itsFacts) {
-        return FindingChanges.between(errors.get(), errors(changed, itsFacts)).added().stream().map(Finding::message).findFirst();
+        List<Finding> after = checker.check(changed, itsFacts).findings();
+        return FindingChanges.between(errors(findings.get()), errors(after)).added().stream().map(Finding::message).findFirst();
     }
 
-    private List<Finding> errors(Design checked, Facts itsFacts) {
-        return checker.check(checked, itsFacts).findings().stream().filter(finding -> finding.severity() == Severity.ERROR).toList();
+    @Override
+    public Stream<Edit> fixes(Set<ElementId> preferred) {
+        return findings.get().stream().sorted(Comparator.comparing(finding -> Collections.disjoint(finding.subjects(), preferred)))
+                .flatMap(finding -> finding.fixes().stream()).map(Fix::edit);
+    }
+
+    private static List<Finding> errors(List<Finding> all) {
+        return all.stream().filter(finding -> finding.severity() == Severity.ERROR).toList();
     }
 }

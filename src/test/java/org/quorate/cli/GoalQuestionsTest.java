@@ -48,4 +48,11 @@ class GoalQuestionsTest {
         assertThat(Path.of(design)).content().doesNotContain("mirrors", "sw-san-2");
         assertThat(missed(design)).isNotEmpty();
     }
+
+    @Test
+    void theSearchContinuesAfterAFirstStep(@TempDir Path folder) throws IOException {
+        String design = Files.copy(Path.of("src/test/resources/paths/witness-in-room.yaml"), folder.resolve("rooms.yaml")).toString();
+        assertThat(Answer.typing("1\n1\n", "fix", design, "GOAL-01", "--ask").err()).containsOnlyOnce("First step");
+        assertThat(missed(design)).isEmpty();
+    }
 }

@@ -20,9 +20,11 @@ import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
+import org.quorate.model.Host;
 import org.quorate.model.ServiceGoal;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.edit.Changes;
+import org.quorate.simulate.goal.GoalCause;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalVerdict;
@@ -161,6 +163,57 @@ class GoalFixesTest {
             }
         }
         assertThat(suggestions).isGreaterThan(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            interval: 10s, on-fail: block | Remove on-fail=block from srv              | srv cannot run
+            interval: 10min               | Shorten the monitor interval of srv to 30s | Detection (srv failed
+            """)
+    void aMonitorIsCorrected(String options, String change, String cause) {
+        Design design = read("nfs-on-drbd", "primitive: srv,", "$0 operations: [{name: monitor, " + options + "}],");
+        assertThat(found(design, "nfs", FailureKind.CRASH).changes()).containsExactly(change);
+        assertThat(causes(design)).singleElement().asString().contains(cause);
+    }
+
+    @Test
+    void aBanOfThePromotedRoleIsNamedAndRemoved() {
+        String ban = "    - {location: cli-ban, resource: drbds, role: Promoted, node: n2, score: -INFINITY}\n";
+        Design design = requiring(read("nfs-on-drbd", "\\z", ban), FailureKind.HOST);
+        assertThat(causes(design)).containsExactly("The location constraint cli-ban prevents the promotion of drbds on n2.");
+        assertThat(found(design, "nfs", FailureKind.HOST).changes()).containsExactly("Remove the location constraint cli-ban");
+    }
+
+    @Test
+    void aFirstStepLeadsToAGoalThatNeedsFourChanges() {
+        Design design = read("witness-in-room");
+        GoalAdvice.Found step = ((GoalAdvice.NotFound) advice(design, "pacs", FailureKind.SITE)).firstStep().orElseThrow();
+        assertThat(step.changes()).contains("Move the qnetd host witness to gatehouse");
+        assertThat(step.result()).contains("still missed");
+        Design closer = step.edit().apply(design);
+        GoalMatrix after = matrix(found(closer, "pacs", FailureKind.SITE).edit().apply(closer));
+        assertThat(after.verdict()).contains(GoalVerdict.MET);
+        assertThat(after.assumptions()).anyMatch(text -> text.contains("images is synchronous"));
+    }
+
+    @Test
+    void aQuorumDeviceFailsWithTheOwnerOfItsAddressWhateverItsPlace() {
+        Design design = read("witness-in-room", "name: qdevice,", "$0 place: gatehouse,");
+        assertThat(causes(design)).anyMatch(text -> text.contains("qdevice, whose address belongs to witness"));
+        assertThat(matrix(requiring(design, FailureKind.HOST)).columns().getFirst().failures()).hasSize(5);
+    }
+
+    @Test
+    void aQuorumDeviceThatLeavesAUsedHostGetsAnotherAddress() {
+        Design design = read("witness-in-room", "array-b, place: room-b", "backup, place: witness");
+        Design moved = CHECKER.check(design).findings().stream().filter(each -> each.rule().equals("DOM-01")).findFirst().orElseThrow()
+                .fixes().getFirst().edit().apply(design);
+        assertThat(moved.topology().quorumDevice().orElseThrow().host()).contains("qnetd-host");
+        assertThat(moved.topology().named(Host.class, "witness")).isEqualTo(design.topology().named(Host.class, "witness"));
+    }
+
+    private static List<String> causes(Design design) {
+        return GoalCause.of(Facts.of(design.topology()), matrix(design).misses()).stream().map(cause -> cause.chain().summary()).toList();
     }
 
     private static Design randomDesign(Random random) {

@@ -3,10 +3,9 @@ package org.quorate.app.goals;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
-import javafx.beans.binding.Bindings;
-import javafx.beans.binding.DoubleBinding;
 import javafx.beans.property.DoubleProperty;
 import javafx.beans.property.SimpleDoubleProperty;
+import javafx.beans.value.ObservableValue;
 import javafx.css.PseudoClass;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
@@ -45,7 +44,8 @@ final class GoalGrid extends ScrollPane {
     private final ListView<Integer> lines = new ListView<>();
     private final VBox content = new VBox(header, lines);
     private final DoubleProperty columnWidth = new SimpleDoubleProperty(LEAST_COLUMN);
-    private final DoubleBinding scrolled = hvalueProperty().multiply(Bindings.max(0, content.minWidthProperty().subtract(widthProperty())));
+    private final ObservableValue<Double> scrolled = content.parentProperty().flatMap(Node::layoutXProperty).map(x -> -x.doubleValue())
+            .orElse(0.0);
     private GoalTable table = new GoalTable(List.of(), List.of(), List.of());
     private Set<FailureKind> dimmed = Set.of();
     private Position current = new Position(0, 0);
@@ -118,6 +118,20 @@ final class GoalGrid extends ScrollPane {
         } else {
             lines.scrollTo(current.line());
         }
+        scrollToColumn();
+    }
+
+    /// The skin restores its scroll position while it resizes the content, so the column is brought into view afterwards.
+    @Override
+    protected void layoutChildren() {
+        double before = getViewportBounds().getWidth();
+        super.layoutChildren();
+        if (getViewportBounds().getWidth() != before) {
+            scrollToColumn();
+        }
+    }
+
+    private void scrollToColumn() {
         double hidden = content.getMinWidth() - getWidth();
         double right = NAME_WIDTH + (current.column() + 1) * columnWidth.get() + SCROLL_BAR;
         setHvalue(hidden > 0 ? Math.clamp((right - getWidth()) / hidden, 0, 1) : 0);

@@ -44,7 +44,7 @@ record ReportedCause(Facts facts, GoalCause cause) {
                     coverage == Coverage.FENCING && finding.subjects().stream().limit(1).allMatch(id -> down.contains(id) || isLink(id));
             case TWO_WRITERS -> coverage == Coverage.DANGER
                     || (concernsService(finding) && rule.page().harm().equals(Optional.of(Harm.DATA_DAMAGED)));
-            case NODES, RESOURCE, INSTANCES ->
+            case NODES, BAN, RESOURCE, INSTANCES ->
                     concernsService(finding) && (coverage == Coverage.PLACEMENT || (finding.has(Trait.NO_FAILOVER_NODE) && isDown));
             case TIME, DEPENDENCY, PATH, PORT -> false;
         };

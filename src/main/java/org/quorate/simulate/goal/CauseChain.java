@@ -32,6 +32,8 @@ public record CauseChain(List<Link> links, Root root, String clause, String summ
         QUORUM, FENCING,
         /// the named nodes, which are the only eligible ones, are unavailable
         NODES,
+        /// the named constraints ban the promoted role from the remaining nodes
+        BAN,
         /// the scheduler or the agent does not recover the named resource
         RESOURCE, INSTANCES, TWO_WRITERS, TIME
     }

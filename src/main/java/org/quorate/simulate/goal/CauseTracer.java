@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.quorate.analysis.Actions;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceFailure;
 import org.quorate.analysis.Flow;
@@ -16,6 +17,7 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
 import org.quorate.model.Element;
+import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Resource;
@@ -126,7 +128,8 @@ final class CauseTracer {
     private CauseChain unplaced(Resource resource, FateReason reason) {
         boolean isCut = fates(resource).flatMap(fate -> fate.reason().stream()).anyMatch(FateReason.NoPath.class::isInstance);
         Optional<CauseChain> cut = isCut || reason instanceof FateReason.MachineDead ? withoutPath(resource) : Optional.empty();
-        return cut.or(() -> isCut ? withoutPing(resource) : Optional.empty()).or(() -> withoutNode(resource)).orElseGet(() -> {
+        Optional<CauseChain> known = cut.or(() -> isCut ? withoutPing(resource) : Optional.empty()).or(() -> withoutNode(resource));
+        return known.or(() -> withoutPromoted(resource)).orElseGet(() -> {
             chain.add(resource, "cannot run: " + reason.text());
             boolean isShared = reason.equals(new FateReason.Unplaced(Reason.CAPACITY));
             return chain.end(Kind.RESOURCE, isShared ? List.of(reason.word()) : List.of(resource.name(), reason.word()),
@@ -179,6 +182,31 @@ final class CauseTracer {
                 Phrase.of("%s can run only on %s", resource.name(), listed(names)), machines(eligible.stream()))));
     }
 
+    private Optional<CauseChain> withoutPromoted(Resource user) {
+        Resource outermost = facts.resources().outermost(user);
+        return Stream.concat(Stream.of(outermost), facts.colocations().followed(outermost).stream())
+                .flatMap(each -> facts.colocations().bonds(each).stream())
+                .filter(bond -> bond.together() && bond.constraint().withRole().filter(Actions::isPromoted).isPresent())
+                .flatMap(bond -> banned(user, bond.with()).stream()).findFirst();
+    }
+
+    /// Returns empty unless constraints ban the promoted role from each remaining node of a clone by name.
+    private Optional<CauseChain> banned(Resource user, Resource clone) {
+        List<Node> remaining = facts.locations().allowed(clone).stream().filter(this::isOnline).toList();
+        List<List<LocationConstraint>> byNode = remaining.stream()
+                .map(node -> facts.locations().promotionBans(clone, node).filter(ban -> ban.rules().isEmpty()).toList()).toList();
+        if (byNode.isEmpty() || byNode.stream().anyMatch(List::isEmpty)) {
+            return Optional.empty();
+        }
+        List<String> names = byNode.stream().flatMap(List::stream).map(Element::name).distinct().toList();
+        String text = "%s the promotion of %s on %s".formatted(Count.form(names.size(), "prevents", "prevent"), clone.name(),
+                listed(remaining.stream().map(Node::name).toList()));
+        chain.add(needing(user, clone.name()), "has no promoted instance");
+        chain.add(listed(names), text, Optional.of(byNode.getFirst().getFirst().id()));
+        return Optional.of(chain.end(Kind.BAN, names,
+                Phrase.of("the location %s %s %s", Count.form(names.size(), "constraint", "constraints"), listed(names), text)));
+    }
+
     private boolean isOnline(Node node) {
         return node.isClusterNode() ? outcome.after().up().contains(node.name())
                 : facts.topology().find(node.element()).filter(each -> outcome.after().placement().containsKey(each.name())).isPresent();
@@ -215,8 +243,14 @@ final class CauseTracer {
             chain.add(lost, outage.works(lost.id()) ? "is unreachable and gives no vote" : "is down and gives no vote");
             voters.add(Part.of(lost.id()));
         });
-        String with = device.map(lost -> " together with the vote of " + lost.name()).orElse("");
+        String with = device.map(lost -> " together with the vote of " + lost.name() + addressOwner(lost)).orElse("");
         return chain.end(Kind.QUORUM, device.map(Element::name).stream().toList(), Phrase.of("quorum is lost%s (%s)", with, votes), voters);
+    }
+
+    /// Explains why a quorum device is down although its `place` works.
+    private String addressOwner(QuorumDevice device) {
+        return device.place().filter(outage::works).flatMap(_ -> facts.endpoints().place(device)).filter(owner -> !outage.works(owner))
+                .flatMap(facts.topology()::find).map(owner -> ", whose address belongs to " + owner.name()).orElse("");
     }
 
     private Optional<FencingOutcome> unfenced() {
@@ -242,6 +276,10 @@ final class CauseTracer {
         if (unfenced().isPresent()) {
             return withoutFencing(service);
         }
+        return banned(service, service).orElseGet(() -> withoutReplica(service));
+    }
+
+    private CauseChain withoutReplica(Resource service) {
         chain.add(service, trial.effect().state().text(1));
         List<CutFlow> replication =
                 cuts(Flow.Purpose.REPLICATION).stream().filter(cut -> facts.resources().isIn(cut.user(), service)).toList();
@@ -291,7 +329,8 @@ final class CauseTracer {
         chain.add(service, total);
         return longestStep(service, downtime).map(step -> {
             long seconds = Downtime.toSeconds(step.typical() - step.begin());
-            String name = "%s (%s)".formatted(step.lane().title(), step.label());
+            String subject = step.kind() == TimelineStep.Kind.DETECTION ? "Detection" : step.lane().title();
+            String name = "%s (%s)".formatted(subject, step.label());
             chain.add(name, "is the longest step and takes %d s".formatted(seconds), step.elements().stream().findFirst());
             return chain.end(Kind.TIME, List.of(step.kind().name()), Phrase.of("the longest step takes %s s: %s", "" + seconds, name));
         }).orElseGet(() -> chain.end(Kind.TIME, List.of(), Phrase.of("%s %s", service.name(), total)));

@@ -159,9 +159,16 @@ public final class GoalSearch {
     private List<String> assumptions(List<GoalColumn> columns) {
         SweepAssumptions outside = SweepAssumptions.of(facts);
         return Stream.of(facts.gaps().stream().map(gap -> gap.text() + "."), outside.quorum().stream(), outside.fencing().stream(),
-                outside.storage().stream(), cabling(columns), Stream.of(BY_CLASSES).filter(_ -> !context.get().isExhaustive()),
+                outside.storage().stream(), mirrors(), cabling(columns), Stream.of(BY_CLASSES).filter(_ -> !context.get().isExhaustive()),
                 missing.assumptions(columns.stream().map(GoalColumn::kind).toList()))
                 .flatMap(each -> each).distinct().toList();
+    }
+
+    private Stream<String> mirrors() {
+        List<String> volumes = facts.topology().all(SharedStorage.class).flatMap(storage -> storage.luns().stream())
+                .filter(lun -> !lun.mirrors().isEmpty()).map(SharedStorage.Lun::name).distinct().toList();
+        return volumes.isEmpty() ? Stream.empty() : Stream.of(
+                "Assuming that the mirroring of %s is synchronous and fails over automatically.".formatted(ChainBuilder.listed(volumes)));
     }
 
     /// Names the missing cabling on which the failures of switches and site links depend.

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
 import org.quorate.model.Machine;
+import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.goal.GoalSearch;
 import org.quorate.simulate.goal.ReplayedMiss;
@@ -76,6 +77,14 @@ record ChangedDesign(List<List<Candidate>> changes, Design design, Facts facts, 
 
     Edit edit() {
         return edits().stream().reduce(Edit::and).orElseThrow();
+    }
+
+    GoalAdvice.Found advice(Design unchanged, String result) {
+        Edit edit = edit();
+        Stream<String> caveats = candidates().flatMap(each -> each.caveat().stream()).distinct();
+        return new GoalAdvice.Found(edits().stream().map(Edit::label).toList(),
+                NeededHardware.between(unchanged.topology(), design.topology()), result,
+                Stream.concat(caveats, Assumed.said(edit.assumed()).stream()).toList(), edit);
     }
 
     private static Edit together(List<Candidate> alike) {

@@ -1,6 +1,7 @@
 package org.quorate.simulate.prevention;
 
 import java.util.List;
+import org.quorate.simulate.goal.CauseChain;
 
 /// A kind of change that may take harm away. Whether a change does is tried out afterwards; here it only has to make sense.
 interface Countermeasure {
@@ -11,6 +12,11 @@ interface Countermeasure {
     /// The changes that are worth a try, the most promising first. Quick: nothing is played here.
     List<Candidate> against(Trouble trouble);
 
+    /// Returns the changes against a missed goal, whose cause is known.
+    default List<Candidate> against(Trouble trouble, CauseChain cause) {
+        return against(trouble);
+    }
+
     /// Whether it can move a weakness to another place, instead of removing it.
     default boolean relocates() {
         return false;
@@ -19,5 +25,10 @@ interface Countermeasure {
     /// Whether it can be a prerequisite of another countermeasure, although it does not help alone.
     default boolean enablesOthers() {
         return false;
+    }
+
+    /// Whether its candidates for several objects count as one change.
+    default boolean isRepeatable() {
+        return !relocates();
     }
 }

@@ -2,6 +2,7 @@ package org.quorate.simulate.prevention;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.simulate.fencing.FencingBuilder;
@@ -36,7 +37,9 @@ final class FenceByWatchdog implements Countermeasure {
     private static String label(List<Node> nodes, Facts facts) {
         String names = Names.listed(nodes.stream().map(Node::name).toList(), 3);
         if (!facts.fencing().isByWatchdog()) {
-            return "Enable watchdog fencing for %s (diskless SBD, stonith-watchdog-timeout)".formatted(names);
+            Stream<String> remote = nodes.stream().filter(node -> !node.isClusterNode()).map(Node::name);
+            return "Enable watchdog fencing for %s (diskless SBD, stonith-watchdog-timeout)"
+                    .formatted(Names.listed(Stream.concat(Stream.of("all cluster nodes"), remote).toList(), 3));
         }
         return "Enable watchdog fencing for %s (fence_watchdog)".formatted(names);
     }

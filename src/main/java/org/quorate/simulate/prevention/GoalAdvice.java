@@ -1,6 +1,7 @@
 package org.quorate.simulate.prevention;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.model.edit.Edit;
@@ -39,8 +40,10 @@ public sealed interface GoalAdvice {
     }
 
     /// @param details what would have to be duplicated, or which step takes longest
-    record NotFound(List<String> details) implements GoalAdvice {
+    /// @param firstStep changes that remove causes and make nothing worse; their result tells how the goal is still missed
+    record NotFound(List<String> details, Optional<Found> firstStep) implements GoalAdvice {
 
         public static final String HEADING = "No simulated change meets this goal";
+        public static final String FIRST_STEP = "First step (does not meet the goal yet)";
     }
 }

@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.LongWork;
-import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalMiss;
@@ -36,6 +35,7 @@ final class GoalCombinations {
     private final GoalTarget target;
     private final GoalJudge judge;
     private final ManualChanges manual;
+    private final FirstSteps firstSteps = new FirstSteps();
     private final Queue<Step> queue = new PriorityQueue<>(Comparator
             .comparing((Step step) -> step.from().costWith(step.candidate()), ChangedDesign.Cost.ORDER).thenComparingInt(Step::number));
     private final Set<Set<String>> tried = new HashSet<>();
@@ -67,7 +67,7 @@ final class GoalCombinations {
         if (!queue.isEmpty()) {
             details.add("The search stopped after %d simulated changes.".formatted(trials));
         }
-        return new GoalAdvice.NotFound(List.copyOf(details));
+        return new GoalAdvice.NotFound(List.copyOf(details), firstSteps.best(start.design(), target, judge));
     }
 
     /// Queues the candidates against the first counterexample that still holds, and returns whether there is one.
@@ -85,11 +85,13 @@ final class GoalCombinations {
     private void enqueue(ChangedDesign design, ReplayedMiss miss, List<GoalMiss> later) {
         if (!design.hasRelocated()) {
             manual.add(miss, design.design());
+            firstSteps.add(design, miss);
         }
         if (design.changes().size() < MOST_CHANGES) {
             Trouble trouble = design.trouble(miss);
             for (Countermeasure measure : measures) {
-                measure.against(trouble).forEach(candidate -> queue.add(new Step(design, miss, later, measure, candidate, steps++)));
+                measure.against(trouble, miss.cause())
+                        .forEach(candidate -> queue.add(new Step(design, miss, later, measure, candidate, steps++)));
             }
         }
     }
@@ -112,6 +114,7 @@ final class GoalCombinations {
                 return Optional.empty();
             }
             tried.add(labels);
+            firstSteps.rate(step.candidate(), step.miss(), left);
             left.ifPresent(miss -> enqueue(changed, miss, step.later()));
             return left.isPresent() ? Optional.empty() : finish(changed, step);
         });
@@ -134,11 +137,12 @@ final class GoalCombinations {
 
     /// Applies the countermeasure of a step to another object with the same weakness, such as the next host with one power supply.
     private Optional<ChangedDesign> repeat(ChangedDesign design, Step step, ReplayedMiss miss) {
-        if (step.measure().relocates() || miss.cause().root().kind() != step.miss().cause().root().kind() || trials >= MOST_TRIALS) {
+        if (!step.measure().isRepeatable() || miss.cause().root().kind() != step.miss().cause().root().kind() || trials >= MOST_TRIALS) {
             return Optional.empty();
         }
         trials++;
-        return step.measure().against(design.trouble(miss)).stream().filter(each -> each.effort() == step.candidate().effort())
+        return step.measure().against(design.trouble(miss), miss.cause()).stream()
+                .filter(each -> each.effort() == step.candidate().effort())
                 .flatMap(each -> design.repeating(each).stream()).filter(next -> replay(next, miss.miss()).isEmpty()).findFirst();
     }
 
@@ -158,9 +162,6 @@ final class GoalCombinations {
             closest = closest.or(() -> Optional.of("Closest attempt: %s. %s".formatted(edit.label(), objection.get())));
             return Optional.empty();
         }
-        Stream<String> caveats = changed.candidates().flatMap(each -> each.caveat().stream()).distinct();
-        return Optional.of(new GoalAdvice.Found(changed.edits().stream().map(Edit::label).toList(),
-                NeededHardware.between(start.design().topology(), changed.design().topology()), target.result(after),
-                Stream.concat(caveats, Assumed.said(edit.assumed()).stream()).toList(), edit));
+        return Optional.of(changed.advice(start.design(), target.result(after)));
     }
 }

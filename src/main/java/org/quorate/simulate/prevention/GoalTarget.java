@@ -15,6 +15,7 @@ import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.Requirement;
+import org.quorate.simulate.goal.ServiceEffect;
 import org.quorate.text.Ranges;
 
 /// The cells that a change must make met, and the verdicts that it must keep.
@@ -59,12 +60,34 @@ record GoalTarget(GoalMatrix before, List<GoalCell> cells) {
         return Stream.concat(open(targets(after)), worse).distinct().toList();
     }
 
+    /// Whether no goal is missed after another failure, or by more than before, and there is no other objection.
+    boolean isNoWorse(GoalMatrix after) {
+        Map<Object, List<GoalMiss>> known = open(before.cells().stream()).collect(Collectors.groupingBy(GoalTarget::failureKey));
+        return objection(after).isEmpty() && open(after.cells().stream())
+                .allMatch(miss -> known.getOrDefault(failureKey(miss), List.of()).stream().anyMatch(earlier -> !isWorse(miss, earlier)));
+    }
+
+    private static boolean isWorse(GoalMiss miss, GoalMiss earlier) {
+        if (Gravity.of(miss) == Gravity.DEGRADED && Gravity.of(earlier) == Gravity.DEGRADED) {
+            return ServiceEffect.BY_IMPACT.compare(miss.trial().effect(), earlier.trial().effect()) > 0;
+        }
+        return Gravity.of(miss).compareTo(Gravity.of(earlier)) > 0;
+    }
+
+    private static Object failureKey(GoalMiss miss) {
+        return List.of(key(miss), miss.trial().failure().name());
+    }
+
     private static Object key(GoalMiss miss) {
         return List.of(miss.service().name(), miss.kind(), miss.requirement());
     }
 
     /// Returns a sentence that tells why a design without such counterexamples is still no fix.
     Optional<String> objection(GoalMatrix after) {
+        Optional<GoalCell> lost = cells.stream().filter(cell -> same(cell, after).flatMap(GoalCell::verdict).isEmpty()).findFirst();
+        if (lost.isPresent()) {
+            return Optional.of("The goal would no longer apply to %s.".formatted(lost.get().service().name()));
+        }
         Stream<GoalCell> kept = before.cells().stream().filter(GoalTarget::isSatisfied).flatMap(cell -> same(cell, after).stream());
         return Stream.concat(targets(after), kept).filter(cell -> cell.is(GoalVerdict.UNKNOWN)).findFirst()
                 .map(cell -> "The %s verdict for %s would then be unknown. %s"

@@ -2,10 +2,14 @@ package org.quorate.simulate.prevention;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToLongFunction;
+import org.quorate.analysis.Endpoints;
+import org.quorate.analysis.Facts;
 import org.quorate.model.Element;
 import org.quorate.model.Equipment;
 import org.quorate.model.Host;
+import org.quorate.model.Machine;
 import org.quorate.model.ManagementController;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.QuorumDevice;
@@ -28,7 +32,7 @@ final class NeededHardware {
     }
 
     private static final List<Item> ITEMS = List.of(new Item("site", "sites", Site.class), new Item("rack", "racks", Rack.class),
-            new Item("host", "hosts", Host.class), new Item("qnetd host", "qnetd hosts", QuorumDevice.class),
+            new Item("host", "hosts", Host.class), new Item("qnetd host", "qnetd hosts", NeededHardware::separateQnetdHosts),
             new Item("array", "arrays", SharedStorage.class), new Item("switch", "switches", Switch.class),
             new Item("site link", "site links", SiteLink.class), new Item("power feed", "power feeds", PowerFeed.class),
             new Item("port", "ports", topology -> topology.all(Equipment.class).mapToLong(each -> Installation.ports(each).size()).sum()),
@@ -54,5 +58,10 @@ final class NeededHardware {
     private static long powerConnections(Topology topology) {
         return topology.all(Equipment.class).mapToLong(each -> each.supplies().size()).sum()
                 + topology.all(Host.class).filter(host -> host.controller().flatMap(ManagementController::power).isPresent()).count();
+    }
+
+    private static long separateQnetdHosts(Topology topology) {
+        Endpoints endpoints = Facts.withoutFixes(topology, Optional.empty()).endpoints();
+        return topology.all(QuorumDevice.class).filter(device -> topology.find(endpoints.place(device), Machine.class).isEmpty()).count();
     }
 }

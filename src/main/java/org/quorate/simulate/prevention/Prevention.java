@@ -3,6 +3,7 @@ package org.quorate.simulate.prevention;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
 import org.quorate.simulate.goal.GoalCell;
@@ -70,7 +71,8 @@ public final class Prevention {
     /// @param missed cells of one kind in the judge's matrix of this design
     public GoalAdvice meeting(List<GoalCell> missed, GoalJudge judge) {
         GoalTarget target = new GoalTarget(judge.goals(design, facts), missed);
-        return new GoalCombinations(new ChangedDesign(List.of(), design, facts, false), remedies, target, judge).search();
+        List<Countermeasure> measures = Stream.concat(remedies.stream(), Stream.of(new FixFinding(judge))).toList();
+        return new GoalCombinations(new ChangedDesign(List.of(), design, facts, false), measures, target, judge).search();
     }
 
     private List<Trial> trials(Trouble trouble, String without, int most, BooleanSupplier cancelled) {

@@ -6,11 +6,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javafx.geometry.Bounds;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
+import javafx.scene.layout.Region;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.Frames;
@@ -216,5 +219,27 @@ class GoalsViewTest {
         fire("#compare-apply");
         assertThat(window.lookup("#goal-0-network").query().getAccessibleText()).endsWith("goal met");
         assertThat(window.session().steps()).hasSize(1);
+    }
+
+    @Test
+    void theCurrentCellAndTheNamesStayVisibleWhenTheWidthChanges() throws Exception {
+        show(plain);
+        tap(KeyCode.END);
+        Region grid = window.lookup("#goal-grid").query();
+        for (int width : List.of(600, 320, 900, 500)) {
+            window.interact(() -> {
+                grid.setMaxWidth(width);
+                grid.getScene().getRoot().layout();
+                Bounds cell = inScene(grid.lookup("#goal-0-site"));
+                Bounds name = inScene(grid.lookup(".goal-name"));
+                assertThat(name.getMinX() - inScene(grid).getMinX()).isBetween(-2.0, 2.0);
+                assertThat(cell.getMinX()).isGreaterThanOrEqualTo(name.getMaxX());
+                assertThat(cell.getMaxX()).isLessThanOrEqualTo(inScene(grid).getMaxX());
+            });
+        }
+    }
+
+    private static Bounds inScene(Node node) {
+        return node.localToScene(node.getLayoutBounds());
     }
 }

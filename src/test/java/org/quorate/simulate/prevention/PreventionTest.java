@@ -133,7 +133,8 @@ class PreventionTest {
                 row("in a place of its own", racks("A", "A", "B", "B").rack("C"), "A", "Add a quorum device (ffsplit) in C: quorum would be kept"),
                 row("a watchdog behind the levels of a remote node", watched(web(3)).remote("r1").fenceAt("fence-r1", "fence_ipmilan", "r1").level("r1", 1, "fence-r1")
                         .resource("backup").location("backup", "r1", "100"), "fence-r1 r1-host", "Enable watchdog fencing for r1 (fence_watchdog): r1 would be fenced by the watchdog timeout"),
-                row("a watchdog where there is none", web(3), "fence-node1 host1", "Enable watchdog fencing for node1 (diskless SBD, stonith-watchdog-timeout): node1 would be fenced "),
+                row("a watchdog where there is none", web(3), "fence-node1 host1",
+                        "Enable watchdog fencing for all cluster nodes (diskless SBD, stonith-watchdog-timeout): node1 would be fenced "),
                 row("the device that no level uses", web(3).fenceAt("pdu", "fence_apc", "node1").level("node1", 1, "fence-node1"), "fence-node1 host1",
                         "Add a fencing level for node1 with pdu: node1 would be fenced by pdu after "),
                 row("no node waits for another that cannot be fenced", five(), "host1 host2", "Set concurrent-fencing=true, so that nodes are fenced in parallel: node2 would be fenced by fence-node2"),

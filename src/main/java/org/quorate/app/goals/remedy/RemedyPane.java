@@ -118,14 +118,28 @@ public final class RemedyPane extends VBox {
     }
 
     private void showAdvice(GoalAdvice advice) {
-        if (advice instanceof GoalAdvice.Found found) {
-            fill(found.numbered(), List.of(found.summary()), "goal-fix-card", "found");
-            Button open = button("goal-fix-preview", "Preview…", () -> preview(found));
-            open.getStyleClass().add("accent");
-            card.getChildren().add(open);
-        } else {
-            fill(List.of(GoalAdvice.NotFound.HEADING), advice.details(), "goal-fix-card");
+        switch (advice) {
+            case GoalAdvice.Found found -> {
+                fill(found.numbered(), List.of(found.summary()), "goal-fix-card", "found");
+                addPreview(found);
+            }
+            case GoalAdvice.NotFound none -> none.firstStep().ifPresentOrElse(step -> showFirstStep(step, none.details()),
+                    () -> fill(List.of(GoalAdvice.NotFound.HEADING), none.details(), "goal-fix-card"));
         }
+    }
+
+    private void showFirstStep(GoalAdvice.Found step, List<String> causes) {
+        fill(List.of(GoalAdvice.NotFound.FIRST_STEP), step.numbered(), "goal-fix-card");
+        card.getChildren().add(Labels.wrapped(step.summary()));
+        addPreview(step);
+        card.getChildren().add(Labels.wrapped("Causes", "strong"));
+        causes.forEach(text -> card.getChildren().add(Labels.wrapped(text)));
+    }
+
+    private void addPreview(GoalAdvice.Found found) {
+        Button open = button("goal-fix-preview", "Preview…", () -> preview(found));
+        open.getStyleClass().add("accent");
+        card.getChildren().add(open);
     }
 
     /// A suggestion for an older design would overwrite the edits since then.

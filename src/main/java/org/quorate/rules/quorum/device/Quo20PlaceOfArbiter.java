@@ -56,10 +56,10 @@ final class Quo20PlaceOfArbiter implements Rule {
 
     private static Stream<Problem> inCluster(Facts facts, QuorumDevice device) {
         Optional<String> member = onClusterNode(facts, device)
-                .or(() -> facts.endpoints().place(device).flatMap(facts.nodes()::on).map(Node::name));
-        Optional<String> managed = facts.endpoints().place(device)
+                .or(() -> facts.endpoints().places(device).flatMap(id -> facts.nodes().on(id).stream()).map(Node::name).findFirst());
+        Optional<String> managed = facts.endpoints().places(device)
                 .filter(place -> facts.nodes().role(place).isManaged() || facts.topology().find(place, Primitive.class).isPresent())
-                .flatMap(facts.topology()::find).map(Element::name);
+                .findFirst().flatMap(facts.topology()::find).map(Element::name);
         return member.or(() -> managed).stream()
                 .map(where -> Problem.of("The qnetd host of quorum device %s is %s, which is part of this cluster."
                         .formatted(device.name(), where), device.id()).at("host")

@@ -61,4 +61,19 @@ class RemedyPaneTest {
             assertThat(previewed).extracting(Edit::label).containsExactly("Mirror vault to a second array");
         });
     }
+
+    @Test
+    void aFirstStepCanBePreviewedButIsNotShownAsASolution(TestWindow window) {
+        Design rooms = WeakDesigns.read("witness-in-room");
+        GoalMatrix matrix = WeakDesigns.matrix(rooms);
+        window.interact(() -> {
+            RemedyPane pane = new RemedyPane(new DesignSession(rooms, InstantSource.system()), new Tasks(background::add, Runnable::run),
+                    _ -> new Checker(Rules.standard()), (edit, _) -> previewed.add(edit));
+            pane.show(matrix, matrix.cell("pacs", FailureKind.SITE).orElseThrow());
+            background.remove().run();
+            assertThat(pane.lookup(".found")).isNull();
+            fire(pane, "#goal-fix-preview");
+            assertThat(previewed).extracting(Edit::label).singleElement().asString().contains("witness to gatehouse");
+        });
+    }
 }
