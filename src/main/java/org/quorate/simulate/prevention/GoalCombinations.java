@@ -24,6 +24,8 @@ final class GoalCombinations {
 
     private static final int MOST_CHANGES = 3;
     private static final int MOST_TRIALS = 300;
+    /// Most fixes of findings are unrelated to the goal, so they must not use up the trials of the other countermeasures.
+    private static final int MOST_FIX_TRIALS = 64;
     private static final int MOST_CONFIRMATIONS = 20;
 
     /// @param later the counterexamples after the one that the candidate is for
@@ -44,6 +46,7 @@ final class GoalCombinations {
     private Optional<String> closest = Optional.empty();
     private int steps;
     private int trials;
+    private int fixTrials;
     private int confirmations;
 
     GoalCombinations(ChangedDesign start, List<Countermeasure> measures, GoalTarget target, GoalJudge judge) {
@@ -65,7 +68,7 @@ final class GoalCombinations {
         List<String> details = new ArrayList<>(manual.describe(target.misses()));
         closest.ifPresent(details::add);
         if (!queue.isEmpty()) {
-            details.add("The search stopped after %d simulated changes.".formatted(trials));
+            details.add("The search stopped after %d simulated changes.".formatted(trials + fixTrials));
         }
         return new GoalAdvice.NotFound(List.copyOf(details), firstSteps.best(start.design(), target, judge));
     }
@@ -104,10 +107,15 @@ final class GoalCombinations {
     private Optional<GoalAdvice> take(Step step) {
         Set<String> labels = Stream.concat(step.from().candidates(), Stream.of(step.candidate())).map(each -> each.edit().label())
                 .collect(Collectors.toSet());
-        if (tried.contains(labels)) {
+        boolean isFix = step.measure() instanceof FixFinding;
+        if (tried.contains(labels) || (isFix && fixTrials >= MOST_FIX_TRIALS)) {
             return Optional.empty();
         }
-        trials++;
+        if (isFix) {
+            fixTrials++;
+        } else {
+            trials++;
+        }
         return step.from().with(step.measure(), step.candidate()).flatMap(changed -> {
             Optional<ReplayedMiss> left = replay(changed, step.miss().miss());
             if (!step.measure().enablesOthers() && left.filter(miss -> !miss.isProgressFrom(step.miss())).isPresent()) {
