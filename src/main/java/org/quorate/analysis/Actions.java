@@ -31,6 +31,7 @@ import org.quorate.model.Score;
 public final class Actions {
 
     private static final String TIMEOUT = "timeout";
+    private static final String START_DELAY = "start-delay";
 
     /// what holds where nobody says anything, in milliseconds
     private static final long DEFAULT_TIMEOUT = 20_000;
@@ -40,7 +41,7 @@ public final class Actions {
 
     Actions(List<NvSet> defaults) {
         onFail = NvSet.text(defaults.stream().filter(set -> set.rule().isEmpty()).toList(), "on-fail");
-        this.defaults = defaults.stream().filter(set -> set.pair(TIMEOUT).isPresent())
+        this.defaults = defaults.stream().filter(set -> set.pair(TIMEOUT).isPresent() || set.pair(START_DELAY).isPresent())
                 .sorted(Comparator.comparingInt(set -> -set.score().map(text -> new Score(text).orZero()).orElse(0))).toList();
     }
 
@@ -48,9 +49,26 @@ public final class Actions {
     ///
     /// @param action `start`, `stop`, `promote` ...
     public Optional<Long> timeout(Primitive primitive, String action) {
-        return timeout(primitive, primitive.operations().stream()
-                .filter(each -> each.name().equals(action) && !recurs(each) && isEnabled(each)).findFirst()
-                .orElseGet(() -> Operation.of(action, "0s", Map.of())));
+        return timeout(primitive, operation(primitive, action));
+    }
+
+    private static Operation operation(Primitive primitive, String action) {
+        return primitive.operations().stream().filter(each -> each.name().equals(action) && !recurs(each) && isEnabled(each)).findFirst()
+                .orElseGet(() -> Operation.of(action, "0s", Map.of()));
+    }
+
+    /// Returns how long the executor waits before an action that does not recur, in milliseconds. The timeout begins afterwards.
+    /// A default that may apply counts.
+    ///
+    /// Source: daemons/execd/execd_commands.c (`schedule_lrmd_cmd`)
+    public long startDelay(Primitive primitive, String action) {
+        Operation operation = operation(primitive, action);
+        return Optional.ofNullable(operation.options().get(START_DELAY)).or(() -> NvSet.text(operation.meta(), START_DELAY))
+                .or(() -> defaults.stream()
+                        .flatMap(set -> set.pair(START_DELAY).filter(_ -> applies(set, primitive.agent(), operation) != Result.FALSE)
+                                .stream())
+                        .findFirst().flatMap(Nv::text))
+                .flatMap(Durations::millis).filter(millis -> millis > 0).orElse(0L);
     }
 
     /// The same for one of its operations, whether it recurs or not.
@@ -77,10 +95,14 @@ public final class Actions {
         return waitAtStop(primitive) > 0 && timeout(primitive, "stop").filter(given -> given < waitAtStop(primitive)).isPresent();
     }
 
-    private Optional<Long> byDefault(AgentName agent, Operation action) {
+    private static Result applies(NvSet set, AgentName agent, Operation action) {
         RuleContext context = RuleContext.ofAgent(agent, new RuleContext.Action(action.name(), interval(action)));
+        return set.rule().map(rule -> new RuleEvaluator(null).evaluate(rule, context)).orElse(Result.TRUE);
+    }
+
+    private Optional<Long> byDefault(AgentName agent, Operation action) {
         for (NvSet set : defaults) {
-            Result applies = set.rule().map(rule -> new RuleEvaluator(null).evaluate(rule, context)).orElse(Result.TRUE);
+            Result applies = set.pair(TIMEOUT).isPresent() ? applies(set, agent, action) : Result.FALSE;
             if (applies != Result.FALSE) {
                 return applies == Result.TRUE ? set.pair(TIMEOUT).flatMap(Nv::text).map(Actions::millis) : Optional.empty();
             }

@@ -143,7 +143,7 @@ final class CheckCommand implements Callable<Integer> {
             Checker checker = design.checkedBy(profiling.checker(rules, said, design.name()));
             Facts facts = Facts.of(said.topology());
             CheckResult ofRules = design.places().withLines(checker.check(said, facts));
-            GoalMatrix goals = checker.goals(said, facts);
+            GoalMatrix goals = checker.goals(said, facts, ofRules);
             CheckResult result = checker.withGoals(ofRules, said, facts, goals);
             boolean grouped = format == Format.text || format == Format.json;
             boolean isBuilt = design.files().stream().anyMatch(file -> Form.builds(file.text()));

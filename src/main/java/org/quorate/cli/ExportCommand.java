@@ -161,9 +161,10 @@ final class ExportCommand implements Callable<Integer> {
         Checker checker = checker(named);
         Design design = checker.described(targeted(named.design()));
         Facts facts = Facts.of(design.topology());
+        CheckResult ofRules = checker.check(design, facts);
         // only scripts and playbooks have a header for the verdict
-        GoalMatrix goals = List.of(PCS, "ansible").contains(format) ? checker.goals(design, facts) : GoalMatrix.EMPTY;
-        CheckResult checked = checker.withGoals(checker.check(design, facts), design, facts, goals);
+        GoalMatrix goals = List.of(PCS, "ansible").contains(format) ? checker.goals(design, facts, ofRules) : GoalMatrix.EMPTY;
+        CheckResult checked = checker.withGoals(ofRules, design, facts, goals);
         List<String> errors = UnknownParts.before(checked.errors(), design);
         ExportOptions options = options(design, checker, errors).withGoals(GoalSummary.lines(goals, checked));
         RunnerFile runnerFile = runner == null ? null : new RunnerFile(runner);

@@ -123,7 +123,8 @@ final class FixCommand implements Callable<Integer> {
     }
 
     private static CheckResult checkWithGoals(Checker checker, Design design, Facts facts) {
-        return checker.withGoals(checker.check(design, facts), design, facts, checker.goals(design, facts));
+        CheckResult ofRules = checker.check(design, facts);
+        return checker.withGoals(ofRules, design, facts, checker.goals(design, facts, ofRules));
     }
 
     private int accept(DesignFiles.Named design, Design assumed, Checker checker, String reason) throws Refusal, IOException {

@@ -94,7 +94,7 @@ public record Review(
                 result,
                 Cause.of(checker, design, result),
                 whatIf,
-                lacksCluster(facts) ? new GoalMatrix(List.of(), List.of(), List.of(), List.of()) : checker.allGoals(design, facts),
+                lacksCluster(facts) ? GoalMatrix.EMPTY : checker.allGoals(design, facts, result),
                 fresh,
                 Sweep.of(fresh.facts(), fresh, false).run(1, (_, _) -> {}, () -> false),
                 QuorumTable.of(facts),

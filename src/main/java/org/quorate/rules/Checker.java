@@ -111,15 +111,49 @@ public final class Checker {
 
     /// Returns the verdicts for the kinds of failure that the goals and intentions require, and for the saved scenarios.
     public GoalMatrix goals(Design design, Facts facts) {
+        return withDoubts(simulatedGoals(design, facts), design, facts, () -> possibleDoubts(design, facts));
+    }
+
+    /// The same for a caller that has the result of [#check].
+    public GoalMatrix goals(Design design, Facts facts, CheckResult checked) {
+        return withDoubts(simulatedGoals(design, facts), design, facts, () -> checked);
+    }
+
+    /// The same without the effect of findings.
+    GoalMatrix simulatedGoals(Design design, Facts facts) {
         if (!design.hasGoals() && design.scenarios().isEmpty()) {
             return GoalMatrix.EMPTY;
         }
         return goalSearch(design, facts).required(described(design), today.get());
     }
 
-    /// The same with every kind of failure.
+    /// Returns the verdicts for every kind of failure.
     public GoalMatrix allGoals(Design design, Facts facts) {
-        return goalSearch(design, facts).all(described(design), today.get());
+        return withDoubts(goalSearch(design, facts).all(described(design), today.get()), design, facts,
+                () -> possibleDoubts(design, facts));
+    }
+
+    /// The same for a caller that has the result of [#check].
+    public GoalMatrix allGoals(Design design, Facts facts, CheckResult checked) {
+        return withDoubts(goalSearch(design, facts).all(described(design), today.get()), design, facts, () -> checked);
+    }
+
+    private CheckResult possibleDoubts(Design design, Facts facts) {
+        return check(design, facts, id -> GoalDoubts.counts(rules.check(id).orElseThrow(), Severity.ERROR, rules, facts));
+    }
+
+    private GoalMatrix withDoubts(GoalMatrix matrix, Design design, Facts facts, Supplier<CheckResult> checked) {
+        if (matrix.cells().stream().noneMatch(GoalDoubts::isPromise)) {
+            return matrix;
+        }
+        List<Finding> doubts = Doubts.among(checked.get().findings(), rules, facts).stream().filter(finding -> GoalDoubts
+                .counts(rules.check(finding.rule()).orElseThrow(), usualSeverity(finding, design.settings()), rules, facts)).toList();
+        return new GoalDoubts(described(design, facts), doubts).apply(matrix);
+    }
+
+    /// Advice stays advice, even if a team treats it as an error.
+    private Severity usualSeverity(Finding finding, Settings settings) {
+        return severity(finding.rule(), settings).isPresent() ? rules.page(finding.rule()).orElseThrow().severity() : finding.severity();
     }
 
     /// Returns the search behind these matrices, in which their trials can be simulated again.

@@ -54,7 +54,7 @@ public final class GoalFixes implements GoalJudge {
 
     @Override
     public GoalMatrix goals(Design changed, Facts itsFacts) {
-        return checker.goals(changed, itsFacts);
+        return checker.simulatedGoals(changed, itsFacts);
     }
 
     @Override

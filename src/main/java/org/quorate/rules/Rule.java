@@ -60,6 +60,11 @@ public interface Rule {
         return coverage();
     }
 
+    /// Whether its warnings mean that a service may not work after a predicted recovery. Like errors, they then make goals unknown.
+    default boolean warnsOfFailedRecovery() {
+        return false;
+    }
+
     /// Classifies one of its problems.
     default Set<Trait> traits(Problem problem) {
         return Set.of();

@@ -159,7 +159,7 @@ public final class GoalTask {
         }
         start(() -> {
             Checker checker = checkers.apply(meaning.design());
-            GoalMatrix matrix = checker.goals(meaning.design(), meaning.facts());
+            GoalMatrix matrix = checker.goals(meaning.design(), meaning.facts(), others);
             return new Checked(matrix, visible.apply(checker.withGoals(others, meaning.design(), meaning.facts(), matrix)));
         }, checked -> {
             required = Optional.of(checked.matrix());

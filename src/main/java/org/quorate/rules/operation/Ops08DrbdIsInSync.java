@@ -17,6 +17,11 @@ final class Ops08DrbdIsInSync implements Rule {
     }
 
     @Override
+    public boolean warnsOfFailedRecovery() {
+        return true;
+    }
+
+    @Override
     public Stream<Problem> check(Facts facts) {
         RuntimeWriters writers = new RuntimeWriters(facts.topology());
         return facts.topology().all(LocationConstraint.class)

@@ -22,6 +22,11 @@ final class Res26BesidePromoted implements Rule {
     }
 
     @Override
+    public boolean warnsOfFailedRecovery() {
+        return true;
+    }
+
+    @Override
     public Stream<Problem> check(Facts facts) {
         return Stream.concat(
                 facts.startOrder().orders().stream()

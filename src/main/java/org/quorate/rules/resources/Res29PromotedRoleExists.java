@@ -37,6 +37,11 @@ final class Res29PromotedRoleExists implements Rule {
     }
 
     @Override
+    public boolean warnsOfFailedRecovery() {
+        return true;
+    }
+
+    @Override
     public RequiredInputs inputs() {
         return RequiredInputs.CIB.only(ClusterPart.RESOURCES, ClusterPart.PARAMETERS);
     }

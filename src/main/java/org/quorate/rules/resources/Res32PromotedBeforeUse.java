@@ -31,6 +31,11 @@ final class Res32PromotedBeforeUse implements Rule {
     }
 
     @Override
+    public boolean warnsOfFailedRecovery() {
+        return true;
+    }
+
+    @Override
     public Stream<Problem> check(Facts facts) {
         return Stream.concat(Stream.concat(mounts(facts).flatMap(mount -> problem(facts, mount).stream()), forgotten(facts)),
                 facts.resources().topLevel().map(whole -> new Promotion(facts, whole)).filter(Promotion::isOfDrbd)

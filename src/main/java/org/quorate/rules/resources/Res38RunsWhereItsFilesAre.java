@@ -27,6 +27,11 @@ final class Res38RunsWhereItsFilesAre implements Rule {
     }
 
     @Override
+    public boolean warnsOfFailedRecovery() {
+        return true;
+    }
+
+    @Override
     public RequiredInputs inputs() {
         return RequiredInputs.CIB.andNodes();
     }

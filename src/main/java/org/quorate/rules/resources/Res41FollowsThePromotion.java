@@ -23,6 +23,11 @@ final class Res41FollowsThePromotion implements Rule {
     }
 
     @Override
+    public boolean warnsOfFailedRecovery() {
+        return true;
+    }
+
+    @Override
     public Stream<Problem> check(Facts facts) {
         return facts.colocations().all().stream()
                 .filter(each -> each.weight() > 0 && each.weight() < Score.LIMIT && each.nodeAttribute().isEmpty())

@@ -33,6 +33,11 @@ final class Res44WhereItsAddressIs implements Rule {
     }
 
     @Override
+    public boolean warnsOfFailedRecovery() {
+        return true;
+    }
+
+    @Override
     public Stream<Problem> check(Facts facts) {
         if (facts.nodes().all().size() < 2) {
             return Stream.empty();

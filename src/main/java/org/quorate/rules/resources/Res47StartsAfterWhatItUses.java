@@ -29,6 +29,11 @@ final class Res47StartsAfterWhatItUses implements Rule {
     }
 
     @Override
+    public boolean warnsOfFailedRecovery() {
+        return true;
+    }
+
+    @Override
     public Stream<Problem> check(Facts facts) {
         return Stream.concat(Stream.concat(named(facts), unmounted(facts)),
                 facts.topology().all(Group.class).flatMap(group -> sapBeforeAddress(facts, group).stream()));

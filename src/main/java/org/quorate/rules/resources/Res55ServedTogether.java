@@ -33,6 +33,11 @@ final class Res55ServedTogether implements Rule {
     }
 
     @Override
+    public boolean warnsOfFailedRecovery() {
+        return true;
+    }
+
+    @Override
     public Stream<Problem> check(Facts facts) {
         Lazy<List<Stack>> stacks = new Lazy<>(() -> Stack.all(facts));
         Set<Primitive> named = Prerequisite.all(facts).map(Prerequisite::bringer).collect(Collectors.toSet());

@@ -22,6 +22,11 @@ final class Res59ServersWaitForFiles implements Rule {
     }
 
     @Override
+    public boolean warnsOfFailedRecovery() {
+        return true;
+    }
+
+    @Override
     public Stream<Problem> check(Facts facts) {
         Set<Primitive> told = Prerequisite.all(facts).filter(need -> facts.agent(need.bringer()).is(AgentTrait.MOUNT))
                 .map(Prerequisite::user).collect(Collectors.toSet());

@@ -24,6 +24,11 @@ final class Res67StorageIsAccessible implements Rule {
     }
 
     @Override
+    public boolean warnsOfFailedRecovery() {
+        return true;
+    }
+
+    @Override
     public Stream<Problem> check(Facts facts) {
         return facts.resources().topLevel().flatMap(resource -> problem(facts, resource).stream());
     }

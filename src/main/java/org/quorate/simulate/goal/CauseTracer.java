@@ -76,6 +76,10 @@ final class CauseTracer {
         }
         ServiceResult result =
                 ImpactStage.after(whatIf, outcome).stream().filter(each -> each.name().equals(service.name())).findFirst().orElseThrow();
+        Optional<String> failed = result.cause().filter(cause -> cause.kind() == Unavailable.Kind.DEPENDENCY).map(Unavailable::origin);
+        if (failed.isPresent()) {
+            return stopped(needing(service, facts.resources().outermost(resource(failed.get())).name()), failed.get());
+        }
         return switch (result.state()) {
             case UNAVAILABLE -> withoutPath(needing(service, result.cause().map(Unavailable::origin).orElse(service.name())))
                     .orElseGet(() -> waiting(service));

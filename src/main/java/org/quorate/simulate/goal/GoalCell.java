@@ -19,6 +19,10 @@ public record GoalCell(GoalService service, FailureKind kind, Optional<Requireme
         return verdict.filter(expected::equals).isPresent();
     }
 
+    public GoalCell asUnknown(GoalGap reason) {
+        return new GoalCell(service, kind, requirement, Optional.of(GoalVerdict.UNKNOWN), worst, misses, trials, Optional.of(reason));
+    }
+
     public boolean mayLoseData() {
         return trials.stream().anyMatch(trial -> trial.effect().mayLoseData());
     }

@@ -68,8 +68,15 @@ public record GoalMatrix(List<GoalColumn> columns, List<GoalCell> cells, List<Sc
                     : ofScenarios + Count.form(saved, " is", " are") + " not as expected";
             case UNKNOWN -> "The verdict is unknown for " + (count > 0 ? share(count) : ofScenarios);
             case ACCEPTED -> "All goals are met, apart from accepted risks";
-            case MET -> count == 0 ? "No goals are specified" : share(count) + Count.form(count, " meets its goals", " meet their goals");
+            case MET -> count == 0 ? "No goals are specified" : allMet(count);
         };
+    }
+
+    private String allMet(int count) {
+        String meet = Count.form(count, " meets its goals", " meet their goals");
+        int others = services().size() - count;
+        return others == 0 ? share(count) + meet
+                : "%s%s; %d %s no goal".formatted(Count.of(count, "service"), meet, others, Count.form(others, "has", "have"));
     }
 
     private String share(int count) {

@@ -120,8 +120,8 @@ public final class GoalSearch {
         List<GoalCell> cells = new ArrayList<>();
         for (GoalService service : effects.get().services()) {
             Optional<GoalGap> awaited = awaited(service);
-            Optional<GoalGap> gap =
-                    awaited.or(() -> common).or(() -> takesStorage ? missing.ofVolumes(withVms(service)) : Optional.empty());
+            Optional<GoalGap> gap = awaited.or(() -> common).or(() -> partlyDisabled(service))
+                    .or(() -> takesStorage ? missing.ofVolumes(withVms(service)) : Optional.empty());
             ServiceEffect usual = ServiceEffect.of(service.instances() > 0 ? State.SERVES : State.STOPS, service.instances());
             boolean isExempt = effects.get().isDisabled(service) && !requirements.isNamed(service.name());
             cells.add(verdicts.cell(service, Optional.of(atRest.get().getOrDefault(service.name(), usual)).filter(_ -> awaited.isEmpty()),
@@ -138,6 +138,12 @@ public final class GoalSearch {
                 "%s does not start, and may be waiting for a ticket or a node attribute. Check it with simulate."
                         .formatted(service.name())))
                 .filter(_ -> mayWait);
+    }
+
+    private Optional<GoalGap> partlyDisabled(GoalService service) {
+        return effects.get().disabledMember(service).map(member -> new GoalGap("member disabled",
+                "Only a part of %s runs, because %s is disabled. Enable %2$s, or remove it from the group."
+                        .formatted(service.name(), member)));
     }
 
     private List<Resource> withVms(GoalService service) {

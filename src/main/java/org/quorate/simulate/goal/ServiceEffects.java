@@ -82,6 +82,12 @@ public final class ServiceEffects {
         return facts.resources().primitives(service.resource()).limit(1).anyMatch(first -> disabled.contains(first.name()));
     }
 
+    /// Returns the first disabled member of a group that runs in part.
+    Optional<String> disabledMember(GoalService service) {
+        return facts.resources().primitives(service.resource()).map(Primitive::name).filter(disabled::contains).findFirst()
+                .filter(_ -> !isDisabled(service));
+    }
+
     /// A group's members after a disabled one do not run either.
     private Stream<Primitive> disabled(Services.Unit unit) {
         return facts.resources().primitives(unit.resource()).dropWhile(each -> facts.resources()
@@ -127,8 +133,8 @@ public final class ServiceEffects {
             case BLOCKED -> State.BLOCKED;
             case UNPROMOTED -> State.UNPROMOTED;
             case HANGING -> State.HANGS;
-            case UNAVAILABLE ->
-                    result.cause().filter(cause -> cause.kind() == Unavailable.Kind.STORAGE).isPresent() ? State.HANGS : State.UNREACHABLE;
+            case UNAVAILABLE -> result.cause().filter(cause -> cause.kind() != Unavailable.Kind.UNREACHABLE).isPresent()
+                    ? State.HANGS : State.UNREACHABLE;
             case INTERRUPTED, STARTED, MIGRATED, CONTINUED, UNAFFECTED, IDLE -> State.SERVES;
         };
     }

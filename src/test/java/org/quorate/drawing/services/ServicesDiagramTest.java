@@ -38,7 +38,7 @@ import org.quorate.simulate.whatif.playback.Snapshot;
 
 class ServicesDiagramTest {
 
-    private static final Design DESIGN = ServiceDesigns.showcase(8).design();
+    private static final Design DESIGN = ServiceDesigns.showcase(8).operation("nfs-fs", "monitor", "10s").design();
     private static final Facts FACTS = Facts.of(DESIGN.topology());
     private static final ServicesDiagram DIAGRAM = DiagramLaws.whole(FACTS);
 

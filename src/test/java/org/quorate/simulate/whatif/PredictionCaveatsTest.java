@@ -19,7 +19,7 @@ class PredictionCaveatsTest {
     @Test
     void anAgentSaysWhichInstanceIsPromoted() {
         Designs design = Designs.cluster().hosts(3).fenceEach().resource("db", "ocf:pacemaker:Stateful").clone("c", "db")
-                .meta("c", "promotable", "true");
+                .meta("c", "promotable", "true").operation("db", "monitor", "11s").operation("db", "monitor", "10s", "role", "Promoted");
 
         assertThat(assumed(design, "crash:db")).containsExactly("which instance of db its agent prefers after the failure");
         assertThat(assumed(design, "standby:node3")).isEmpty();

@@ -248,10 +248,10 @@ class TimelineTest {
     }
 
     @Test
-    void aFailureIsNoticedByTheMonitorThatIsGivenOrAdded() {
+    void aFailureIsNoticedOnlyByAMonitor() {
         Designs designs = Designs.cluster().hosts(3).fenceEach().resource("web").operation("web", "monitor", "20s").resource("ip");
         assertThat(texts(Play.on(designs).then("crash:web"))).startsWith("web crashes.", "The monitor detects the failure of web.");
-        assertThat(texts(Play.on(designs).then("ip"))).startsWith("ip fails.", "The monitor detects the failure of ip.");
+        assertThat(texts(Play.on(designs).then("ip"))).containsExactly("ip fails: the cluster continues unchanged.");
         assertThat(texts(Play.on(designs).then("ip", "web"))).contains("The monitor detects the failure of web.");
     }
 

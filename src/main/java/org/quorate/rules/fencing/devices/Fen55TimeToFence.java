@@ -36,6 +36,11 @@ final class Fen55TimeToFence implements Rule {
     }
 
     @Override
+    public boolean warnsOfFailedRecovery() {
+        return true;
+    }
+
+    @Override
     public RequiredInputs inputs() {
         return RequiredInputs.CIB.and(ClusterPart.OPERATIONS);
     }

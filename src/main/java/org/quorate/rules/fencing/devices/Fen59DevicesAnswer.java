@@ -25,6 +25,11 @@ final class Fen59DevicesAnswer implements Rule {
     }
 
     @Override
+    public boolean warnsOfFailedRecovery() {
+        return true;
+    }
+
+    @Override
     public RequiredInputs inputs() {
         return RequiredInputs.CIB.only(ClusterPart.PARAMETERS);
     }

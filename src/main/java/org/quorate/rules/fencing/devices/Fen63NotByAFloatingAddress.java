@@ -31,6 +31,11 @@ final class Fen63NotByAFloatingAddress implements Rule {
     }
 
     @Override
+    public boolean warnsOfFailedRecovery() {
+        return true;
+    }
+
+    @Override
     public Stream<Problem> check(Facts facts) {
         List<FencingMatrix.ByDevice> dependent =
                 facts.fencingMatrix().byDevice().filter(row -> row.dependsOn(Verdict.Cause.NEEDS_RESOURCE)).toList();

@@ -34,6 +34,11 @@ final class Fen65SnmpLoginIsUsed implements Rule {
     }
 
     @Override
+    public boolean warnsOfFailedRecovery() {
+        return true;
+    }
+
+    @Override
     public RequiredInputs inputs() {
         return RequiredInputs.CIB.only(ClusterPart.PARAMETERS);
     }

@@ -171,7 +171,8 @@ public final class ServiceImpact {
                 clause(down.getOrDefault(State.BLOCKED, List.of()), "is blocked", "are blocked"),
                 clause(down.getOrDefault(State.UNPROMOTED, List.of()), "has no promoted instance", "have no promoted instance"),
                 clause(down.getOrDefault(State.HANGING, List.of()), "hangs", "hang"),
-                unavailable(Unavailable.Kind.STORAGE), unavailable(Unavailable.Kind.UNREACHABLE)).flatMap(Optional::stream).toList();
+                unavailable(Unavailable.Kind.STORAGE), unavailable(Unavailable.Kind.UNREACHABLE), unavailable(Unavailable.Kind.DEPENDENCY))
+                .flatMap(Optional::stream).toList();
     }
 
     private Optional<String> unavailable(Unavailable.Kind kind) {

@@ -22,7 +22,8 @@ import org.quorate.simulate.whatif.state.ClusterCondition;
 /// stays
 /// online for the cluster, and what ran there started, until something else touches the connection.
 ///
-/// Only a CIB says that there is no monitor: to a design that was drawn pcs adds the agent's own. A guest node's connection always has one.
+/// The export removes the monitor that pcs adds by default. A guest node's connection always has one. A remote connection
+/// is assumed to have one unless it comes from a CIB; RES-24 reports its absence as an error, which puts the prediction in doubt.
 ///
 /// Source: seen on a cluster with Pacemaker 2.1.5; daemons/controld/controld_remote_ra.c; lib/pengine/remote.c (`pe_create_remote_xml`)
 final class Unwatched {
@@ -35,9 +36,9 @@ final class Unwatched {
     Unwatched(Facts facts) {
         this.facts = facts;
         Cluster cluster = facts.topology().cluster();
-        List<Primitive> known = cluster.validateWith().isEmpty() || cluster.unknown().contains(ClusterPart.OPERATIONS) ? List.of()
+        List<Primitive> known = cluster.unknown().contains(ClusterPart.OPERATIONS) ? List.of()
                 : facts.topology().all(Primitive.class).filter(primitive -> !primitive.isFenceDevice() && primitive.guestNode().isEmpty())
-                        .toList();
+                        .filter(primitive -> !primitive.isRemoteConnection() || cluster.validateWith().isPresent()).toList();
         names = without(known.stream(), monitor -> !Actions.isOfPromoted(monitor));
         whenPromoted =
                 without(known.stream()

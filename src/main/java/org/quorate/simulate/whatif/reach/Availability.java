@@ -2,10 +2,10 @@ package org.quorate.simulate.whatif.reach;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Flow.Purpose;
 import org.quorate.analysis.Outage;
@@ -15,13 +15,15 @@ import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.whatif.reach.Unavailable.Kind;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 
-/// Finds the instances that run without their storage or their clients, and those that need them.
+/// Finds the instances that run without their storage or their clients, and those that need them or a failed instance.
 public final class Availability {
 
     private final Facts facts;
     private final Reach reach;
     private final SchedulingProblem problem;
     private final Map<String, String> placement;
+    /// The failed instances that the cluster leaves in place. Only their dependents are reported.
+    private final Set<String> silent;
     private final Map<String, Unavailable> found = new HashMap<>();
     /// The running instances by primitive and node. It is filled only if something is unavailable.
     private final Map<List<String>, List<String>> located = new HashMap<>();
@@ -30,8 +32,16 @@ public final class Availability {
         this.facts = facts;
         reach = Reach.of(facts);
         problem = condition.running().problem();
-        placement = new LinkedHashMap<>(condition.placement());
-        placement.keySet().removeAll(condition.silent());
+        placement = condition.placement();
+        silent = condition.silent();
+        for (String instance : silent) {
+            String node = placement.get(instance);
+            String resource = Assignment.resource(instance);
+            if (node != null) {
+                found.put(instance, new Unavailable(instance, node, Kind.DEPENDENCY, resource,
+                        "%s has failed on %s and is not recovered".formatted(resource, node)));
+            }
+        }
     }
 
     /// Returns them in the order of the placement.
@@ -40,7 +50,7 @@ public final class Availability {
     }
 
     private List<Unavailable> find(Outage outage) {
-        placement.forEach((instance, node) -> own(instance, node, outage).ifPresent(each -> found.put(instance, each)));
+        placement.forEach((instance, node) -> own(instance, node, outage).ifPresent(each -> found.putIfAbsent(instance, each)));
         if (found.isEmpty()) {
             return List.of();
         }
@@ -55,7 +65,7 @@ public final class Availability {
                 }
             });
         }
-        return placement.keySet().stream().filter(found::containsKey).map(found::get).toList();
+        return placement.keySet().stream().filter(each -> found.containsKey(each) && !silent.contains(each)).map(found::get).toList();
     }
 
     private Optional<Unavailable> own(String instance, String node, Outage outage) {

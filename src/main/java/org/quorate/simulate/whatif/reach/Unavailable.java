@@ -14,7 +14,8 @@ public record Unavailable(String instance, String node, Kind kind, String origin
 
     public enum Kind {
         STORAGE("runs, but has lost its storage", "run, but have lost their storage"),
-        UNREACHABLE("runs, but is unreachable", "run, but are unreachable");
+        UNREACHABLE("runs, but is unreachable", "run, but are unreachable"),
+        DEPENDENCY("runs, but needs a failed resource", "run, but need a failed resource");
 
         private final String singular;
         private final String plural;

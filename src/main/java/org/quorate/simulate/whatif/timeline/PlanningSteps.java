@@ -45,10 +45,12 @@ final class PlanningSteps {
         boolean works = !course.plan().partitions().isEmpty() && (!course.fenced().isEmpty() || course.fates().stream().anyMatch(fate -> fate.turn() != Turn.KEPT && fate.turn() != Turn.IDLE && fate.turn() != Turn.ENDED));
         if (works) {
             boolean members = course.fenced().stream().anyMatch(each -> facts.nodes().find(each.node()).filter(Node::isClusterNode).isPresent());
-            When ready = ready(start, course);
+            long delay = isStart(course) ? 0 : Transitions.delay(facts);
+            When ready = ready(start, course).plus(delay, delay);
             planned = ready.plus(facts.nodes().all().size() > 50 ? 3 * SECOND / 2 : SECOND / 2, 4 * SECOND + (members ? ELECTION : 0));
             steps.add(new TimelineStep(Kind.PLAN, Lane.MEMBERSHIP, Ending.DONE, start.typical(), planned.typical(), planned.bound(), "plan", plan(course, late), List.of(),
-                    reason(course) + "typical scheduler run" + (members ? "; DC election at worst" : "")));
+                    reason(course) + (delay > 0 ? "transition-delay %s, then ".formatted(Durations.seconds(delay)) : "")
+                            + "typical scheduler run" + (members ? "; DC election at worst" : "")));
         }
         return new Phase(steps, planned);
     }

@@ -3,6 +3,7 @@ package org.quorate.simulate.whatif.timeline;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.model.CibBoolean;
@@ -26,6 +28,7 @@ import org.quorate.simulate.whatif.timeline.RecoveryAction.Deed;
 final class RecoveryOrder {
 
     private final Facts facts;
+    private final Map<RecoveryAction, Long> startDelays = new IdentityHashMap<>();
     private final List<RecoveryAction> actions;
     private final Map<String, List<RecoveryAction>> byResource;
     private final IdentityHashMap<RecoveryAction, List<RecoveryAction>> before = new IdentityHashMap<>();
@@ -71,7 +74,21 @@ final class RecoveryOrder {
     }
 
     When end(RecoveryAction action) {
-        return begin(action).plus(action.typical(), action.limit());
+        long delay = startDelays.computeIfAbsent(action, this::startDelay);
+        return begin(action).plus(delay + action.typical(), delay + action.limit());
+    }
+
+    /// Returns the `start-delay` of the action's operations, in ms.
+    long startDelay(RecoveryAction action) {
+        if (action.isImplied()) {
+            return 0;
+        }
+        Stream<String> operations = switch (action.deed()) {
+            case BOOT -> Stream.empty();
+            case MIGRATE -> Stream.of("migrate_to", "migrate_from");
+            case DEMOTE, STOP, START, PROMOTE -> Stream.of(action.deed().name().toLowerCase(Locale.ROOT));
+        };
+        return operations.mapToLong(name -> facts.actions().startDelay(action.primitive(), name)).sum();
     }
 
     /// Whether an action, or one that it waits for, starts or promotes a database without a typical time for that operation.

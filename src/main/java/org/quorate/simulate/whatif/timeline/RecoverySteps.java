@@ -159,7 +159,9 @@ final class RecoverySteps {
         Map<String, String> resources = new LinkedHashMap<>();
         all.forEach(each -> resources.put(each.fate().instance(), each.place()));
         String running = Prose.places(resources, "is running on", "are running on");
-        String typically = "typically " + Durations.seconds(one.typical());
+        long delay = order.startDelay(one);
+        String typically = (delay > 0 ? "start-delay %s, then ".formatted(Durations.seconds(delay)) : "")
+                + "typically " + Durations.seconds(one.typical());
         String worst = Durations.seconds(limit(all));
         if (one.primitive().isRemoteConnection() && one.deed() != Deed.BOOT) {
             return step(Kind.CONNECTION, lane, begin, end, "connect from " + targets, "%s.".formatted(Prose.places(places, "is connected from", "are connected from")), all,

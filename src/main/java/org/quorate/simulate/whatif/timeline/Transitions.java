@@ -9,8 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.model.CibBoolean;
+import org.quorate.model.Cluster;
 import org.quorate.simulate.whatif.event.Prose;
 import org.quorate.simulate.whatif.fencing.FencingPlan.Duty;
 import org.quorate.simulate.whatif.placement.Course;
@@ -61,6 +63,15 @@ public final class Transitions {
         pending = new ArrayList<>(order.actions());
         unnoticed = late;
         devices = FailingStarts.of(facts, course);
+    }
+
+    /// Returns how long the DC waits after an event or an aborted transition before it runs the scheduler, in ms.
+    ///
+    /// Source: daemons/controld/controld_te_utils.c (`abort_transition_graph`), controld_te_actions.c (`notify_crmd`)
+    static long delay(Facts facts) {
+        Cluster cluster = facts.topology().cluster();
+        return cluster.property("transition-delay").or(() -> cluster.property("crmd-transition-delay")).flatMap(Durations::millis)
+                .filter(millis -> millis > 0).orElse(0L);
     }
 
     /// Runs all transitions, and schedules each action of the order.
@@ -134,7 +145,8 @@ public final class Transitions {
         When actionsEnd = Stream.concat(pending.stream().filter(hasBegun).map(order::end),
                 unnoticed.remotes().stream().filter(isConnecting).map(late -> detection(late, aborted).end()))
                 .reduce(When.later(abort.time(), aborted.fenced()), When::later);
-        When finished = aborted.connecting().typical() <= abort.time().typical() ? awaitDevices(aborted, actionsEnd) : actionsEnd;
+        When idle = aborted.connecting().typical() <= abort.time().typical() ? awaitDevices(aborted, actionsEnd) : actionsEnd;
+        When finished = idle.plus(delay(facts), delay(facts));
         pending.removeIf(hasBegun);
         notePostponed();
         noteWait(abort, finished);
@@ -169,7 +181,8 @@ public final class Transitions {
             String text = "The transition was aborted because %s. After the running actions, the DC schedules %s again."
                     .formatted(abort.cause(), Names.listed(delayed, Prose.MOST));
             steps.add(new TimelineStep(TimelineStep.Kind.PLAN, Lane.MEMBERSHIP, TimelineStep.Ending.DONE, abort.time().typical(),
-                    finished.typical(), finished.bound(), "transition aborted", text, List.of(), "the longest running action"));
+                    finished.typical(), finished.bound(), "transition aborted", text, List.of(),
+                    "the longest running action" + (delay(facts) > 0 ? ", then transition-delay " + Durations.seconds(delay(facts)) : "")));
         }
     }
 }
