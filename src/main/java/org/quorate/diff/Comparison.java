@@ -1,7 +1,7 @@
 package org.quorate.diff;
 
-import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,6 +39,8 @@ public final class Comparison {
     private static final int MOST_WORK = 5000;
     /// the same limit for the search for several differences that cause a consequence together
     private static final int MOST_WORK_ON_SETS = 20_000;
+    /// Each trial for a goal costs about a sweep.
+    private static final int MOST_GOAL_SEARCHES = 12;
 
     private final Design before;
     private final Design after;
@@ -253,11 +255,13 @@ public final class Comparison {
     /// @param unwanted whether nobody waits for them any more; the rest is left out then
     public Map<Consequence, List<ObjectChange>> causes(BooleanSupplier unwanted) {
         int trials = Math.clamp(MOST_WORK_ON_SETS / Math.max(1, after.topology().elements().size()), MOST / 2, MOST * 10);
-        List<ObjectChange> suspects = new ArrayList<>(suspects());
-        if (consequences.stream().anyMatch(Consequence::isOfGoals)) {
-            paperwork.stream().limit(MOST).forEach(suspects::add);
-        }
-        return new Causes(all(), this::remaining, trials, unwanted).of(consequences, suspects);
+        Map<Consequence, List<ObjectChange>> found = new HashMap<>(new Causes(all(), this::remaining, trials, unwanted)
+                .of(consequences.stream().filter(each -> !each.isOfGoals()).toList(), suspects()));
+        found.putAll(new Causes(all(), this::remaining, MOST_GOAL_SEARCHES, unwanted)
+                .of(consequences.stream().filter(Consequence::isOfGoals).toList(), all().size() <= MOST_GOAL_SEARCHES ? all() : List.of()));
+        Map<Consequence, List<ObjectChange>> ordered = new LinkedHashMap<>();
+        consequences.forEach(each -> ordered.put(each, found.get(each)));
+        return ordered;
     }
 
     /// The differences that are taken back one by one: all, or some of those that consequences speak of.

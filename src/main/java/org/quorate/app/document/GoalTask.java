@@ -16,7 +16,6 @@ import org.quorate.analysis.LongWork;
 import org.quorate.app.task.Tasks;
 import org.quorate.drawing.goals.GoalOverview;
 import org.quorate.model.Design;
-import org.quorate.model.Intentions;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 import org.quorate.rules.GoalSummary;
@@ -73,9 +72,7 @@ public final class GoalTask {
     /// Returns whether the design requires anything, and the window may show the verdict.
     public boolean isExpected() {
         Design design = session.design();
-        Intentions intentions = design.topology().intentions();
-        boolean isIntended = intentions.survive().isPresent() || intentions.failOver().isPresent() || intentions.siteFailOver();
-        return isActive() && (isIntended || !design.goals().isEmpty() || !design.scenarios().isEmpty());
+        return isActive() && (design.hasGoals() || !design.scenarios().isEmpty());
     }
 
     /// Returns whether the verdict of the present design is still to come.

@@ -171,6 +171,7 @@ class PreviewPanelTest {
         Frames.after(() -> style.setValue(Style.CHANGES));
         window.commit(Edit.remove("Delete", List.of(Designs.id("fence-node3"))));
         Frames.until(() -> script(window).contains("remove fence-node3"));
+        window.settle();
         assertThat(window.labels("#export-complete")).singleElement().asString()
                 .startsWith("Risks during the change: node3 can no longer be fenced");
 

@@ -283,7 +283,7 @@ class ConsequencesTest {
 
         Verdict headline = verdict(rows(design, END, "qnetd-1", "host:node1"), "If ");
         assertThat(headline.text()).contains("qnetd-1", "node1");
-        assertThat(headline.lines().getLast()).contains("quorum device");
+        assertThat(headline.lines()).as("a node and the quorum device together are outside survive: 1").isEmpty();
         assertThat(verdict(rows(design, END, "sw-1", "sw-m1", "pdu-a1", "pdu-b1", "qnetd-1"), "If ").text())
                 .contains("qnetd-1", " 4 ").doesNotContain("sw-1");
     }
