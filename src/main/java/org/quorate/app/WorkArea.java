@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import javafx.application.Platform;
 import org.quorate.app.canvas.CanvasView;
 import org.quorate.app.cluster.ClusterView;
 import org.quorate.app.csv.CsvExport;
@@ -55,7 +56,7 @@ final class WorkArea {
         cluster = new ClusterView(work.session(), work.selection(), program.themes(), work.tasks(), work.actions());
         TablesView table = new TablesView(tables, TableTabs.of(tables), canvas);
         GoalsView goals = new GoalsView(work.session(), work.tasks(), work.goals(), dialogs,
-                new GoalNavigation(scenario -> play.accept(scenario), this::showInHardware, this::inspect, this::editHardware),
+                new GoalNavigation(scenario -> play.accept(scenario), this::showInHardware, this::editTimes, this::editHardware),
                 new RemedyPane(work.session(), work.tasks(), work.checker(), (edit, remarks) -> preview.accept(edit, remarks)),
                 work.sight()::showsFixes);
         views = new Views(List.of(canvas, cluster, new ServicesView(work.session(), work.selection(), program.themes(), work.tasks()),
@@ -157,9 +158,10 @@ final class WorkArea {
         views.show(canvas);
     }
 
-    private void inspect(ElementId id) {
+    private void editTimes(ElementId id) {
         work.selection().set(id);
         frame.open(panels.inspector());
+        Platform.runLater(() -> focusField("times"));
     }
 
     private void editHardware() {

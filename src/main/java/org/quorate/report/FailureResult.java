@@ -65,7 +65,7 @@ record FailureResult(GoalFailure failure, List<GoalTrial> trials, List<String> o
     private static String clause(List<GoalTrial> alike) {
         List<String> conditions = alike.stream().map(GoalTrial::condition).distinct().toList();
         return Wording.services(alike.stream().map(GoalTrial::service).toList()) + " " + effect(alike)
-                + (conditions.size() == 1 ? conditions.getFirst() : ", depending on placement");
+                + (conditions.size() == 1 ? conditions.getFirst() : ", each in its worst placement");
     }
 
     private static String effect(List<GoalTrial> alike) {

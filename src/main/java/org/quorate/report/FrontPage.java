@@ -24,6 +24,7 @@ import org.quorate.rules.Harm;
 import org.quorate.rules.RulePage;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.goal.GoalMatrix;
+import org.quorate.simulate.goal.GoalSearch;
 import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -168,6 +169,7 @@ final class FrontPage {
         sentences.add("Quorum: %s%s.".formatted(review.allowance(),
                 review.facts().origins().corosync() ? "" : ", assuming default settings in corosync.conf"));
         unproven().ifPresent(nodes -> sentences.add("Fencing of %s is assumed to work and must be tested.".formatted(nodes)));
+        GoalSearch.mirrors(review.facts()).forEach(sentences::add);
         sentences.addAll(review.granted().hosts());
         review.granted().storage().stream().findFirst().ifPresent(sentences::add);
         List<String> idle = review.idle();

@@ -107,6 +107,7 @@ final class TestGoals {
                 Count.form(alike.size(), "is", "are"), first.limit().map(" again within %d s"::formatted).orElse(" afterwards"),
                 first.instances() > 1 ? " with at least %d instances".formatted(first.instances()) : "");
         long typical = alike.stream().flatMap(each -> each.effect().downtime().stream()).mapToLong(Downtime::typical).max().orElse(0);
-        return new Line(text, typical, first.limit().orElse(0) * 1000L);
+        // Other lines count from the failure, so a downtime is shown only beside its limit.
+        return new Line(text, first.limit().isPresent() ? typical : 0, first.limit().orElse(0) * 1000L);
     }
 }

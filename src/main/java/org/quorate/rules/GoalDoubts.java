@@ -13,8 +13,12 @@ import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.OrderConstraint;
+import org.quorate.model.Pdu;
+import org.quorate.model.PowerFeed;
 import org.quorate.model.Primitive;
+import org.quorate.model.Rack;
 import org.quorate.model.Resource;
+import org.quorate.model.Site;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalColumn;
 import org.quorate.simulate.goal.GoalGap;
@@ -31,7 +35,7 @@ final class GoalDoubts {
     private final Map<String, List<Doubt>> byService = new HashMap<>();
 
     /// @param resources the outermost resources that the finding concerns; empty: the whole cluster
-    private record Doubt(Finding finding, boolean concernsFencing, List<Resource> resources) {
+    private record Doubt(Finding finding, boolean needsNodeLoss, List<Resource> resources) {
     }
 
     /// @param findings those that pass [#counts], the worst first
@@ -62,8 +66,24 @@ final class GoalDoubts {
 
     private GoalCell apply(GoalCell cell, boolean needsFencing) {
         return byService.computeIfAbsent(cell.service().name(), _ -> about(cell.service().resource())).stream()
-                .filter(doubt -> needsFencing || !doubt.concernsFencing()).findFirst()
+                .filter(doubt -> (needsFencing || !doubt.needsNodeLoss()) && includes(cell.kind(), doubt.finding())).findFirst()
                 .map(doubt -> cell.asUnknown(gap(doubt.finding()))).orElse(cell);
+    }
+
+    /// A lack of capacity after the loss of a site, rack or power source does not concern smaller failures.
+    private boolean includes(FailureKind kind, Finding finding) {
+        if (!lacksCapacity(finding)) {
+            return true;
+        }
+        return switch (facts.topology().find(finding.subjects().getFirst()).orElse(null)) {
+            case Site _ -> kind == FailureKind.SITE;
+            case Rack _, PowerFeed _, Pdu _ -> kind == FailureKind.SITE || kind == FailureKind.RACK || kind == FailureKind.POWER;
+            case null, default -> true;
+        };
+    }
+
+    private static boolean lacksCapacity(Finding finding) {
+        return finding.rule().equals("CAP-01") || finding.rule().equals("DOM-11");
     }
 
     private static GoalGap gap(Finding finding) {
@@ -93,8 +113,8 @@ final class GoalDoubts {
         List<Resource> others =
                 named.stream().filter(each -> !facts.resources().primitives(each).allMatch(Primitive::isFenceDevice)).toList();
         boolean namesDevice = named.stream().flatMap(facts.resources()::primitives).anyMatch(Primitive::isFenceDevice);
-        boolean concernsFencing = finding.rule().startsWith("FEN-") || (namesDevice && others.isEmpty());
-        return new Doubt(finding, concernsFencing, concernsFencing ? List.of() : named);
+        boolean needsNodeLoss = finding.rule().startsWith("FEN-") || lacksCapacity(finding) || (namesDevice && others.isEmpty());
+        return new Doubt(finding, needsNodeLoss, needsNodeLoss ? List.of() : named);
     }
 
     /// A constraint stands for the resources that it restricts.

@@ -99,4 +99,25 @@ class GoalCertaintyTest {
     void theHeadlineCountsServicesWithoutGoalsSeparately() {
         assertThat(Answer.typing(SOUND, "check", "-").out()).contains("1 service meets its goals; 1 has no goal.");
     }
+
+    @Test
+    void overloadedNodesLeaveTheVerdictOpen() {
+        String design = with("srv", "utilization: {memory: 32}").replace("{node: n1..n3}",
+                "{node: n1, utilization: {memory: 64}}, {node: n2..n3, utilization: {memory: 8}}");
+
+        assertVerdicts(design, "met", "unknown");
+    }
+
+    @Test
+    void aBlockingRemoteConnectionLeavesTheVerdictOpen() {
+        String design =
+                SOUND.replace("n1..n3, controller", "n1..n4, controller").replaceAll("(?s)  resources:.*Promoted, score: INFINITY}", """
+                          resources:
+                            - {primitive: nfs, agent: "systemd:nfs"}
+                            - {primitive: n4, agent: "ocf:pacemaker:remote", operations: [{name: monitor, interval: 30s, on-fail: block}]}
+                        """);
+
+        assertVerdicts(design.replace(", on-fail: block", ""), "met", "met");
+        assertVerdicts(design, "met", "unknown");
+    }
 }

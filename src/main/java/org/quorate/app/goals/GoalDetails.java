@@ -114,7 +114,7 @@ final class GoalDetails extends VBox {
         Resource service = focus.cell().service().resource();
         ElementId target = facts.resources().primitives(service).filter(each -> facts.agent(each).is(AgentTrait.DATABASE))
                 .map(Primitive::id).findFirst().orElse(service.id());
-        return focus.trial().get().effect().downtime().filter(Downtime::isPartial).map(_ -> () -> navigation.inspect().accept(target));
+        return focus.trial().get().effect().downtime().filter(Downtime::isPartial).map(_ -> () -> navigation.editTimes().accept(target));
     }
 
     private void explain(CellFocus focus, GoalTrial trial) {

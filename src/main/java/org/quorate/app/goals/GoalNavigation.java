@@ -9,9 +9,9 @@ import org.quorate.model.Scenario;
 ///
 /// @param play       plays events in what-if
 /// @param inHardware selects objects in the Hardware view
-/// @param inspect    opens an object in the inspector
+/// @param editTimes  opens the typical times of a resource in the inspector
 /// @param editHardware  opens the Hardware view and the inspector
-public record GoalNavigation(Consumer<Scenario> play, Consumer<List<ElementId>> inHardware, Consumer<ElementId> inspect,
+public record GoalNavigation(Consumer<Scenario> play, Consumer<List<ElementId>> inHardware, Consumer<ElementId> editTimes,
         Runnable editHardware) {
 
     void playSteps(List<List<String>> steps) {

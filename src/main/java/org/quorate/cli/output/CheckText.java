@@ -69,6 +69,8 @@ public final class CheckText {
             out.paragraph();
             if (design.goals().cells().stream().flatMap(cell -> cell.requirement().stream()).noneMatch(Requirement::mustSurvive)) {
                 out.line(Style.DIM, "Survival was not checked, because no goal requires it. Run quorate sweep to simulate each failure.");
+            } else if (out.isVerbose()) {
+                design.goals().assumptions().forEach(text -> out.line(Style.DIM, "Assumption: " + text));
             }
             new SkippedRulesText(design, hasUnreadInput, out).printUnknownGoals();
             skipped(design).printRoutine();

@@ -34,6 +34,17 @@ final class Cap01RoomAfterLoss implements Rule {
         return Coverage.NOT_NEEDED;
     }
 
+    /// Without a placement strategy, a prediction starts resources that do not fit.
+    @Override
+    public Coverage coverage(Facts facts) {
+        return CapacityShortage.of(facts).isEnforced() ? coverage() : Coverage.NONE;
+    }
+
+    @Override
+    public boolean warnsOfFailedRecovery() {
+        return true;
+    }
+
     @Override
     public MissingData missingData(Facts facts) {
         return MissingData.CAPACITY;

@@ -98,7 +98,7 @@ final class ColumnVerdicts {
 
     private static GoalGap gap(GoalTrial trial) {
         return trial.effect().doubt()
-                .map(text -> new GoalGap("left to chance", "If %s, the result is uncertain. %s".formatted(trial.failure().phrase(), text)))
+                .map(text -> new GoalGap("uncertain", "If %s, the result is uncertain. %s".formatted(trial.failure().phrase(), text)))
                 .orElse(new GoalGap("no typical time",
                         "The database's recovery time is unknown. Specify its typical start and promote times."));
     }

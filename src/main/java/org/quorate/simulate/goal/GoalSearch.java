@@ -165,12 +165,14 @@ public final class GoalSearch {
     private List<String> assumptions(List<GoalColumn> columns) {
         SweepAssumptions outside = SweepAssumptions.of(facts);
         return Stream.of(facts.gaps().stream().map(gap -> gap.text() + "."), outside.quorum().stream(), outside.fencing().stream(),
-                outside.storage().stream(), mirrors(), cabling(columns), Stream.of(BY_CLASSES).filter(_ -> !context.get().isExhaustive()),
+                outside.storage().stream(), mirrors(facts), cabling(columns),
+                Stream.of(BY_CLASSES).filter(_ -> !context.get().isExhaustive()),
                 missing.assumptions(columns.stream().map(GoalColumn::kind).toList()))
                 .flatMap(each -> each).distinct().toList();
     }
 
-    private Stream<String> mirrors() {
+    /// Returns the condition on which mirrored volumes count as redundant.
+    public static Stream<String> mirrors(Facts facts) {
         List<String> volumes = facts.topology().all(SharedStorage.class).flatMap(storage -> storage.luns().stream())
                 .filter(lun -> !lun.mirrors().isEmpty()).map(SharedStorage.Lun::name).distinct().toList();
         return volumes.isEmpty() ? Stream.empty() : Stream.of(

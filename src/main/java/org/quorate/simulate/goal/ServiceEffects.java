@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.analysis.Actions;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Resources;
@@ -113,18 +114,28 @@ public final class ServiceEffects {
         Set<String> twice = TwoWriters.after(facts, outcome);
         Optional<String> doubt = outcome.warnings().stream().filter(each -> each.danger() == Warning.Danger.CHANCE).findFirst()
                 .map(Warning::text);
+        Optional<String> ofRecovery = unusualConnection(outcome);
         Map<String, ServiceEffect> effects = new HashMap<>();
         for (ServiceResult result : ImpactStage.after(whatIf, outcome)) {
             int usual = usualInstances.getOrDefault(result.name(), 0);
             State state = twice.contains(result.name()) ? State.TWO_WRITERS : state(result);
             ServiceEffect effect = new ServiceEffect(state, result.downtime().filter(_ -> state == State.SERVES),
                     instances(result.unit(), counts), usual > 1 ? restarts(result.unit(), serving, outcome) : List.of(),
-                    mayLoseData(result.unit(), outcome), doubt);
+                    mayLoseData(result.unit(), outcome), doubt.or(() -> ofRecovery.filter(_ -> result.downtime().isPresent())));
             if (usual > 0 && !effect.equals(ServiceEffect.of(State.SERVES, usual))) {
                 effects.put(result.name(), effect);
             }
         }
         return effects;
+    }
+
+    /// The simulation always fences a lost remote node, whatever the `on-fail` of its connection.
+    private Optional<String> unusualConnection(Outcome outcome) {
+        return outcome.fenced().stream().flatMap(each -> facts.topology().find(each.element(), Primitive.class).stream())
+                .filter(each -> each.isRemoteConnection() && Actions.monitors(each)
+                        .flatMap(monitor -> facts.actions().onFail(monitor).stream()).anyMatch(Set.of("block", "ignore")::contains))
+                .findFirst().map(Primitive::name)
+                .map("The simulation does not account for on-fail in the monitor of %s, which can prevent the recovery."::formatted);
     }
 
     private static State state(ServiceResult result) {

@@ -45,7 +45,7 @@ public final class CapacityShortage {
         return Facts.of(Changes.property(Design.of(facts.topology()), "stonith-enabled", Optional.of("false")).topology());
     }
 
-    private boolean isEnforced() {
+    public boolean isEnforced() {
         return facts.capacity().isHeeded() && facts.capacity().isByUtilization();
     }
 

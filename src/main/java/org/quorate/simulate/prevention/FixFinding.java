@@ -51,6 +51,7 @@ record FixFinding(GoalJudge judge) implements GoalCountermeasure {
     }
 
     private static List<Object> hardware(Design design) {
-        return List.of(design.topology().all(PhysicalElement.class).toList(), design.topology().quorumDevice().map(QuorumDevice::place));
+        return List.of(design.topology().all(PhysicalElement.class).toList(),
+                design.topology().all(QuorumDevice.class).map(QuorumDevice::place).toList());
     }
 }

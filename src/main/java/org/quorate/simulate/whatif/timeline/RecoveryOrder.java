@@ -28,7 +28,7 @@ import org.quorate.simulate.whatif.timeline.RecoveryAction.Deed;
 final class RecoveryOrder {
 
     private final Facts facts;
-    private final Map<RecoveryAction, Long> startDelays = new IdentityHashMap<>();
+    private final IdentityHashMap<RecoveryAction, Long> startDelays = new IdentityHashMap<>();
     private final List<RecoveryAction> actions;
     private final Map<String, List<RecoveryAction>> byResource;
     private final IdentityHashMap<RecoveryAction, List<RecoveryAction>> before = new IdentityHashMap<>();
