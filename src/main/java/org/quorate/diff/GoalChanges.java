@@ -84,7 +84,8 @@ record GoalChanges(GoalMatrix before, GoalMatrix after, BiFunction<String, Sever
                     String kinds = changes.stream().map(each -> each.now.kind().word()).collect(Collectors.joining(", "));
                     Optional<Severity> severity = shown.now.is(GoalVerdict.NOT_MET) ? severities.apply(GoalMiss.RULE, shown.severity())
                             : Optional.of(shown.severity()).filter(_ -> isWorse);
-                    return new Consequence(KEY + isWorse + " " + service.name(), "Goal of %s (%s)".formatted(service.name(), kinds),
+                    return new Consequence(KEY + isWorse + " " + shown.now.verdict() + service.name(),
+                            "Goal of %s (%s)".formatted(service.name(), kinds),
                             severity,
                             shown.old.filter(cell -> cell.verdict().isPresent()).map(GoalChanges::text).orElse("no goal"), text(shown.now),
                             List.of(service.resource().id()), false, Optional.empty(), KEY + severity + shown.now.verdict() + kinds);
