@@ -181,4 +181,11 @@ public final class Actions {
     private static boolean isEnabled(Operation operation) {
         return !CibBoolean.isFalse(operation.options().getOrDefault("enabled", "true"));
     }
+
+    /// Whether the monitor of another resource restarts its process, without an interruption.
+    ///
+    /// Source: heartbeat/SAPInstance (`check_sapstartsrv`)
+    public static boolean isRestartedByOther(Primitive primitive) {
+        return primitive.agent().type().equals("SAPStartSrv");
+    }
 }

@@ -25,7 +25,7 @@ class AgentNamesTest {
 
     /// Checks and commands that each apply to a single agent.
     private static final Set<String> SINGLE_AGENT = Set.of("analysis/AgentDemand", "analysis/RequiredResources", "report/ServiceFailure",
-            "rules/fencing/devices/Fen59DevicesAnswer", "rules/resources/Res24Monitored", "rules/resources/Res39LocksOutliveFailover",
+            "rules/fencing/devices/Fen59DevicesAnswer", "analysis/Actions", "rules/resources/Res39LocksOutliveFailover",
             "rules/resources/Res62SapRecovers", "importing/crmsh/ResourceWords");
 
     /// Agent names that are also ordinary words, daemons, node types or container engines.

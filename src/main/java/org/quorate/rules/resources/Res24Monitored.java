@@ -51,7 +51,7 @@ final class Res24Monitored implements Rule {
                 byAgent(facts, primitive -> isPromotable(facts, primitive) && Actions.monitors(primitive).findAny().isPresent()
                         && Actions.monitors(primitive).allMatch(Actions::isOfPromoted))
                         .map(alike -> Problem.alike(alike, some -> remedied(facts, some, unpromoted(some)))),
-                facts.topology().all(Primitive.class).filter(each -> isOfSapInstance(each) && Actions.monitors(each).findAny().isPresent())
+                facts.topology().all(Primitive.class).filter(each -> Actions.isRestartedByOther(each) && Actions.monitors(each).findAny().isPresent())
                         .map(each -> Problem.of("%s has a recurring monitor, which SAPStartSrv must not have."
                                 .formatted(each.name()), each.id())
                                 .withCase("unwanted").atOperation("monitor")
@@ -67,12 +67,8 @@ final class Res24Monitored implements Rule {
 
     /// The fencer takes care of the watchdog, the daemon sbd of its disks, and Pacemaker itself of the connection to a guest node.
     private static boolean isWatched(Primitive primitive) {
-        return primitive.guestNode().isPresent() || isOfSapInstance(primitive) || primitive.isFenceDevice()
+        return primitive.guestNode().isPresent() || Actions.isRestartedByOther(primitive) || primitive.isFenceDevice()
                 && Set.of(FenceAgent.WATCHDOG, FenceAgent.SBD).contains(FenceAgent.of(primitive.agent().type()));
-    }
-
-    private static boolean isOfSapInstance(Primitive primitive) {
-        return primitive.agent().type().equals("SAPStartSrv");
     }
 
     private static boolean isPromotable(Facts facts, Primitive primitive) {

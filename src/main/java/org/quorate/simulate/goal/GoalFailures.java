@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.quorate.analysis.Actions;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Node;
@@ -51,6 +52,7 @@ final class GoalFailures {
     List<GoalFailure> of(FailureKind kind, ClusterCondition condition) {
         Stream<Event> events = switch (kind) {
             case CRASH -> Services.of(facts).units().stream().flatMap(unit -> facts.resources().primitives(unit.resource()))
+                    .filter(primitive -> !Actions.isRestartedByOther(primitive) || Actions.monitors(primitive).findAny().isPresent())
                     .flatMap(primitive -> crashes(primitive, condition));
             case HOST -> failing(whole(Host.class), otherMachines());
             case NETWORK -> failing(whole(Switch.class), parts(Part.Aspect.PORT));

@@ -44,7 +44,8 @@ class ServicesViewTest {
     void open(TestWindow shown) throws Exception {
         window = shown;
         Designs designs = Designs.cluster().hosts(2).fenceEach().resource("disk", "systemd:disk").resource("db", "systemd:db")
-                .resource("app", "systemd:app").resource("web1").resource("web2").resource("web3").order("disk", "db");
+                .resource("app", "systemd:app").resource("web1").resource("web2").resource("web3").order("disk", "db")
+                .operation("disk", "monitor", "10s");
         window.open(designs.design());
         window.run(Command.VIEW_SERVICES);
         window.settle();

@@ -23,6 +23,7 @@ class StatusItemsTest {
     @Test
     void theyLeadToThePanelsOfTheMode(TestWindow window) throws Exception {
         window.open(TestWindow.threeNodes());
+        window.settle();
         Frames.until(() -> !window.lookup("#status-problems").queryButton().getText().isEmpty());
         assertThat(window.lookup("#status-problems").query().isVisible()).isTrue();
         assertThat(window.lookup("#status-unjudged").queryButton().getText()).endsWith("skipped");
