@@ -51,7 +51,8 @@ final class Res24Monitored implements Rule {
                 byAgent(facts, primitive -> isPromotable(facts, primitive) && Actions.monitors(primitive).findAny().isPresent()
                         && Actions.monitors(primitive).allMatch(Actions::isOfPromoted))
                         .map(alike -> Problem.alike(alike, some -> remedied(facts, some, unpromoted(some)))),
-                facts.topology().all(Primitive.class).filter(each -> Actions.isRestartedByOther(each) && Actions.monitors(each).findAny().isPresent())
+                facts.topology().all(Primitive.class)
+                        .filter(each -> Actions.isRestartedByOther(each) && Actions.monitors(each).findAny().isPresent())
                         .map(each -> Problem.of("%s has a recurring monitor, which SAPStartSrv must not have."
                                 .formatted(each.name()), each.id())
                                 .withCase("unwanted").atOperation("monitor")
