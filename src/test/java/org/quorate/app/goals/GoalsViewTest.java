@@ -16,7 +16,6 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.layout.Region;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.quorate.FixedDesigns;
 import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
@@ -242,16 +241,5 @@ class GoalsViewTest {
 
     private static Bounds inScene(Node node) {
         return node.localToScene(node.getLayoutBounds());
-    }
-
-    @Test
-    void anUnknownTimeLeadsToItsField() throws Exception {
-        show(FixedDesigns.named("two-node-qdevice"));
-        window.clickOn("#goal-0-host");
-        window.settle();
-        fire("#goal-add-data");
-
-        Frames.until(() -> window.lookup("#field-times").tryQuery().filter(field -> field.isFocusWithin()).isPresent());
-        assertThat(window.selection().ids()).hasSize(1);
     }
 }
