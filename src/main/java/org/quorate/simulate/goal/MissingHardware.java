@@ -16,7 +16,9 @@ import org.quorate.model.Equipment;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Host;
 import org.quorate.model.Machine;
+import org.quorate.model.Pdu;
 import org.quorate.model.Port;
+import org.quorate.model.PowerFeed;
 import org.quorate.model.Primitive;
 import org.quorate.model.Rack;
 import org.quorate.model.Resource;
@@ -48,8 +50,8 @@ final class MissingHardware {
             case HOST -> lacking("hypervisor", this::hasHypervisor).or(() -> SweepAssumptions.of(facts).hosts().stream().findFirst()
                     .map(text -> new GoalGap("no hypervisor", text)));
             case NETWORK -> none(Switch.class, "switches").or(() -> lacking("cabling", this::isCabled));
-            case POWER -> lacking("power source", node -> host(node).filter(MissingHardware::isPowered).isPresent());
-            case STORAGE -> none(SharedStorage.class, "storage");
+            case POWER -> lacking("power source", node -> host(node).filter(MissingHardware::isPowered).isPresent()).or(this::ofFeeds);
+            case STORAGE -> none(SharedStorage.class, "storage").or(this::ofUnusedStorage);
             case RACK -> none(Rack.class, "racks")
                     .or(() -> lacking("rack", node -> topology.find(host(node).flatMap(Host::place), Rack.class).isPresent()));
             case SITE -> none(Site.class, "sites")
@@ -57,6 +59,19 @@ final class MissingHardware {
         };
         return own.or(() -> facts.gaps().stream().filter(gap -> kind != FailureKind.CRASH && gap.option().equals(Gap.FENCE_DEVICES))
                 .findFirst().map(_ -> new GoalGap("no fence devices", "The fence devices are unknown. Add them to the design.")));
+    }
+
+    /// Any feed of the design may supply a PDU that names none.
+    private Optional<GoalGap> ofFeeds() {
+        List<String> pdus = topology.all(Pdu.class).filter(pdu -> pdu.feed().isEmpty()).map(Pdu::name).toList();
+        return pdus.isEmpty() || topology.all(PowerFeed.class).findAny().isEmpty() ? Optional.empty()
+                : Optional.of(new GoalGap("no feed", "The design does not specify the feed of %s.".formatted(Names.listed(pdus, NAMED))));
+    }
+
+    /// Resources without a volume get their own gap from [#ofVolumes].
+    private Optional<GoalGap> ofUnusedStorage() {
+        return SweepAssumptions.unknownImpact(facts).filter(_ -> StorageUse.of(facts).unlinked().isEmpty())
+                .map(text -> new GoalGap("no volume", text + " Link its volumes to resources."));
     }
 
     /// Returns a gap if a failure takes a storage on which a service may have data.

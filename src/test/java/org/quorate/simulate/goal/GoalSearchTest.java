@@ -148,4 +148,12 @@ class GoalSearchTest {
         assertThat(cell(design("base", "{survive: [host]}", APP, disabled), "app", HOST).verdict()).isEmpty();
         assertThat(cell(design("base", "{services: [app], survive: [host]}", APP, disabled), "app", HOST).verdict()).contains(NOT_MET);
     }
+
+    @Test
+    void unconnectedPdusAndStorageAreUnknown() {
+        Design design = design("base", "{survive: [power, storage]}", "source: feed", "source: pdu",
+                "  switches:", "  pdus: [{name: pdu-a}, {name: pdu-b}]\n  storage: [{name: san}]\n  switches:");
+        assertThat(cell(design, "app", POWER).verdict()).contains(UNKNOWN);
+        assertThat(cell(design, "app", STORAGE).verdict()).contains(UNKNOWN);
+    }
 }
