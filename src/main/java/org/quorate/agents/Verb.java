@@ -63,7 +63,9 @@ public enum Verb {
     /// how its monitor detects a cut path; only in the built-in catalogue
     DETECTS(2, List.of("storage", "attempts", "pause", "timeout", "dampen", "minimum", "devices", "failed")),
     /// the SNMP version that a fence agent uses by default; only in the built-in catalogue
-    SNMP(1, List.of("1", "2c", "3", "unset"));
+    SNMP(1, List.of("1", "2c", "3", "unset")),
+    /// the programs on root's PATH that it needs; only in the built-in catalogue
+    CALLS(1);
 
     private final int least;
     @SuppressWarnings("ImmutableEnumChecker")
@@ -95,6 +97,6 @@ public enum Verb {
     /// The verbs of the profile format.
     static List<String> ofProfiles() {
         return Stream.of(values()).filter(verb -> verb != TARGET_LIST && verb != SNMP && verb != WRITES && verb != ROUTES
-                && verb != DETECTS).map(Identifiers::of).toList();
+                && verb != DETECTS && verb != CALLS).map(Identifiers::of).toList();
     }
 }

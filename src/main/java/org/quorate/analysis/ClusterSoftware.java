@@ -59,6 +59,11 @@ public final class ClusterSoftware {
         return PacemakerVersion.parse(platform).narrowedTo(PacemakerVersion.parse(packaged));
     }
 
+    /// The distribution that the cluster nodes specify. Of several, the one with the oldest Pacemaker.
+    public Optional<Distribution> distribution() {
+        return distribution;
+    }
+
     public PacemakerVersion pacemaker() {
         return pacemaker;
     }

@@ -52,6 +52,12 @@ public record Distribution(String id, String title, String pacemaker, Optional<S
         return values.size() == 1 ? values.getFirst() : Optional.empty();
     }
 
+    /// Whether this release is in a family (`rhel`), a major release (`rhel-9`) or a minor release (`rhel-9.2`, `sles-15.4`).
+    public boolean belongsTo(String releases) {
+        String minorRelease = title.replace(" SP", ".").replace(' ', '-').toLowerCase(Locale.ROOT);
+        return id.startsWith(releases + "-") || id.equals(releases) || minorRelease.equals(releases);
+    }
+
     /// Adds the stickiness that the distribution writes into a new CIB. An imported CIB that lacks it really has none.
     public static Topology withInitialDefaults(Topology topology) {
         Cluster cluster = topology.cluster();
