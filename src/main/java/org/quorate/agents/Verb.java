@@ -60,6 +60,8 @@ public enum Verb {
     CONNECTS(2, words(Traffic.Kind.values())),
     /// the block device that it writes to; only in the built-in catalogue
     WRITES(1),
+    /// the systemd units that would start its program outside the cluster; only in the built-in catalogue
+    REPLACES(1),
     /// how its monitor detects a cut path; only in the built-in catalogue
     DETECTS(2, List.of("storage", "attempts", "pause", "timeout", "dampen", "minimum", "devices", "failed")),
     /// the SNMP version that a fence agent uses by default; only in the built-in catalogue
@@ -97,6 +99,6 @@ public enum Verb {
     /// The verbs of the profile format.
     static List<String> ofProfiles() {
         return Stream.of(values()).filter(verb -> verb != TARGET_LIST && verb != SNMP && verb != WRITES && verb != ROUTES
-                && verb != DETECTS && verb != CALLS).map(Identifiers::of).toList();
+                && verb != DETECTS && verb != REPLACES && verb != CALLS).map(Identifiers::of).toList();
     }
 }

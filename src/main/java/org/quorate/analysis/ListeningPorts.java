@@ -6,19 +6,28 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
+import org.quorate.model.Network;
 
 /// Collects the known ports at which flows arrive on each node and on the qnetd host.
 public final class ListeningPorts {
 
     private final Facts facts;
     private final Map<ElementId, Map<String, String>> ports = new HashMap<>();
+    private final Map<Listener, Set<String>> subnets = new HashMap<>();
 
-    ListeningPorts(Facts facts) {
+    private record Listener(ElementId receiver, String port) {
+    }
+
+    public ListeningPorts(Facts facts) {
         this.facts = facts;
-        facts.flows().all().forEach(flow -> flow.destinations().stream().flatMap(this::receivers).forEach(receiver -> add(receiver, flow)));
+        for (Flow flow : facts.flows().all()) {
+            flow.destinations().forEach(destination -> receivers(destination).forEach(receiver -> add(receiver, flow, destination)));
+        }
     }
 
     /// Returns the program or purpose for which the ports of a flow are open.
@@ -35,11 +44,19 @@ public final class ListeningPorts {
     }
 
     /// Returns each port of a node or quorum device with its use.
-    Map<String, String> of(ElementId receiver) {
+    public Map<String, String> of(ElementId receiver) {
         return ports.getOrDefault(receiver, Map.of());
     }
 
-    private void add(ElementId receiver, Flow flow) {
+    /// Returns the known subnets in which the traffic for a port arrives.
+    public List<String> subnets(ElementId receiver, String port) {
+        return List.copyOf(subnets.getOrDefault(new Listener(receiver, port), Set.of()));
+    }
+
+    private void add(ElementId receiver, Flow flow, Endpoint destination) {
+        List<String> arrivals = destination.attachments().stream()
+                .flatMap(each -> facts.topology().find(each.network(), Network.class).flatMap(Network::subnet).stream()).toList();
+        flow.ports().forEach(port -> subnets.computeIfAbsent(new Listener(receiver, port), _ -> new TreeSet<>()).addAll(arrivals));
         Map<String, String> open = ports.computeIfAbsent(receiver, _ -> new LinkedHashMap<>());
         flow.ports().stream().filter(port -> !open.containsKey(port) && PortRange.parse(port).isPresent())
                 .forEach(port -> open.put(port, use(flow)));

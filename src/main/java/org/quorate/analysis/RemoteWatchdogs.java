@@ -16,9 +16,13 @@ public final class RemoteWatchdogs {
     }
 
     /// The timeout to configure on these nodes: that of the cluster nodes or, if that is unknown, half of Pacemaker's wait.
-    public static String timeoutSetting(Facts facts) {
+    public static long timeoutSeconds(Facts facts) {
         SbdFacts sbd = facts.sbd();
-        return "SBD_WATCHDOG_TIMEOUT=" + Math.max(1, (sbd.isTimeoutUnknown() ? sbd.waitMillis() / 2 : sbd.watchdogTimeout()) / 1000);
+        return Math.max(1, (sbd.isTimeoutUnknown() ? sbd.waitMillis() / 2 : sbd.watchdogTimeout()) / 1000);
+    }
+
+    public static String timeoutSetting(Facts facts) {
+        return "SBD_WATCHDOG_TIMEOUT=" + timeoutSeconds(facts);
     }
 
     /// The assumption of a prediction in which sbd fences these remote nodes.

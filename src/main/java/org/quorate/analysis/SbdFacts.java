@@ -225,4 +225,13 @@ public final class SbdFacts {
                 : topology.cluster().sbd().map(sbd -> sbd.options().get("SBD_WATCHDOG_TIMEOUT")).flatMap(Durations::millis)
                         .orElse(WATCHDOG_TIMEOUT);
     }
+
+    /// How long `SBD_DELAY_START` holds back the start of the cluster on a node, in ms.
+    public long startDelay() {
+        String written = topology.cluster().sbd().map(sbd -> sbd.options().get(SbdDefaults.DELAY_START)).orElse("no");
+        if (!CibBoolean.isTrue(written)) {
+            return Durations.millis(written).orElse(0L);
+        }
+        return hasDisks() ? messageWait().orElse(MESSAGE_WAIT) : 2 * watchdogTimeout();
+    }
 }

@@ -28,6 +28,7 @@ import org.quorate.export.Needs;
 import org.quorate.export.UnknownParts;
 import org.quorate.export.cib.PacemakerTarget;
 import org.quorate.export.formats.Exporters;
+import org.quorate.export.hosts.HostsExporter;
 import org.quorate.export.pcs.PcsExporter;
 import org.quorate.export.pcs.Runner;
 import org.quorate.export.picture.Picture;
@@ -71,6 +72,7 @@ final class ExportCommand implements Callable<Integer> {
     private List<String> inputs = List.of();
 
     @Option(names = "--format", required = true, description = "One of: pcs, cib, crmsh, ansible, corosync, svg, png, pdf, drawio, report, csv (the host table), "
+            + "hosts (a script that checks and prepares each machine), "
             + "flows (addresses and ports for firewalls, as CSV). A report is HTML, or PDF with -o FILE.pdf.")
     private String format = "";
 
@@ -181,7 +183,7 @@ final class ExportCommand implements Callable<Integer> {
         if (runnerFile != null) {
             runnerFile.write(files, file, inputs);
         }
-        files.export(file, result.text(), format.equals(PCS));
+        files.export(file, result.text(), format.equals(PCS) || format.equals(HostsExporter.FORMAT));
         if (format.equals(PCS) && PcsExporter.isGuarded(options)) {
             streams.notes().println("runner: SHA-256 " + Runner.checksum());
         }

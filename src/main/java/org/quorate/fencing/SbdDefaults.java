@@ -15,6 +15,9 @@ public final class SbdDefaults {
     public static final String WATCHDOG_DEVICE = "/dev/watchdog";
     public static final String DELAY_START = "SBD_DELAY_START";
     public static final String WAIT_PROPERTY = "stonith-watchdog-timeout";
+    /// The values that sbd uses for options that are not set. Source: sbd 1.5.2 src/sbd.sysconfig
+    public static final Map<String, String> OPTIONS = Map.of(DELAY_START, "no", "SBD_PACEMAKER", "yes", "SBD_STARTMODE", "always",
+            "SBD_WATCHDOG_TIMEOUT", "5", "SBD_TIMEOUT_ACTION", "flush,reboot", "SBD_MOVE_TO_ROOT_CGROUP", "auto");
 
     private static final int DEFAULT_FENCING_TIMEOUT = 60;
     /// Before Pacemaker 2.1.6, the wait must end within the timeout of the previous level, which takes this long to fail at worst.

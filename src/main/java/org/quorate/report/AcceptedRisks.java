@@ -11,6 +11,7 @@ import org.quorate.model.Elements;
 import org.quorate.model.Settings;
 import org.quorate.rules.CheckResult;
 import org.quorate.simulate.goal.GoalMiss;
+import org.quorate.text.Groups;
 import org.quorate.text.Ranges;
 
 /// Lists the accepted goals, scenarios and findings, with reason, owner and date.

@@ -12,6 +12,7 @@ import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.ScenarioVerdict;
+import org.quorate.text.Groups;
 import org.quorate.text.Names;
 
 /// Lists what must be decided before sign-off: missed goals, failed scenarios, unknown verdicts, and outages without a goal.

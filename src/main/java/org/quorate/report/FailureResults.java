@@ -23,6 +23,7 @@ import org.quorate.simulate.sweep.SweepResult.Failure;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.text.Count;
+import org.quorate.text.Groups;
 import org.quorate.text.Ranges;
 
 /// Rearranges the goal matrix by failure, and assigns each failure to one table of the report.

@@ -11,6 +11,7 @@ import org.quorate.model.Element;
 import org.quorate.model.Term;
 import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.whatif.event.Event;
+import org.quorate.text.Groups;
 import org.quorate.text.Ranges;
 
 /// Names failures in a report.

@@ -17,6 +17,7 @@ import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
+import org.quorate.text.Groups;
 import org.quorate.text.Names;
 import org.quorate.text.Ranges;
 

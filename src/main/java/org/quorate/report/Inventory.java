@@ -24,7 +24,6 @@ import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
 import org.quorate.text.Count;
 import org.quorate.text.MemorySize;
-import org.quorate.text.Names;
 import org.quorate.text.Ranges;
 
 /// The machines, each with its place, addresses and power. Those that are alike share a row.
@@ -32,7 +31,6 @@ final class Inventory {
 
     /// so many may be alike and still have a row each
     private static final int FEW = 2;
-    private static final int MOST_NAMES = 12;
 
     private final Review review;
 
@@ -100,14 +98,6 @@ final class Inventory {
             }
         });
         return List.of(Html.of("h2", "Inventory"), table.html("inventory"));
-    }
-
-    /// The nodes by name, each with the address at which the cluster looks for it.
-    String names() {
-        List<Node> nodes = review.facts().nodes().all();
-        return nodes.size() > MOST_NAMES ? Ranges.of(nodes.stream().map(Node::name).toList()) + " to their first addresses in the inventory"
-                : Names.listed(nodes.stream().map(node -> node.name() + addresses(node).stream().limit(1)
-                        .filter(address -> !address.equals(node.name())).map(" (%s)"::formatted).findFirst().orElse("")).toList());
     }
 
     private static String ends(List<String> all) {

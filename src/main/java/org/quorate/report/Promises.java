@@ -22,6 +22,7 @@ import org.quorate.simulate.goal.Requirement;
 import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
+import org.quorate.text.Groups;
 import org.quorate.text.Names;
 import org.quorate.text.Ranges;
 

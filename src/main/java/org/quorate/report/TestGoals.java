@@ -16,6 +16,7 @@ import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.event.UnclearEventException;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
+import org.quorate.text.Groups;
 
 /// Finds the goals and saved scenarios that apply to a step of an acceptance test.
 final class TestGoals {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.quorate.fencing.SbdDefaults;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
@@ -21,8 +22,6 @@ public final class SbdValues {
     private static final String DEFAULT_WATCHDOG = "/dev/watchdog";
     private static final String TIE_BREAKER = "auto_tie_breaker";
     private static final List<String> SWITCHES = List.of("SBD_DELAY_START", "SBD_PACEMAKER");
-    private static final Map<String, String> DEFAULTS = Map.of("SBD_DELAY_START", "no", "SBD_PACEMAKER", "yes", "SBD_STARTMODE", "always",
-            "SBD_WATCHDOG_TIMEOUT", "5", "SBD_TIMEOUT_ACTION", "flush,reboot", "SBD_MOVE_TO_ROOT_CGROUP", "auto");
 
     private SbdValues() {
     }
@@ -70,7 +69,7 @@ public final class SbdValues {
         if (SWITCHES.contains(option) && (CibBoolean.isTrue(value) || CibBoolean.isFalse(value))) {
             return CibBoolean.isTrue(value) ? "yes" : "no";
         }
-        return value.isEmpty() ? DEFAULTS.getOrDefault(option, "") : value;
+        return value.isEmpty() ? SbdDefaults.OPTIONS.getOrDefault(option, "") : value;
     }
 
     /// Without `SBD_WATCHDOG_DEV`, each node gets the watchdog of its host.

@@ -11,6 +11,7 @@ import org.quorate.export.corosync.CorosyncExporter;
 import org.quorate.export.crmsh.CrmshExporter;
 import org.quorate.export.drawio.DrawioExporter;
 import org.quorate.export.flows.FlowsExporter;
+import org.quorate.export.hosts.HostsExporter;
 import org.quorate.export.pcs.PcsExporter;
 import org.quorate.export.svg.SvgExporter;
 
@@ -19,7 +20,7 @@ public final class Exporters {
 
     private static final List<Exporter> ALL = List.of(new PcsExporter(), new ReplacingExporter(new CibExporter(), XmlText::comment),
             new ReplacingExporter(new CrmshExporter(), "# "::concat), new ReplacingExporter(new AnsibleExporter(), "# "::concat),
-            new CorosyncExporter(), new SvgExporter(), new DrawioExporter(), new FlowsExporter());
+            new CorosyncExporter(), new SvgExporter(), new DrawioExporter(), new FlowsExporter(), new HostsExporter());
 
     private Exporters() {
     }

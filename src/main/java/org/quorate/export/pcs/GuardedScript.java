@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.analysis.Preparation;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.pcs.command.PcsPlan;
@@ -63,16 +62,10 @@ final class GuardedScript {
             text.line("#");
             text.comment("The configuration is one embedded CIB. pcs does not check parameters in this mode.");
         }
-        text.list("Before the setup, install the software and files of the services, and prepare the following:", plan.needs());
-        if (plan.setup().isPresent() || hasNodesToJoin()) {
-            text.comment("On each new host, start pcsd and set the same password for hacluster.");
-        }
+        text.needs(plan.needs());
         if (hasNodesToJoin()) {
-            text.comment("On new remote nodes and in guest images, run '" + Preparation.STOP_REMOTE + "': pcs starts it,");
-            text.comment("and refuses a node on which it runs. With --keys-in-place, it must run instead.");
+            text.comment("With --keys-in-place, copy the authkey to the remote and guest nodes and start pacemaker_remote there instead.");
         }
-        plan.setup().flatMap(Setup::device).ifPresent(
-                device -> text.comment("First run this on " + device.host() + ":  pcs qdevice setup model net --enable --start"));
         if (!plan.secrets().names().isEmpty()) {
             text.comment("The script reads these secrets from the environment, or asks for them: "
                     + String.join(", ", plan.secrets().names()) + ".");

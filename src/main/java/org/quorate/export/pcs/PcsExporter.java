@@ -16,6 +16,7 @@ import org.quorate.export.pcs.command.PcsPlanner;
 import org.quorate.export.pcs.command.PcsRefusals;
 import org.quorate.export.pcs.command.PcsVersion;
 import org.quorate.export.pcs.command.RunTime;
+import org.quorate.export.pcs.command.Secrets;
 import org.quorate.finding.LeftOut;
 import org.quorate.model.Design;
 import org.quorate.model.Topology;
@@ -76,6 +77,11 @@ public final class PcsExporter implements Exporter {
             case "cib" -> true;
             case String other -> throw new IllegalArgumentException("The build mode " + other + " does not exist. Use --build pcs or --build cib.");
         };
+    }
+
+    /// The variables in which the script expects the secrets of a design.
+    public Secrets secrets(Design design) {
+        return plan(design).secrets();
     }
 
     PcsPlan plan(Design design) {

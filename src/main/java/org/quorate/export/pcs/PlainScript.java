@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.analysis.Preparation;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.pcs.command.PcsPlan;
@@ -96,9 +95,7 @@ final class PlainScript {
             text.line("#");
             text.line("# While build runs, 'ps' on this node shows the passwords.");
         }
-        if (!portChecks("require_unblocked_port", true).isEmpty()) {
-            text.comment("Before setup, run '" + Preparation.STOP_REMOTE + "' on the remote nodes: pcs starts it.");
-        }
+        text.needs(plan.needs());
         text.paragraph(watchdogNotice);
         text.list("Goals (simulated):", options.goals());
         text.shortcomings(options.findings(), plan.leftOut());

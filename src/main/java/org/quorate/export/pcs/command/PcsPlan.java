@@ -3,7 +3,7 @@ package org.quorate.export.pcs.command;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.quorate.analysis.Preparation;
+import org.quorate.analysis.preparation.PreparationSummary;
 import org.quorate.finding.LeftOut;
 import org.quorate.model.ElementId;
 
@@ -18,7 +18,7 @@ import org.quorate.model.ElementId;
 /// @param secrets  that the configuration holds
 /// @param leftOut  what a pcs script cannot express
 public record PcsPlan(String clusterName, List<Member> nodes, Optional<Setup> setup, List<Remote> remotes, List<String> guests,
-               List<Preparation> machines, List<Part> parts, Secrets secrets, List<LeftOut> leftOut) {
+               List<PreparationSummary> machines, List<Part> parts, Secrets secrets, List<LeftOut> leftOut) {
     public PcsPlan {
         nodes = List.copyOf(nodes);
         remotes = List.copyOf(remotes);
@@ -33,9 +33,9 @@ public record PcsPlan(String clusterName, List<Member> nodes, Optional<Setup> se
         return ("cluster " + clusterName).strip();
     }
 
-    /// The machines in the head of a script that sets them up.
-    public List<String> needs() {
-        return setup.isEmpty() ? List.of() : machines.stream().map(Preparation::sentence).toList();
+    /// The needs for the header of a script that sets up machines or joins them.
+    public List<PreparationSummary> needs() {
+        return setup.isEmpty() && remotes.isEmpty() && guests.isEmpty() ? List.of() : machines;
     }
 
     /// The reason of each command that has `--force`.

@@ -7,7 +7,6 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.SbdFacts;
 import org.quorate.fencing.SbdDefaults;
 import org.quorate.finding.Severity;
-import org.quorate.model.CibBoolean;
 import org.quorate.model.Sbd;
 import org.quorate.model.VirtualMachine;
 import org.quorate.rules.Problem;
@@ -51,8 +50,7 @@ final class Fen60NodesReturnInTime implements Rule {
                 ? " and %s is %s, so".formatted(DELAY, written) : ". Unless %s is set,".formatted(DELAY);
         return waited.flatMap(wait -> {
             long fenced = facts.totem().detection() + facts.fenceDelays().longest() + wait;
-            long own = known.hasDisks() ? wait : 2 * known.watchdogTimeout();
-            long delay = CibBoolean.isTrue(written) ? own : Durations.millis(written).orElse(0L);
+            long delay = known.startDelay();
             return fenced - delay <= (mayBeVirtual ? SbdSetup.VIRTUAL_BOOT : BOOT) ? Optional.empty() : Optional.of(Problem
                     .of("SBD fencing takes %s%s a node that boots in less than %s rejoins before fencing completes."
                             .formatted(Durations.seconds(fenced), said, Durations.seconds(fenced - delay)))

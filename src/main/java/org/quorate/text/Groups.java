@@ -1,4 +1,4 @@
-package org.quorate.report;
+package org.quorate.text;
 
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -7,13 +7,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Groups the items that share a row.
-final class Groups {
+public final class Groups {
 
     private Groups() {
     }
 
     /// The groups are in the order of their first items.
-    static <T> List<List<T>> of(Collection<T> items, Function<T, Object> key) {
+    public static <T> List<List<T>> of(Collection<T> items, Function<T, Object> key) {
         return List.copyOf(items.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList())).values());
     }
 }

@@ -1,0 +1,30 @@
+package org.quorate.analysis.preparation;
+
+import java.util.List;
+import java.util.Map;
+import org.quorate.analysis.Facts;
+import org.quorate.text.Groups;
+
+/// The needs of the machines that have one role. The host script, the script headers and the report's checklist all read this list.
+///
+/// @param needs in the order in which to meet them, each with the names of the machines that have it
+public record Preparation(HostRole role, List<PreparedHost> hosts, Map<Need, List<String>> needs) {
+
+    public static List<Preparation> of(Facts facts) {
+        NeedList list = new NeedList(facts);
+        StackNeeds stack = new StackNeeds(facts, list);
+        ResourceNeeds resources = new ResourceNeeds(facts, list);
+        list.hosts().forEach(host -> list.add(host.element(), stack.programs(host)));
+        resources.addSoftware();
+        list.hosts().forEach(host -> list.add(host.element(), stack.network(host)));
+        list.hosts().forEach(host -> list.add(host.element(), stack.services(host)));
+        new SbdNeeds(facts, list).add();
+        resources.addFilesAndDevices();
+        return Groups.of(list.hosts(), PreparedHost::role).stream()
+                .map(hosts -> new Preparation(hosts.getFirst().role(), hosts, list.of(hosts))).toList();
+    }
+
+    public List<String> names() {
+        return hosts.stream().map(PreparedHost::name).toList();
+    }
+}

@@ -1,0 +1,139 @@
+package org.quorate.analysis.preparation;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.agents.AgentBehaviour;
+import org.quorate.agents.AgentTrait;
+import org.quorate.agents.Asset;
+import org.quorate.agents.Verb;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Preferences;
+import org.quorate.model.AgentName;
+import org.quorate.model.Alert;
+import org.quorate.model.Bundle;
+import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
+
+/// Derives the needs of resources, fence devices and alerts on the nodes where they can run.
+final class ResourceNeeds {
+
+    /// The parameters of fence devices that name a local file.
+    private static final List<String> FILES = List.of("password_script", "passwd_script", "identity_file", "snmp_priv_passwd_script");
+
+    private final Facts facts;
+    private final NeedList list;
+    private final BitSet clusterNodes;
+    private final Map<Primitive, BitSet> places = new LinkedHashMap<>();
+
+    ResourceNeeds(Facts facts, NeedList list) {
+        this.facts = facts;
+        this.list = list;
+        clusterNodes = list.select(facts.nodes().clusterNodes());
+        for (Resource outermost : facts.resources().topLevel().filter(each -> !(each instanceof Bundle)).toList()) {
+            List<Primitive> members = facts.resources().primitives(outermost).filter(each -> !each.isRemoteConnection()).toList();
+            if (!members.isEmpty()) {
+                BitSet nodes = list.select(members.getFirst().isFenceDevice() ? facts.locations().allowedClusterNodes(outermost)
+                        : facts.colocations().places(outermost, facts.locations()));
+                if (members.stream().anyMatch(Preferences::runsOnClusterNodesOnly)) {
+                    nodes.and(clusterNodes);
+                }
+                members.forEach(member -> places.put(member, nodes));
+            }
+        }
+    }
+
+    /// Returns the devices on which the fencing of a node relies. A device that only may cover it counts if no other one does.
+    static List<FenceDevice> devicesFor(Facts facts, Node node) {
+        List<FenceDevice> tried = facts.fencing().steps(node.name()).stream().flatMap(step -> step.devices().stream()).distinct()
+                .flatMap(name -> facts.fencing().device(name).stream()).filter(FenceDevice::enabled).toList();
+        List<FenceDevice> certain = tried.stream().filter(device -> device.reach(node.name()) == FenceDevice.Reach.YES).toList();
+        return certain.isEmpty() || !facts.fencing().levels(node.name()).isEmpty() ? tried : certain;
+    }
+
+    void addSoftware() {
+        places.forEach((primitive, nodes) -> {
+            addAgent(primitive.agent(), nodes);
+            list.add(nodes, Packages.programs(primitive).stream().map(list::program).toList());
+        });
+        facts.topology().all(Bundle.class).forEach(bundle -> {
+            BitSet nodes = list.select(facts.locations().allowed(bundle));
+            String engine = bundle.container().engine();
+            addAgent(AgentName.ocf("heartbeat", engine), nodes);
+            list.add(nodes, List.of(list.program(engine), new Need.Application(engine)));
+        });
+        places.forEach((primitive, nodes) -> list.add(nodes, application(primitive)));
+    }
+
+    /// pcs and the controller read the metadata on cluster nodes, even of an agent that runs elsewhere.
+    private void addAgent(AgentName agent, BitSet nodes) {
+        file(agent).ifPresent(file -> {
+            List<Need> need = List.of(new Need.Agent(agent.type(), file, list.packages(agent.toString())));
+            list.add(nodes, need);
+            list.add(clusterNodes, need);
+        });
+    }
+
+    private static Optional<String> file(AgentName agent) {
+        return switch (agent.standard()) {
+            case "ocf" -> agent.provider().map(provider -> "/usr/lib/ocf/resource.d/" + provider + "/" + agent.type());
+            case "lsb" -> Optional.of(agent.type().startsWith("/") ? agent.type() : "/etc/init.d/" + agent.type());
+            // the program of cluster-glue runs all other fence agents
+            case "stonith" -> Optional.of(agent.type().startsWith("fence_") ? agent.type() : "stonith");
+            default -> Optional.empty();
+        };
+    }
+
+    private List<Need> application(Primitive primitive) {
+        AgentBehaviour agent = facts.agent(primitive);
+        String type = primitive.agent().type();
+        if (List.of("systemd", "service").contains(primitive.agent().standard())) {
+            return List.of(new Need.Service(type, Need.ServiceState.MANAGED));
+        }
+        List<Need> needs = new ArrayList<>();
+        agent.words(Verb.REPLACES).forEach(unit -> needs.add(new Need.Service(unit, Need.ServiceState.REPLACED)));
+        if (!primitive.isFenceDevice() && !agent.is(AgentTrait.SELF_CONTAINED) && !agent.is(AgentTrait.LIBVIRT)) {
+            needs.add(new Need.Application(type));
+        }
+        return needs;
+    }
+
+    void addFilesAndDevices() {
+        boolean startsLibvirt = facts.primitives(AgentTrait.HYPERVISOR).findAny().isPresent();
+        places.forEach((primitive, nodes) -> {
+            String user = primitive.isFenceDevice() ? "fencing" : primitive.name();
+            paths(primitive).forEach(path -> list.add(nodes, List.of(new Need.ExistingPath(path, user))));
+            if (facts.agent(primitive).is(AgentTrait.LIBVIRT)) {
+                list.add(nodes, startsLibvirt ? List.of() : List.of(new Need.Libvirt()));
+                primitive.parameter("config").ifPresent(path -> list.add(nodes, List.of(new Need.VmDefinition(path, primitive.name()))));
+            }
+        });
+        facts.topology().all(Alert.class)
+                .forEach(alert -> list.add(clusterNodes, List.of(new Need.ExistingPath(alert.path(), alert.name()))));
+        for (Node target : facts.nodes().all()) {
+            List<FenceDevice> devices = target.kind() == Node.Kind.GUEST ? List.of() : devicesFor(facts, target);
+            devices.stream().filter(ResourceNeeds::knowsStatus).forEach(device -> list.add(
+                    places.getOrDefault(device.primitive(), clusterNodes), List.of(new Need.FenceStatus(device.name(), target.name()))));
+        }
+    }
+
+    private static boolean knowsStatus(FenceDevice device) {
+        return !List.of(FenceAgent.WATCHDOG, FenceAgent.KDUMP, FenceAgent.PRETENCE).contains(device.agent());
+    }
+
+    private Stream<String> paths(Primitive primitive) {
+        AgentBehaviour agent = facts.agent(primitive);
+        Stream<String> disks = Stream.of(agent.value(Verb.WRITES).stream(), agent.owned(Asset.DEVICE), agent.value(Verb.DISKS).stream())
+                .flatMap(values -> values).flatMap(value -> Stream.of(value.split("[,\\s]+"))).filter(path -> path.startsWith("/dev/"));
+        Stream<String> files = FILES.stream().filter(_ -> primitive.isFenceDevice()).flatMap(name -> primitive.parameter(name).stream())
+                .map(command -> command.strip().split("\\s", 2)[0]).filter(path -> path.startsWith("/"));
+        return Stream.concat(disks, files);
+    }
+}

@@ -1,0 +1,110 @@
+package org.quorate.analysis.preparation;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.RemoteWatchdogs;
+import org.quorate.fencing.SbdDefaults;
+import org.quorate.model.Host;
+import org.quorate.model.Sbd;
+
+/// Derives the needs of SBD on cluster nodes, and on the remote nodes that a disk or their watchdog fences.
+///
+/// Source: sbd(8), its src/sbd.sysconfig and its systemd units
+final class SbdNeeds {
+
+    private static final String DEVICE = "SBD_WATCHDOG_DEV";
+    private static final String TIMEOUT = "SBD_WATCHDOG_TIMEOUT";
+    private static final String DISKS = "SBD_DEVICE";
+    private static final long SYSTEMD_START_SECONDS = 90;
+
+    private final Facts facts;
+    private final NeedList list;
+    private final Optional<Sbd> design;
+    private final Map<String, String> options;
+    private final List<String> disks;
+
+    SbdNeeds(Facts facts, NeedList list) {
+        this.facts = facts;
+        this.list = list;
+        design = facts.topology().cluster().sbd();
+        options = design.map(Sbd::options).orElse(Map.of());
+        disks = facts.sbd().disks().value().orElse(List.of());
+    }
+
+    void add() {
+        Set<Node> watched = Set.copyOf(RemoteWatchdogs.of(facts));
+        for (Node node : facts.nodes().all()) {
+            if (node.isClusterNode() && facts.sbd().isRunning()) {
+                list.add(node.element(), ofClusterNode(node));
+            } else if (node.kind() == Node.Kind.REMOTE && (watched.contains(node) || isFencedByDisk(node))) {
+                list.add(node.element(), ofRemoteNode(node));
+            } else if (facts.origins().sbd()) {
+                list.add(node.element(), List.of(new Need.Service(node.isClusterNode() ? "sbd" : "sbd_remote", Need.ServiceState.UNUSED)));
+            }
+        }
+    }
+
+    private boolean isFencedByDisk(Node node) {
+        return ResourceNeeds.devicesFor(facts, node).stream().anyMatch(device -> device.agent() == FenceAgent.SBD);
+    }
+
+    private List<Need> ofClusterNode(Node node) {
+        Map<String, String> settings = new TreeMap<>();
+        if (design.isPresent() && facts.sbd().isWithoutDisks()) {
+            settings.put(TIMEOUT, Long.toString(facts.sbd().watchdogTimeout() / 1000));
+        }
+        design.ifPresent(_ -> settings.put("SBD_PACEMAKER", "yes"));
+        settings.putAll(options);
+        // it holds the name of one node
+        settings.remove("SBD_OPTS");
+        String watchdog = options.getOrDefault(DEVICE, ownWatchdog(node).orElse(SbdDefaults.WATCHDOG_DEVICE));
+        List<Need> needs = common(watchdog, disks, settings);
+        // sbd advises a fifth more than the delay
+        long seconds = Math.ceilDiv(facts.sbd().startDelay() * 6 / 5, 1000);
+        if (seconds > SYSTEMD_START_SECONDS) {
+            needs.add(new Need.StartTimeout("sbd", seconds));
+        }
+        needs.add(new Need.SbdDaemon("sbd", "corosync"));
+        return needs;
+    }
+
+    /// pacemaker_remote does not wait for sbd_remote, so a start delay would leave the node without SBD for that time.
+    private List<Need> ofRemoteNode(Node node) {
+        Map<String, String> settings = new TreeMap<>(Map.of(TIMEOUT, Long.toString(RemoteWatchdogs.timeoutSeconds(facts)),
+                "SBD_PACEMAKER", "yes", SbdDefaults.DELAY_START, "no"));
+        String watchdog = ownWatchdog(node).orElse(options.getOrDefault(DEVICE, SbdDefaults.WATCHDOG_DEVICE));
+        List<Need> needs = common(watchdog, isFencedByDisk(node) ? disks : List.of(), settings);
+        needs.add(new Need.SbdDaemon("sbd_remote", "pacemaker_remote"));
+        return needs;
+    }
+
+    private List<Need> common(String watchdog, List<String> ownDisks, Map<String, String> settings) {
+        List<Need> needs = new ArrayList<>(List.of(list.program("sbd"), new Need.Watchdog(watchdog)));
+        ownDisks.forEach(disk -> needs.add(new Need.SbdDisk(disk, header("watchdog"), header("msgwait"))));
+        needs.add(new Need.SbdSetting(DEVICE, watchdog, SbdDefaults.WATCHDOG_DEVICE));
+        if (!facts.sbd().disks().isUnknown()) {
+            needs.add(new Need.SbdSetting(DISKS, String.join(";", ownDisks), ""));
+        }
+        settings.forEach((name, value) -> {
+            if (!name.equals(DEVICE) && !name.equals(DISKS) && !value.isEmpty()) {
+                needs.add(new Need.SbdSetting(name, value, SbdDefaults.OPTIONS.getOrDefault(name, "")));
+            }
+        });
+        return needs;
+    }
+
+    private Optional<Integer> header(String timeout) {
+        return design.map(sbd -> sbd.header().get(timeout));
+    }
+
+    private Optional<String> ownWatchdog(Node node) {
+        return facts.topology().find(node.machine(), Host.class).flatMap(Host::watchdog).filter(path -> path.startsWith("/"));
+    }
+}

@@ -1,0 +1,145 @@
+## Addresses, names and the firewall
+
+resolve() { timeout 10 getent --no-addrconfig ahosts -- "$1" 2>/dev/null || timeout 10 getent hosts -- "$1"; }
+is_numeric() { [[ $1 == *:* || $1 =~ ^[0-9.]+$ ]]; }
+interfaces_in() { ip -o address show to "$1" 2>/dev/null | awk '{print $2}'; }
+
+need_own_addresses() {
+    local address
+    for address in ${ADDRESSES[$NAME]}; do
+        if ! is_numeric "$address"; then
+            need_name "$address"
+        elif [[ -n $(interfaces_in "$address") ]]; then
+            passed "This machine has the address $address"
+        else
+            failed "This machine does not have the address $address" '' 'Configure the address, or correct the design.'
+        fi
+    done
+}
+
+# need_names ROLE...: the names of the machines with these roles, and addresses that are names.
+need_names() {
+    local name role address numeric
+    for role; do
+        for name in "${MACHINES[@]}"; do
+            [[ ${ROLES[$name]} == *$role* ]] || continue
+            numeric=()
+            for address in ${ADDRESSES[$name]}; do
+                if is_numeric "$address"; then numeric+=("$address"); elif ! on "$name"; then need_name "$address"; fi
+            done
+            if ((${#numeric[@]})) && [[ $role != qnetd_host ]]; then need_name "$name" "${numeric[@]}"; fi
+        done
+    done
+}
+
+# need_name NAME [ADDRESS]...: a loopback address for the own name is harmless if the cluster uses numeric addresses.
+need_name() {
+    local found
+    read -r found _ < <(resolve "$1")
+    if [[ -z $found && -n ${2-} && $1 =~ ^[[:alnum:]._-]+$ ]]; then
+        routine "The name $1 does not resolve" "sed -i '\$a\\' /etc/hosts; echo $(quoted "$2 $1") >>/etc/hosts"
+    elif [[ -z $found ]]; then
+        failed "The name $1 does not resolve" '' 'Add it to DNS or to /etc/hosts.'
+    elif [[ $found =~ ^(127\.|::1$|fe80:) ]] && [[ $1 != "$NAME" || -z ${2-} ]]; then
+        failed "The name $1 resolves to the local address $found" '' "Give it ${2:-its real address} in /etc/hosts."
+    elif [[ -z ${2-} || " ${*:2} " == *" $found "* || $found =~ ^(127\.|::1$|fe80:) ]]; then
+        passed "The name $1 resolves to $found"
+    elif [[ " ${ADDRESSES[*]} " == *" $found "* ]]; then
+        failed "The name $1 resolves to $found, which is another machine" '' "Change it to $2 in DNS or in /etc/hosts."
+    else
+        unchecked "The name $1 resolves to $found, which is not in the design: verify that it is the machine with $2"
+    fi
+}
+
+# cached COMMAND...: sets REPLY to the output.
+cached() {
+    local key=$*
+    [[ -n ${CACHE[$key]+set} ]] || CACHE[$key]=$("$@" 2>/dev/null)
+    REPLY=${CACHE[$key]}
+}
+
+# covers PORT OPENING...: both have the form 5405/udp or 49152-49215/tcp.
+covers() {
+    local wanted=${1%/*} each
+    for each in "${@:2}"; do
+        [[ $each =~ ^([0-9]+)([-:]([0-9]+))?(/${1#*/})?$ ]] || continue
+        ((BASH_REMATCH[1] <= ${wanted%-*} && ${wanted#*-} <= ${BASH_REMATCH[3]:-${BASH_REMATCH[1]}})) && return
+    done
+    return 1
+}
+
+# need_port PORT USE [SUBNET]...: checks the firewall of this machine, not those in the network.
+need_port() {
+    local item="Port $1 ($2)" subnets=${*:3} subnet interface zone
+    local -A zones=()
+    if cached firewall-cmd --state && [[ $REPLY == running ]]; then
+        for subnet in ${subnets:-${ADDRESSES[$NAME]%% *}}; do
+            for interface in $(interfaces_in "$subnet"); do
+                cached firewall-cmd "--get-zone-of-interface=$interface"
+                [[ -n $REPLY ]] || cached firewall-cmd --get-default-zone
+                zones[$REPLY]=yes
+            done
+        done
+        if ((${#zones[@]} == 0)); then cached firewall-cmd --get-default-zone && zones[$REPLY]=yes; fi
+        for zone in "${!zones[@]}"; do check_zone "$item" "$1" "$zone"; done
+    elif cached ufw status verbose && [[ $REPLY == 'Status: active'* ]]; then
+        check_ufw "$item" "$1" "$REPLY"
+    elif cached systemctl is-enabled firewalld && [[ $REPLY == enabled ]]; then
+        unchecked "$item: firewalld is stopped, but starts at boot"
+    elif cached packet_filter && ! grep -qiE '\b(drop|reject)\b' <<<"$REPLY"; then
+        passed "$item: this machine has no firewall"
+    elif grep -qiE "^\s*(-A INPUT -p \w+ -m )?${1#*/} (--)?dport ${1%/*} (counter [a-z0-9 ]*|-j )?(drop|reject)" <<<"$REPLY"; then
+        failed "$item is blocked by a firewall rule" '' "Remove the rule for port ${1%/*} from nftables or iptables."
+    else
+        unchecked "$item: verify that your nftables or iptables rules accept it"
+    fi
+}
+
+packet_filter() {
+    nft list ruleset
+    iptables-save
+    ip6tables-save
+}
+
+# zone_allows PORT OPTION...
+zone_allows() {
+    local service openings
+    cached firewall-cmd "${@:2}" --list-all
+    [[ $REPLY != *'target: ACCEPT'* ]] || return 0
+    openings=$(sed -n 's/^ *ports://p' <<<"$REPLY")
+    # shellcheck disable=SC2013,SC2086  # lists of words
+    for service in $(sed -n 's/^ *services://p' <<<"$REPLY"); do
+        cached firewall-cmd "--info-service=$service"
+        openings+=$(sed -n 's/^ *ports://p' <<<"$REPLY")
+    done
+    # shellcheck disable=SC2086
+    covers "$1" $openings
+}
+
+# The correction needs no reload, which could interrupt the cluster.
+check_zone() {
+    local add="firewall-cmd --zone=$3 --add-port=$2" rules
+    cached firewall-cmd "--zone=$3" --list-all && rules=$REPLY
+    if cached firewall-cmd --get-active-zones && [[ $REPLY == *sources:* || $rules == *$'\trule '* ]]; then
+        unchecked "$1: firewalld has source zones or rich rules, so verify that they accept it"
+    elif zone_allows "$2" "--zone=$3" && zone_allows "$2" "--zone=$3" --permanent; then
+        passed "$1 is open in the zone $3"
+    else
+        routine "$1 is closed in the zone $3, now or after a reboot" "$add && $add --permanent"
+    fi
+}
+
+# The first rule that applies decides.
+check_ufw() {
+    local ports rule
+    while read -r ports rule; do
+        [[ $rule == *' IN '* ]] || continue
+        if [[ $ports =~ ^[0-9:]+(/[a-z]+)?$ ]] && ! covers "$2" "$ports"; then continue; fi
+        if covers "$2" "$ports" && [[ $rule =~ ^(\([^v].*\) +)?'ALLOW IN'\ +Anywhere ]]; then passed "$1 is open in ufw" && return; fi
+        if covers "$2" "$ports" && [[ $rule =~ ^(DENY|REJECT)\ IN\ +Anywhere ]]; then
+            failed "$1 is blocked by a rule of ufw" "ufw delete ${BASH_REMATCH[1],,} $ports" && return
+        fi
+        unchecked "$1: verify that the rules of ufw accept it" && return
+    done <<<"$3"
+    if [[ $3 == *'allow (incoming)'* ]]; then passed "$1 is open in ufw"; else routine "$1 is closed in ufw" "ufw allow ${2/-/:}"; fi
+}

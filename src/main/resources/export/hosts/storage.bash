@@ -1,0 +1,45 @@
+## Disks, files and virtual machines
+
+# need_path PATH USE: fails unless the path exists. Resources of the cluster provide the paths that start as in PROVIDED.
+need_path() {
+    local start
+    if timeout 10 test -e "$1"; then passed "$1 exists ($2)" && return; fi
+    for start in "${PROVIDED[@]}"; do
+        if [[ $1/ == "$start"* ]]; then unchecked "$1 ($2): it exists only while a resource provides it" && return 1; fi
+    done
+    failed "$1 does not exist ($2)" '' 'Provide it on this machine, or correct the design.' && return 1
+}
+
+# Looks at the sockets, because virsh could start libvirtd and with it a VM.
+need_libvirt() {
+    if [[ -S /run/libvirt/libvirt-sock || -S /run/libvirt/virtqemud-sock ]]; then
+        passed 'libvirt listens on its socket'
+    else
+        failed 'libvirt does not run' 'systemctl enable --now libvirtd'
+    fi
+}
+
+# need_vm DEFINITION RESOURCE
+need_vm() {
+    local name source
+    need_path "$1" "libvirt definition of $2" || return
+    has xmllint || give_up "The contents of $1: reading them needs xmllint" || return
+    name=$(xmllint --xpath 'string(/domain/name)' "$1" 2>/dev/null)
+    if [[ -z $name ]]; then
+        failed "$1 is not a libvirt definition" '' 'Write the file with virsh dumpxml.'
+    elif [[ -L /etc/libvirt/qemu/autostart/$name.xml ]]; then
+        disruptive "The VM $name has autostart, but the cluster manages it" "virsh autostart --disable --domain $(quoted "$name")"
+    else
+        passed "The VM $name has no autostart"
+    fi
+    while read -r source; do need_path "$source" "disk of $2"; done < <(attributes "$1" '//disk/source/@file|//disk/source/@dev')
+    while read -r source; do
+        if ip link show dev "$source" &>/dev/null; then
+            passed "The bridge $source of $2 exists"
+        else
+            failed "The bridge $source of $2 does not exist" '' 'Configure the bridge on this machine.'
+        fi
+    done < <(attributes "$1" '//interface/source/@bridge')
+}
+
+attributes() { xmllint --xpath "$2" "$1" 2>/dev/null | grep -o '"[^"]*"' | tr -d '"'; }
