@@ -1,5 +1,6 @@
 ## Options, results and changes. Only make_changes changes the machine, and only with commands that it has shown.
 
+# shellcheck disable=SC2034  # need_fence_status reads PLANNING
 main() {
     local apply='' name=''
     while (($#)); do

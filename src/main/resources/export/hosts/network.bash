@@ -1,6 +1,5 @@
 ## Addresses, names and the firewall
 
-resolve() { timeout 10 getent --no-addrconfig ahosts -- "$1" 2>/dev/null || timeout 10 getent hosts -- "$1"; }
 is_numeric() { [[ $1 == *:* || $1 =~ ^[0-9.]+$ ]]; }
 interfaces_in() { ip -o address show to "$1" 2>/dev/null | awk '{print $2}'; }
 
@@ -35,7 +34,7 @@ need_names() {
 # need_name NAME [ADDRESS]...: a loopback address for the own name is harmless if the cluster uses numeric addresses.
 need_name() {
     local found
-    read -r found _ < <(resolve "$1")
+    read -r found _ < <(timeout 10 getent ahosts -- "$1")
     if [[ -z $found && -n ${2-} && $1 =~ ^[[:alnum:]._-]+$ ]]; then
         routine "The name $1 does not resolve" "sed -i '\$a\\' /etc/hosts; echo $(quoted "$2 $1") >>/etc/hosts"
     elif [[ -z $found ]]; then
@@ -54,7 +53,7 @@ need_name() {
 # cached COMMAND...: sets REPLY to the output.
 cached() {
     local key=$*
-    [[ -n ${CACHE[$key]+set} ]] || CACHE[$key]=$("$@" 2>/dev/null)
+    [[ -n ${CACHE[$key]+set} ]] || CACHE["$key"]=$("$@" 2>/dev/null)
     REPLY=${CACHE[$key]}
 }
 

@@ -15,6 +15,7 @@ is_left_to_pcs() { [[ -z $IN_CLUSTER && $TOOL == pcs && $ROLE == cluster_node ]]
 need_sbd_setting() { is_left_to_pcs || need_setting sbd "$@"; }
 
 # need_sbd UNIT STARTING-UNIT
+# shellcheck disable=SC2153  # identify sets NAME
 need_sbd() {
     local options name
     if is_left_to_pcs; then unchecked 'Service sbd and its settings: the deployment configures them' && return; fi

@@ -14,8 +14,12 @@ need_path() {
 need_libvirt() {
     if [[ -S /run/libvirt/libvirt-sock || -S /run/libvirt/virtqemud-sock ]]; then
         passed 'libvirt listens on its socket'
-    else
+    elif has virtqemud; then
+        failed 'libvirt does not run' 'systemctl enable --now virt{qemu,network,storage}d.socket'
+    elif has libvirtd; then
         failed 'libvirt does not run' 'systemctl enable --now libvirtd'
+    else
+        install_packages 'libvirt is not installed' "$@"
     fi
 }
 

@@ -25,7 +25,7 @@ public final class ListeningPorts {
 
     public ListeningPorts(Facts facts) {
         this.facts = facts;
-        for (Flow flow : facts.flows().all()) {
+        for (Flow flow : facts.flows().all().toList()) {
             flow.destinations().forEach(destination -> receivers(destination).forEach(receiver -> add(receiver, flow, destination)));
         }
     }

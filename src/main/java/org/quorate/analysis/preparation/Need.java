@@ -70,7 +70,7 @@ public sealed interface Need {
     record ExistingPath(String path, String resource) implements Need {
     }
 
-    record Libvirt() implements Need {
+    record Libvirt(PackageChoice packages) implements Need {
     }
 
     record VmDefinition(String path, String resource) implements Need {

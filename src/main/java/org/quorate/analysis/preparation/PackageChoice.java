@@ -5,12 +5,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.quorate.agents.PackageNames;
+import org.quorate.agents.Packages;
 import org.quorate.model.Distribution;
 import org.quorate.text.Groups;
 
 /// The packages that provide a program or agent.
 ///
 /// @param usual      those of the design's distribution or, without one, the most common; empty: none is known
+/// @param confirmed  whether the usual names certainly apply
 /// @param exceptions by the id of a distribution or family, if the design names none
 public record PackageChoice(List<String> usual, boolean confirmed, Map<String, List<String>> exceptions) {
 
@@ -29,7 +32,7 @@ public record PackageChoice(List<String> usual, boolean confirmed, Map<String, L
             releases.forEach(release -> exceptions.put(areAlike ? family(release) : release, byRelease.getOrDefault(release, usual)));
         }
         exceptions.values().removeIf(usual::equals);
-        return new PackageChoice(usual, true, exceptions);
+        return new PackageChoice(usual, exceptions.values().stream().allMatch(List::isEmpty), exceptions);
     }
 
     private static String family(String release) {

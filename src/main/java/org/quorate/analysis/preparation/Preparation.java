@@ -3,7 +3,6 @@ package org.quorate.analysis.preparation;
 import java.util.List;
 import java.util.Map;
 import org.quorate.analysis.Facts;
-import org.quorate.text.Groups;
 
 /// The needs of the machines that have one role. The host script, the script headers and the report's checklist all read this list.
 ///
@@ -13,15 +12,14 @@ public record Preparation(HostRole role, List<PreparedHost> hosts, Map<Need, Lis
     public static List<Preparation> of(Facts facts) {
         NeedList list = new NeedList(facts);
         StackNeeds stack = new StackNeeds(facts, list);
-        ResourceNeeds resources = new ResourceNeeds(facts, list);
+        WorkloadNeeds resources = new WorkloadNeeds(facts, list);
         list.hosts().forEach(host -> list.add(host.element(), stack.programs(host)));
         resources.addSoftware();
         list.hosts().forEach(host -> list.add(host.element(), stack.network(host)));
         list.hosts().forEach(host -> list.add(host.element(), stack.services(host)));
         new SbdNeeds(facts, list).add();
         resources.addFilesAndDevices();
-        return Groups.of(list.hosts(), PreparedHost::role).stream()
-                .map(hosts -> new Preparation(hosts.getFirst().role(), hosts, list.of(hosts))).toList();
+        return list.byRole();
     }
 
     public List<String> names() {

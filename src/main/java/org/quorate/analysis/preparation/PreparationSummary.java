@@ -41,17 +41,17 @@ public record PreparationSummary(String title, Map<String, String> topics) {
             List<String> parts = new ArrayList<>();
             for (List<Entry> alike : Groups.of(ofTopic, entry -> entries.getOrDefault(entry, Set.of()))) {
                 Set<String> machines = entries.getOrDefault(alike.getFirst(), Set.of());
-                parts.add(listed(alike.stream().map(Entry::text).toList())
-                        + (machines.size() == role.hosts().size() ? "" : " (on " + Ranges.sorted(machines) + ")"));
+                String texts = Names.first(alike.stream().map(Entry::text).toList(), 2 * MOST_PARTS);
+                if (machines.size() == role.hosts().size()) {
+                    parts.addFirst(texts);
+                } else {
+                    parts.add("%s (on %s)".formatted(texts, Ranges.sorted(machines)));
+                }
             }
             topics.put(ofTopic.getFirst().topic(), joined(parts));
         }
         String title = "%s, %s%s".formatted(Ranges.of(role.names()), role.role().label(), role.hosts().size() == 1 ? "" : "s");
         return new PreparationSummary(title, topics);
-    }
-
-    private static String listed(List<String> texts) {
-        return Names.first(texts, 2 * MOST_PARTS);
     }
 
     private static String joined(List<String> parts) {
@@ -81,7 +81,8 @@ public record PreparationSummary(String title, Map<String, String> topics) {
             case Need.SbdDisk disk -> entry("Disks and files", disk.device());
             case Need.StartTimeout(var unit, var seconds) -> entry("SBD", "TimeoutStartSec=%d for %s.service".formatted(seconds, unit));
             case Need.ExistingPath path -> entry("Disks and files", path.path());
-            case Need.Libvirt _ -> service("libvirt", Need.ServiceState.RUNNING);
+            case Need.Libvirt(var packages) ->
+                    Stream.concat(packages("libvirtd", packages).stream(), service("libvirt", Need.ServiceState.RUNNING).stream()).toList();
             case Need.VmDefinition _ -> entry("VMs", "the libvirt definition, disks and bridges of each VM, without autostart");
             case Need.Qnetd _ -> service("corosync-qnetd (with its certificate)", Need.ServiceState.RUNNING);
             case Need.FenceStatus _ -> entry("Fence devices", "report the status of their targets");
@@ -92,7 +93,7 @@ public record PreparationSummary(String title, Map<String, String> topics) {
         if (packages.usual().isEmpty()) {
             return entry("Without a known package", component);
         }
-        return packages.usual().stream().map(name -> new Entry("Packages", packages.confirmed() ? name : name + " (unconfirmed)")).toList();
+        return packages.usual().stream().map(name -> new Entry("Packages", packages.confirmed() ? name : name + " (or similar)")).toList();
     }
 
     private static List<Entry> service(String unit, Need.ServiceState state) {

@@ -52,7 +52,7 @@ final class SbdNeeds {
     }
 
     private boolean isFencedByDisk(Node node) {
-        return ResourceNeeds.devicesFor(facts, node).stream().anyMatch(device -> device.agent() == FenceAgent.SBD);
+        return WorkloadNeeds.devicesFor(facts, node).stream().anyMatch(device -> device.agent() == FenceAgent.SBD);
     }
 
     private List<Need> ofClusterNode(Node node) {

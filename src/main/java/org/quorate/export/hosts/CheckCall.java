@@ -38,7 +38,7 @@ record CheckCall(String library, List<String> words) {
             case Need.SbdDisk(var device, var watchdog, var wait) -> call("sbd", "need_sbd_disk", device, text(watchdog), text(wait));
             case Need.StartTimeout(var unit, var seconds) -> call("sbd", "need_start_timeout", unit, Long.toString(seconds));
             case Need.ExistingPath(var path, var resource) -> call("storage", "need_path", path, "for " + resource);
-            case Need.Libvirt _ -> call("storage", "need_libvirt");
+            case Need.Libvirt(var packages) -> call("storage", "need_libvirt").with(packages(packages));
             case Need.VmDefinition(var path, var resource) -> call("storage", "need_vm", path, resource);
             case Need.Qnetd(var port) -> call("qnetd", "need_qnetd", Integer.toString(port));
             case Need.FenceStatus(var device, var target) -> fencing.call(device, target);

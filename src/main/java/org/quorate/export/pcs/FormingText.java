@@ -11,6 +11,8 @@ import org.quorate.export.pcs.command.Spelling;
 
 /// The commands that make fresh hosts a cluster.
 record FormingText(Setup setup, Spelling spelling) {
+    private static final long SHORT_DELAY_SECONDS = 30;
+
     /// @param more arguments for further hosts
     List<String> auth(List<String> more) {
         return auth(spelling, Stream.concat(setup.auth().stream(), more.stream()).toList());
@@ -33,8 +35,14 @@ record FormingText(Setup setup, Spelling spelling) {
                             spelling.version().confirmation()), initialise)));
             lines.addAll(command(sbd.enable()));
         });
-        lines.addAll(List.of("pcs cluster enable --all", "pcs cluster start --all --wait=180"));
+        lines.addAll(List.of("pcs cluster enable --all", start()));
         return lines;
+    }
+
+    /// pcsd answers only after sbd's start delay, and pcs gives up after a minute by default.
+    private String start() {
+        long delay = setup.sbd().map(Watchdogs::startDelay).orElse(0L);
+        return "pcs cluster start --all --wait=180" + (delay > SHORT_DELAY_SECONDS ? " --request-timeout=" + (delay + 180) : "");
     }
 
     /// pcs takes it only where SBD is enabled.

@@ -112,7 +112,8 @@ public record PcsPlan(String clusterName, List<Member> nodes, Optional<Setup> se
     /// @param disks   each with the command that initialises it
     /// @param enable  `stonith sbd enable ...`
     /// @param timeout the setting `stonith-watchdog-timeout=…`, which pcs takes only where SBD is enabled
-    public record Watchdogs(Map<String, List<String>> disks, List<String> enable, Optional<String> timeout) {
+    /// @param startDelay the seconds for which sbd delays the start of a node
+    public record Watchdogs(Map<String, List<String>> disks, List<String> enable, Optional<String> timeout, long startDelay) {
         public Watchdogs {
             enable = List.copyOf(enable);
         }

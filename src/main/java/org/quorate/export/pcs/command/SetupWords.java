@@ -241,7 +241,8 @@ public final class SetupWords {
         Map<String, List<String>> disks = new LinkedHashMap<>();
         sbd.disks().forEach(disk -> disks.put(disk, Stream.concat(Stream.of("stonith", "sbd", "device", "setup", "device=" + disk), header.stream()).toList()));
         String property = topology.cluster().spelling(PropertySteps.WATCHDOG_TIMEOUT);
-        return new Watchdogs(disks, enable, topology.cluster().property(property).map(value -> property + "=" + value));
+        return new Watchdogs(disks, enable, topology.cluster().property(property).map(value -> property + "=" + value),
+                Facts.of(topology).sbd().startDelay() / 1000);
     }
 
     /// The options with known names behind a prefix, taken out of the map, without the prefix.

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Asset;
+import org.quorate.agents.Packages;
 import org.quorate.agents.Verb;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
@@ -23,7 +24,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 
 /// Derives the needs of resources, fence devices and alerts on the nodes where they can run.
-final class ResourceNeeds {
+final class WorkloadNeeds {
 
     /// The parameters of fence devices that name a local file.
     private static final List<String> FILES = List.of("password_script", "passwd_script", "identity_file", "snmp_priv_passwd_script");
@@ -33,7 +34,7 @@ final class ResourceNeeds {
     private final BitSet clusterNodes;
     private final Map<Primitive, BitSet> places = new LinkedHashMap<>();
 
-    ResourceNeeds(Facts facts, NeedList list) {
+    WorkloadNeeds(Facts facts, NeedList list) {
         this.facts = facts;
         this.list = list;
         clusterNodes = list.select(facts.nodes().clusterNodes());
@@ -75,7 +76,9 @@ final class ResourceNeeds {
     /// pcs and the controller read the metadata on cluster nodes, even of an agent that runs elsewhere.
     private void addAgent(AgentName agent, BitSet nodes) {
         file(agent).ifPresent(file -> {
-            List<Need> need = List.of(new Need.Agent(agent.type(), file, list.packages(agent.toString())));
+            List<String> ofProfile = facts.agents().describe(agent).byDefault().words(Verb.PACKAGE);
+            PackageChoice packages = ofProfile.isEmpty() ? list.packages(agent.toString()) : new PackageChoice(ofProfile, true, Map.of());
+            List<Need> need = List.of(new Need.Agent(agent.type(), file, packages));
             list.add(nodes, need);
             list.add(clusterNodes, need);
         });
@@ -111,7 +114,7 @@ final class ResourceNeeds {
             String user = primitive.isFenceDevice() ? "fencing" : primitive.name();
             paths(primitive).forEach(path -> list.add(nodes, List.of(new Need.ExistingPath(path, user))));
             if (facts.agent(primitive).is(AgentTrait.LIBVIRT)) {
-                list.add(nodes, startsLibvirt ? List.of() : List.of(new Need.Libvirt()));
+                list.add(nodes, startsLibvirt ? List.of() : List.of(new Need.Libvirt(list.packages("libvirtd"))));
                 primitive.parameter("config").ifPresent(path -> list.add(nodes, List.of(new Need.VmDefinition(path, primitive.name()))));
             }
         });
@@ -119,7 +122,7 @@ final class ResourceNeeds {
                 .forEach(alert -> list.add(clusterNodes, List.of(new Need.ExistingPath(alert.path(), alert.name()))));
         for (Node target : facts.nodes().all()) {
             List<FenceDevice> devices = target.kind() == Node.Kind.GUEST ? List.of() : devicesFor(facts, target);
-            devices.stream().filter(ResourceNeeds::knowsStatus).forEach(device -> list.add(
+            devices.stream().filter(WorkloadNeeds::knowsStatus).forEach(device -> list.add(
                     places.getOrDefault(device.primitive(), clusterNodes), List.of(new Need.FenceStatus(device.name(), target.name()))));
         }
     }
