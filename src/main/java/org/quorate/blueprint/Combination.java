@@ -1,6 +1,5 @@
 package org.quorate.blueprint;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,6 +21,7 @@ import org.quorate.designfile.yaml.Place;
 import org.quorate.designfile.yaml.Problems;
 import org.quorate.model.Components;
 import org.quorate.model.Design;
+import org.quorate.model.OutsideTask;
 
 /// A workload on a platform. Methods that take values throw [BlueprintException] if the values or the files are unusable.
 ///
@@ -106,23 +106,22 @@ public record Combination(Blueprint workload, Blueprint platform, List<Blueprint
 
     private Design design(Expansion expansion, Map<String, String> entered, boolean adding) {
         SourceLines lines = new SourceLines(parts);
-        Node tree = Mapping.of(List.of(Entry.of("quorate", Scalar.bare(FORMAT))), Style.BLOCK);
+        Node tree = mapping("quorate", Scalar.bare(FORMAT));
         for (Node part : expansion.all(file -> Stream.concat(file.newCluster().filter(_ -> !adding).stream(), file.design().stream()))) {
             tree = merged(tree, part, lines);
         }
+        Node tasks = Sequence.of(expansion.all(file -> file.outside().stream()), Style.BLOCK);
+        tree = merged(tree, mapping("design", mapping("outside", tasks)), lines);
         Problems problems = new Problems();
         Design design = DesignText.fromTree(tree, problems).orElseThrow(() -> new BlueprintException(problems.errors().stream()
                 .map(each -> lines.message(new Place(each.line(), each.column()), each.message())).collect(Collectors.joining("\n"))));
-        List<String> tasks = new ArrayList<>(design.info().outside());
-        for (Node task : expansion.all(file -> file.outside().stream())) {
-            if (!(task instanceof Scalar text)) {
-                throw lines.error(task, "A task must be text. Put it in quotes if it contains ': '.");
-            }
-            tasks.add(text.text());
-        }
-        examples(entered, adding).forEach(each -> tasks.add("%s: replace the example %s in the design."
-                .formatted(each.label(), Expressions.text(expansion.value(each.name())))));
-        return design.withInfo(design.info().withOutside(tasks));
+        Stream<OutsideTask> placeholders = examples(entered, adding).stream().map(each -> OutsideTask.before(
+                "%s: replace the example %s in the design.".formatted(each.label(), Expressions.text(expansion.value(each.name())))));
+        return design.withInfo(design.info().withTasks(Stream.concat(placeholders, design.info().tasks().stream()).toList()));
+    }
+
+    private static Node mapping(String key, Node value) {
+        return Mapping.of(List.of(Entry.of(key, value)), Style.BLOCK);
     }
 
     /// Merges mappings by key and joins lists. Of two single values, the later one counts.

@@ -79,7 +79,7 @@ final class WorkloadMerge {
         return new Addition(result.withScenarios(joined(result.scenarios(), scenarios))
                 .withGoals(joined(result.goals(), goals.goals(result.goals(), tag).stream()))
                 .withSettings(result.settings().withWaivers(joined(result.settings().waivers(), waivers)))
-                .withInfo(result.info().withOutside(joined(result.info().outside(), workload.info().outside().stream()))),
+                .withInfo(result.info().withTasks(joined(result.info().listedTasks(), workload.info().tasks().stream()))),
                 List.copyOf(changes));
     }
 

@@ -42,7 +42,8 @@ final class DocumentForms {
             Field.optional("pacemaker", Forms.TEXT, "The target Pacemaker version: \"2.1\" (the default), \"3.0\" or a release: \"2.1.7\"."),
             Field.optional("pcs", Forms.TEXT, "The target pcs version: \"0.10\", \"0.11\" (the default) or \"0.12\"."),
             Field.withDefault("notes", Forms.TEXT, "", "Free-text notes."),
-            Field.withDefault("outside", Forms.lines(Forms.TEXT), List.of(), "The tasks outside the cluster, for the report.").since(3)).inLines();
+            Field.withDefault("listedTasks", Forms.lines(new TaskForm()), List.of(), "The tasks outside the cluster.")
+                    .as("outside").since(3)).inLines();
 
     static final RecordForm<Intentions> INTENTIONS = RecordForm.of(Intentions.class, "intentions", "The availability goals of the cluster.",
             Field.optional("survive", Forms.WHOLE_NUMBER, "The number of simultaneous cluster node failures to tolerate."),

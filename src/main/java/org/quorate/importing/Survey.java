@@ -144,9 +144,8 @@ public record Survey(List<NamedText> files) {
     /// A design that names its targets may be the plan of an upgrade.
     private Info withVersions(Info info) {
         MachineText all = new MachineText(joined(files.stream()));
-        return new Info(info.title(), info.author(), info.revision(), info.notes(),
-                info.pacemaker().or(() -> all.pacemaker().flatMap(Survey::target)), info.pcs().or(() -> all.pcs().flatMap(Survey::target)),
-                info.outside());
+        return new Info(info.title(), info.author(), info.revision(), info.notes(), info.listedTasks(),
+                info.pacemaker().or(() -> all.pacemaker().flatMap(Survey::target)), info.pcs().or(() -> all.pcs().flatMap(Survey::target)));
     }
 
     /// nothing is written for Pacemaker 1 and pcs 0.9

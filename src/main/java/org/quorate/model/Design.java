@@ -26,7 +26,7 @@ public record Design(Info info, Topology topology, Diagram diagram, Settings set
 
     public Design withTarget(TargetVersions target) {
         return withInfo(
-                new Info(info.title(), info.author(), info.revision(), info.notes(), target.pacemaker(), target.pcs(), info.outside()));
+                new Info(info.title(), info.author(), info.revision(), info.notes(), info.listedTasks(), target.pacemaker(), target.pcs()));
     }
 
     /// What people call it: its own title, else the cluster's name; blank when it has neither.

@@ -1,5 +1,6 @@
 package org.quorate.model;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -7,14 +8,20 @@ import java.util.Optional;
 ///
 /// @param pacemaker the target version, such as `2.1` or `3.0.1`; see [TargetVersions]
 /// @param pcs       the target version, such as `0.11`
-/// @param outside   the tasks that must be done outside the cluster
-public record Info(String title, String author, String revision, String notes, Optional<String> pacemaker, Optional<String> pcs,
-                   List<String> outside) {
+/// @param listedTasks the tasks outside the cluster, in the order of the file; see [#tasks]
+public record Info(String title, String author, String revision, String notes, List<OutsideTask> listedTasks, Optional<String> pacemaker,
+                   Optional<String> pcs) {
 
     public static final Info EMPTY = new Info("", "", "", "", Optional.empty(), Optional.empty());
 
     public Info {
-        outside = List.copyOf(outside);
+        listedTasks = List.copyOf(listedTasks);
+    }
+
+    /// This constructor is part of the released rule API.
+    public Info(String title, String author, String revision, String notes, Optional<String> pacemaker, Optional<String> pcs,
+            List<String> outside) {
+        this(title, author, revision, notes, outside.stream().map(OutsideTask::before).toList(), pacemaker, pcs);
     }
 
     /// This constructor is part of the released rule API.
@@ -22,7 +29,26 @@ public record Info(String title, String author, String revision, String notes, O
         this(title, author, revision, notes, pacemaker, pcs, List.of());
     }
 
-    public Info withOutside(List<String> tasks) {
-        return new Info(title, author, revision, notes, pacemaker, pcs, tasks);
+    /// Returns the tasks outside the cluster, in the order in which they are due.
+    public List<OutsideTask> tasks() {
+        return listedTasks.stream().sorted(Comparator.comparing(OutsideTask::when)).toList();
+    }
+
+    public Info withTasks(List<OutsideTask> tasks) {
+        return new Info(title, author, revision, notes, tasks, pacemaker, pcs);
+    }
+
+    /// Returns the texts of [#tasks].
+    public List<String> outside() {
+        return tasks().stream().map(OutsideTask::text).toList();
+    }
+
+    /// Replaces the tasks. A task that the design already has keeps its time; a new one is due before the deployment.
+    public Info withOutside(List<String> texts) {
+        return withTasks(texts.stream().map(this::taskWithText).toList());
+    }
+
+    private OutsideTask taskWithText(String text) {
+        return listedTasks.stream().filter(task -> task.text().equals(text)).findFirst().orElse(OutsideTask.before(text));
     }
 }

@@ -56,7 +56,7 @@ final class GoalReferences {
     }
 
     /// The members of a deleted group, clone, bundle or tag keep its goal.
-    private static List<String> heirs(String name, Elements before, Elements left, Set<String> seen) {
+    static List<String> heirs(String name, Elements before, Elements left, Set<String> seen) {
         if (!seen.add(name)) {
             return List.of();
         }

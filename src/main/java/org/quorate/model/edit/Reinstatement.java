@@ -62,6 +62,7 @@ public final class Reinstatement {
         return now.withTopology(topology).withDiagram(before.diagram().without(elements(after).ids()).with(now.diagram().spots()))
                 .withScenarios(scenarios(before.scenarios(), after.scenarios(), now.scenarios()))
                 .withGoals(GoalReferences.restored(before, after, now))
+                .withInfo(components(before.info(), after.info(), now.info()))
                 .withSettings(components(before.settings(), after.settings(), now.settings()));
     }
 

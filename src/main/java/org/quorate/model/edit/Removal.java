@@ -71,6 +71,6 @@ public final class Removal {
         }
         Design after = design.withTopology(design.topology().withElements(Elements.of(rest)).withCluster(lost.droppedFrom(design.topology().cluster())))
                 .withDiagram(design.diagram().without(gone)).withScenarios(lost.kept(design.scenarios(), elements));
-        return GoalReferences.removed(elements, after);
+        return GoalReferences.removed(elements, TaskReferences.removed(elements, after));
     }
 }

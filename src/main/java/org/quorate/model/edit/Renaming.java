@@ -64,7 +64,7 @@ public final class Renaming {
             renamed = mapped(renamed, each -> nodeRenamed(each, old, name));
         }
         Design after = inScenarios(design, old, name).withTopology(design.topology().withElements(renamed));
-        return GoalReferences.renamed(elements, after, element, name);
+        return GoalReferences.renamed(elements, TaskReferences.renamed(after, element, name), element, name);
     }
 
     /// Whether a cluster node has the name of a remote or guest node, or another of these has it: then what speaks of it means that one.

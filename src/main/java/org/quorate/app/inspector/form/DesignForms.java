@@ -31,6 +31,8 @@ import org.quorate.model.Element;
 import org.quorate.model.Info;
 import org.quorate.model.Intentions;
 import org.quorate.model.Network;
+import org.quorate.model.OutsideTask;
+import org.quorate.model.Resource;
 import org.quorate.model.Sbd;
 import org.quorate.model.Settings;
 import org.quorate.model.Topology;
@@ -50,7 +52,8 @@ final class DesignForms {
     }
 
     static List<Form<?>> all() {
-        return List.of(design(), info(), topology(), intentions(), cluster(), corosync(), link(), subsystem(), otherSection(), sbd(), settings(), waiver());
+        return List.of(design(), info(), topology(), intentions(), cluster(), corosync(), link(), subsystem(), otherSection(), sbd(),
+                settings(), waiver(), task());
     }
 
     static Form<Design> design() {
@@ -70,7 +73,17 @@ final class DesignForms {
                         TextEditor.derived(facts -> facts.software().pacemakerLabel(), "2.0", "2.1", "2.1.5", "2.1.7", "3.0")),
                 Field.of("pcs", "pcs version", TextEditor.derived(facts -> facts.software().pcs(), "0.10", "0.11", "0.12")),
                 Field.of("notes", "Notes", TextEditor.area("")),
-                Field.of("outside", "To do outside the cluster", Editors.texts("task")))));
+                Field.of("listedTasks", "To do outside the cluster", ListEditor.ofRecords("task", task(),
+                        context -> Optional.of(OutsideTask.before("")), task -> !task.text().isBlank())))));
+    }
+
+    private static Form<OutsideTask> task() {
+        return Form.of(OutsideTask.class,
+                Field.inRow("text", "Task", Editors.line(Codec.TEXT, "task")),
+                Field.of("when", "Due", Controls.choice(List.of(OutsideTask.When.values()), OutsideTask.When::label)),
+                Field.of("blocks", "Blocked resources",
+                        Editors.names("resource", topology -> topology.all(Resource.class).map(Resource::name).toList()))
+                        .help("Resources that cannot start until the task is done. With any, the task is due between stages."));
     }
 
     private static Form<Topology> topology() {
