@@ -63,7 +63,6 @@ public final class ChangeScript {
             JOIN, "configures fencing, then adds and starts the new nodes; a rule keeps resources off them until the push",
             "build", "builds new.xml from the current configuration or from a file, and shows the impact; changes nothing",
             "push", "stops the resources to be removed, then applies new.xml. Review it first:  pcs -f new.xml config");
-    private static final String OUTAGE_ENDS = "pcs cluster start --all --wait=180\npcs property set maintenance-mode=";
 
     private final Design after;
     private final ExportOptions options;
@@ -373,13 +372,14 @@ public final class ChangeScript {
 
     private void outage(List<Command> commands) {
         if (!commands.isEmpty()) {
+            String ending = FormingText.start(Facts.of(after.topology()).sbd().startDelay() / 1000) + "\npcs property set maintenance-mode=";
             text.lines("\n" + STOPPED + "() {");
             refuseValuesByHand();
-            text.line(INDENTATION + "trap 'echo \"Not finished. To start the cluster again, run:  " + OUTAGE_ENDS.replace("\n", "; ")
+            text.line(INDENTATION + "trap 'echo \"Not finished. To start the cluster again, run:  " + ending.replace("\n", "; ")
                     + "\" >&2' EXIT");
             text.lines(INDENTATION + "pcs property set maintenance-mode=true\n" + INDENTATION + "pcs cluster stop --all");
             commands.forEach(command -> text.inside(spelling.command("pcs", Spelling.guarded(command.words()))));
-            text.lines(INDENTATION + OUTAGE_ENDS.replace("\n", "\n" + INDENTATION) + "\n" + INDENTATION + "trap - EXIT");
+            text.lines(INDENTATION + ending.replace("\n", "\n" + INDENTATION) + "\n" + INDENTATION + "trap - EXIT");
             text.line("}");
         }
     }

@@ -35,13 +35,12 @@ record FormingText(Setup setup, Spelling spelling) {
                             spelling.version().confirmation()), initialise)));
             lines.addAll(command(sbd.enable()));
         });
-        lines.addAll(List.of("pcs cluster enable --all", start()));
+        lines.addAll(List.of("pcs cluster enable --all", start(setup.sbd().map(Watchdogs::startDelay).orElse(0L))));
         return lines;
     }
 
     /// pcsd answers only after sbd's start delay, and pcs gives up after a minute by default.
-    private String start() {
-        long delay = setup.sbd().map(Watchdogs::startDelay).orElse(0L);
+    static String start(long delay) {
         return "pcs cluster start --all --wait=180" + (delay > SHORT_DELAY_SECONDS ? " --request-timeout=" + (delay + 180) : "");
     }
 

@@ -1,0 +1,97 @@
+package org.quorate.analysis.preparation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.Designs;
+import org.quorate.FixedDesigns;
+import org.quorate.analysis.Facts;
+import org.quorate.export.ExportOptions;
+import org.quorate.export.hosts.HostsExporter;
+import org.quorate.export.pcs.PcsExporter;
+import org.quorate.model.Design;
+import org.quorate.model.Distribution;
+
+class PreparationTest {
+
+    private static Map<Need, List<String>> needs(Facts facts, HostRole role) {
+        return Preparation.of(facts).stream().filter(each -> each.role() == role).findFirst().orElseThrow().needs();
+    }
+
+    private static List<PreparationSummary> summaries(Design design) {
+        return PreparationSummary.of(Preparation.of(Facts.of(design.topology())));
+    }
+
+    private static Designs withDisk() {
+        return Designs.cluster().nodes(2).links(1).remote("remote1").remote("remote2").sbd("/dev/a")
+                .fence("disk", "fence_sbd", "node1", "node2", "remote1");
+    }
+
+    @Test
+    void eachRoleListsItsOwnNeeds() {
+        List<PreparationSummary> all = summaries(FixedDesigns.named("three-node-remotes-guests"));
+        assertThat(all).extracting(PreparationSummary::title).containsExactly("node1 to node3, cluster nodes",
+                "remote1 and remote2, remote nodes", "guest1 to guest4, guest nodes", "All of these machines");
+        assertThat(all.getFirst().topics().get("Open ports")).contains("2224/tcp", "5405/udp", "5406/udp", "22/tcp", "49152-49215/tcp");
+        assertThat(all.getFirst().topics().get("Agents")).as("pcs reads the metadata here").contains("apache");
+        assertThat(all.get(1).topics()).containsEntry("Watchdog", "/dev/watchdog").containsEntry("Installed and disabled", "backup");
+        assertThat(all.get(2).topics())
+                .containsEntry("Configured applications", "apache (on guest1 and guest2); pgsql (on guest3); postfix (on guest4)");
+        assertThat(all.get(2).topics().get("Disabled if installed")).contains("sbd_remote", "postgresql (on guest3)");
+        assertThat(all.getLast().topics()).containsKeys("Time", "Account");
+    }
+
+    @Test
+    void aRemoteNodeThatADiskFencesNeedsSbdWithoutAStartDelay() {
+        List<String> fenced = List.of("remote1");
+        assertThat(needs(withDisk().sbdOption("SBD_DELAY_START", "92").facts(), HostRole.REMOTE_NODE))
+                .containsEntry(new Need.SbdDaemon("sbd_remote", "pacemaker_remote"), fenced)
+                .containsEntry(new Need.Watchdog("/dev/watchdog"), fenced)
+                .containsEntry(new Need.SbdSetting("SBD_DEVICE", "/dev/a", ""), fenced)
+                .containsEntry(new Need.SbdSetting("SBD_DELAY_START", "no", "no"), fenced);
+    }
+
+    @Test
+    void aLongStartDelayNeedsLongerTimeoutsInSystemdAndPcs() {
+        Design design = withDisk().sbdOption("SBD_DELAY_START", "92").design();
+        assertThat(new PcsExporter().export(design, ExportOptions.DEFAULT).text()).contains("TimeoutStartSec=111 for sbd.service",
+                "pcs cluster start --all --wait=180 --request-timeout=272");
+        assertThat(new HostsExporter().export(design, ExportOptions.DEFAULT).text()).contains("need_start_timeout sbd 111");
+        assertThat(needs(withDisk().facts(), HostRole.CLUSTER_NODE).keySet()).noneMatch(Need.StartTimeout.class::isInstance);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"debian-12, pacemaker-cli-utils, fence-agents-sbd", "rhel-9, fence-agents-sbd, pacemaker-cli-utils", "sles-15, crmsh, pcs"})
+    void theDistributionNamesThePackages(String distribution, String present, String absent) {
+        Design design = Distribution.find(distribution).orElseThrow().applyTo(withDisk().design());
+        assertThat(summaries(design).getFirst().topics().get("Packages")).contains(present).doesNotContain(absent);
+    }
+
+    @Test
+    void withoutADistributionTheScriptKnowsTheNamesOfEach() {
+        PackageChoice choice = PackageChoice.of(Optional.empty(), "crm_mon");
+        assertThat(choice.exceptions().getOrDefault("debian", choice.usual())).containsExactly("pacemaker-cli-utils");
+        assertThat(choice.exceptions().getOrDefault("rhel", choice.usual())).containsExactly("pacemaker-cli");
+        assertThat(choice.confirmed()).isFalse();
+    }
+
+    @Test
+    void crmshNeedsNeitherPcsdNorAPassword() {
+        Facts suse = Designs.cluster().nodes(2).property("dc-version", "2.1.5+20221208.a3f44794f-150500.6.20.1").facts();
+        assertThat(needs(suse, HostRole.CLUSTER_NODE)).containsKey(new Need.Authkey("corosync"))
+                .doesNotContainKeys(new Need.HaclusterPassword(), new Need.Service("pcsd", Need.ServiceState.RUNNING));
+    }
+
+    @Test
+    void theQnetdHostNeedsItsDaemonAndPort() {
+        PreparationSummary host = summaries(FixedDesigns.named("two-node-qdevice")).get(1);
+        assertThat(host.title()).endsWith("qnetd host");
+        assertThat(host.topics().get("Packages")).contains("corosync-qnetd");
+        assertThat(host.topics().get("Open ports")).contains("5403/tcp");
+    }
+}

@@ -1,0 +1,183 @@
+package org.quorate.export.hosts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.Designs;
+import org.quorate.RealTool;
+import org.quorate.RealTool.Outcome;
+import org.quorate.designfile.DesignFile;
+import org.quorate.export.ExportOptions;
+import org.quorate.finding.UnusableFileException;
+import org.quorate.model.Design;
+
+/// Runs the host script on a private copy of this machine. systemd and apt are stand-ins; the emulated machines have the real ones.
+class HostScriptTest {
+
+    private static final Path FIXTURES = Path.of("src/test/resources/hosts").toAbsolutePath();
+    private static final String APPLY = "HACLUSTER_PASSWORD='one $word' bash hosts.sh --apply";
+    private static final String CHECK = "HACLUSTER_PASSWORD='one $word' bash hosts.sh";
+    private static final String ALL_FILES = "find upper -type f -exec md5sum {} + | sort";
+    private static final String JOINED = "head -c 256 /dev/urandom >/etc/pacemaker/authkey; chown hacluster /etc/pacemaker/authkey";
+
+    @TempDir
+    Path folder;
+
+    @BeforeEach
+    void exportTheScript() throws IOException, UnusableFileException {
+        RealTool.require("pcs");
+        Assumptions.assumeTrue("root".equals(System.getProperty("user.name")), "only root can copy this machine");
+        export(DesignFile.read(FIXTURES.resolve("design.yaml")).design());
+    }
+
+    private void export(Design design) throws IOException {
+        Files.writeString(folder.resolve("hosts.sh"), new HostsExporter().export(design, ExportOptions.DEFAULT).text());
+    }
+
+    private Outcome on(String host, String commands) {
+        return RealTool.require("unshare").run(folder, "--mount-proc", "--net", "--uts", "--pid", "--fork", "bash",
+                FIXTURES.resolve("enter").toString(), host, host.startsWith("remote") ? "192.0.2.21" : "192.0.2.11", commands);
+    }
+
+    private static List<String> failures(Outcome outcome) {
+        assertThat(outcome.error()).isEmpty();
+        List<String> failed = outcome.output().lines().filter(line -> line.startsWith("failed")).toList();
+        assertThat(outcome.exit()).as(outcome.output()).isEqualTo(failed.isEmpty() ? 0 : 1);
+        return failed;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"node1", "remote1"})
+    void onlyTheFirstApplyChangesTheMachine(String host) {
+        String fresh = on(host, ALL_FILES).output();
+        assertThat(failures(on(host, CHECK))).isNotEmpty();
+        assertThat(on(host, ALL_FILES).output()).isEqualTo(fresh);
+
+        Outcome applied = on(host, APPLY);
+        assertThat(failures(applied)).isEmpty();
+        assertThat(applied.output()).containsSubsequence("Changes:", "systemctl enable --now pcsd", "passed").doesNotContain("one $word");
+        String prepared = on(host, ALL_FILES).output();
+        assertThat(on(host, APPLY).output()).contains("No routine changes");
+        assertThat(on(host, ALL_FILES).output()).isEqualTo(prepared).isNotEqualTo(fresh);
+    }
+
+    @Test
+    void thePrintedCommandsPrepareARemoteNode() {
+        on("remote1", "export HACLUSTER_PASSWORD='one $word'; for _ in 1 2; do bash hosts.sh | sed -n 's/^  run: //p' >run; bash run; done");
+        assertThat(failures(on("remote1", CHECK))).isEmpty();
+        assertThat(on("remote1", "cat /etc/default/sbd /etc/units/{pacemaker,sbd}_remote").output().lines())
+                .containsExactly("SBD_PACEMAKER=yes", "SBD_WATCHDOG_TIMEOUT=\"30\"", "disabled inactive", "enabled inactive");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {JOINED, "echo 'cluster_name: shop' >/etc/corosync/corosync.conf",
+            "echo 'ring0_addr: 192.0.2.12' >>/etc/corosync/corosync.conf", "echo '<primitive/>' >/var/lib/pacemaker/cib/cib.xml",
+            "echo 'Remote client connection accepted' | gzip >/var/log/pacemaker/pacemaker.log-1.gz",
+            "echo PCMK_authkey_location=/srv/key >>/etc/default/pacemaker", "touch -d +1day /etc/pacemaker/authkey",
+            "ln -s /bin/false /usr/local/bin/ss"})
+    void aMachineThatMayBeInAClusterKeepsItsServicesAndSettings(String evidence) {
+        String protectedFiles = ALL_FILES + " | grep -v -e etc/hosts -e units/pcsd";
+        String before = on("remote1", "apt-get install sbd; " + evidence + "; " + protectedFiles).output();
+        assertThat(String.join("\n", failures(on("remote1", APPLY)))).contains("hacluster", "SBD_WATCHDOG_TIMEOUT", "sbd_remote", "shop")
+                .doesNotContain("does not resolve", "pcsd");
+        assertThat(on("remote1", protectedFiles).output()).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            rm /usr/lib/ocf/resource.d/heartbeat/IPaddr2          | IPaddr2 is not installed
+            rm /etc/units/shop                                    | Service shop is not installed
+            echo enabled inactive >/etc/units/sbd_remote          | sbd_remote is not running
+            systemctl disable sbd_remote                          | sbd_remote is disabled
+            echo SBD_PACEMAKER=no >>/etc/default/sbd              | SBD_PACEMAKER is no
+            echo SBD_OPTS=-nother >>/etc/default/sbd              | expected -n remote1
+            ln -sf /dev/null /dev/watchdog                        | no watchdog
+            chmod 644 /etc/pacemaker/authkey                      | wrong permissions
+            chpasswd <<<hacluster:other                           | another password
+            sed -i s/192.0.2.12/192.0.2.13/ /etc/hosts            | node2 resolves to 192.0.2.13
+            systemctl disable --now systemd-timesyncd             | systemd-timesyncd is disabled
+            iptables -A INPUT -p tcp --dport 3121 -j DROP         | 3121/tcp (pacemaker_remote) is blocked
+            """)
+    void eachBrokenPreparationIsTheOnlyFailure(String damage, String named) {
+        on("remote1", APPLY + "; systemctl enable --now sbd_remote; systemctl enable --now pacemaker_remote; " + JOINED);
+        assertThat(failures(on("remote1", damage + "; " + CHECK))).singleElement().asString().contains(named);
+    }
+
+    @Test
+    void ownFirewallRulesAreNotTakenAsOpen() {
+        assertThat(on("node1", "iptables -P INPUT DROP; " + CHECK).output()).contains("not checkable  Port 5405/udp");
+    }
+
+    @Test
+    void anotherMachineIsRefusedWithoutItsName() {
+        String fresh = on("other", ALL_FILES).output();
+        Outcome refused = on("other", APPLY);
+        assertThat(refused.exit()).isEqualTo(2);
+        assertThat(refused.error()).contains("other is not a machine of the design", "--as", "node1");
+        assertThat(on("other", APPLY + " --as node9").exit()).isEqualTo(2);
+        assertThat(on("other", ALL_FILES).output()).isEqualTo(fresh);
+        assertThat(failures(on("other", APPLY + " --as node1"))).isEmpty();
+        assertThat(on("NODE1.example.org", CHECK).output()).startsWith("node1: cluster node");
+    }
+
+    @Test
+    void aFenceDeviceIsAskedOnlyForTheStatus() throws IOException {
+        assertThat(on("node1", CHECK).output()).contains("not checkable  Fence device pdu, status of node2: set SECRET_PDU");
+        assertThat(on("node1", "SECRET_PDU=$'right\\naction=off' " + CHECK).output()).contains("contains a control character");
+        assertThat(on("node1", "SECRET_PDU=right " + APPLY).output()).contains("passed         Fence device pdu reports that node2 is on");
+        assertThat(Files.readAllLines(folder.resolve("fence-input")))
+                .containsExactly("nodename=node2", "password=right", "plug=7", "action=status");
+        assertThat(failures(on("node1", "SECRET_PDU=hidden " + CHECK))).singleElement().asString()
+                .contains("pdu cannot read the status of node2", "password=***").doesNotContain("hidden");
+        assertThat(failures(on("node1", "SECRET_PDU=off " + CHECK))).singleElement().asString().contains("node2 is off");
+    }
+
+    @Test
+    void aPasswordInTheDesignIsNotCopied() throws IOException {
+        export(Designs.cluster().nodes(2).fence("pdu", "fence_recorder", "node2").param("pdu", "password", "in-the-open").design());
+        assertThat(folder.resolve("hosts.sh")).content().doesNotContain("in-the-open");
+        assertThat(on("node1", CHECK).output()).contains("not checkable  Fence device pdu");
+    }
+
+    @Test
+    void aVmNeedsItsDefinitionUnlessTheClusterMountsIt() throws IOException {
+        export(Designs.cluster().nodes(2).opaque("a").param("a", "config", "/etc/a.xml").opaque("b").param("b", "config", "/etc/b.xml")
+                .opaque("c").param("c", "config", "/srv/vm/c.xml").resource("fs", "ocf:heartbeat:Filesystem")
+                .param("fs", "directory", "/srv/vm").param("fs", "device", "/dev/sdx").design());
+        Outcome checked = on("node1", """
+                echo '<domain><name>a</name><devices><disk><source file="/srv/vmx/a.img"/></disk>
+                <interface><source bridge="br7"/></interface></devices></domain>' >/etc/a.xml
+                mkdir -p /etc/libvirt/qemu/autostart; ln -s /etc/a.xml /etc/libvirt/qemu/autostart
+                """ + CHECK);
+        assertThat(String.join("\n", failures(checked))).contains("VM a has autostart", "/srv/vmx/a.img", "br7", "/etc/b.xml", "/dev/sdx");
+        assertThat(checked.output()).contains("not checkable  /srv/vm/c.xml");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"$(touch ran)", "`touch ran`", "';touch ran;'", "\";touch ran;\"", "\ntouch ran\n", "[$(touch ran)]", ";>ran"})
+    void textOfTheDesignStaysText(String text) throws IOException {
+        String name = "a" + text;
+        export(Designs.cluster().named(name).nodes(3).addresses("node1", name).addresses("node2", "1:" + text).sbd("/dev/" + name)
+                .sbdOption(name, "1").sbdOption("SBD_STARTMODE", name).resource("unit", "systemd:" + name)
+                .resource("agent", "ocf:suse:" + name).fence("own", "fence_" + name, "node2").fence("pdu", "fence_recorder", "node2")
+                .param("pdu", "ip", name).opaque("vm").param("vm", "config", name).remote("remote1").param("remote1", "port", name).design());
+        Outcome applied = on("node1", APPLY + "; " + APPLY + " --as remote1; . /etc/default/sbd; . /etc/default/pacemaker");
+        assertThat(applied.output()).containsPattern("node1: \\d+ passed").containsPattern("remote1: \\d+ passed");
+        assertThat(folder.resolve("ran")).doesNotExist();
+    }
+
+    @Test
+    void shellcheckAcceptsTheScript() {
+        assertThat(RealTool.require("shellcheck").run(folder, "hosts.sh").said()).isEmpty();
+    }
+}
