@@ -44,6 +44,11 @@ public final class ClusterSoftware {
         distribution = platform.flatMap(Distribution::find);
     }
 
+    /// For code that needs no other facts.
+    public static ClusterSoftware of(Topology topology) {
+        return new ClusterSoftware(topology);
+    }
+
     /// Returns the Pacemaker that comes with a pcs version. The text may also name Pacemaker itself.
     private static PacemakerVersion ofPcs(String pcs) {
         Matcher series = PCS_SERIES.matcher(pcs.strip());
@@ -107,7 +112,24 @@ public final class ClusterSoftware {
         if (!isCorosyncKnown()) {
             return corosync.isForVersion2();
         }
+        if (shipsCorosync2()) {
+            return corosync.transport().filter("knet"::equals).isEmpty();
+        }
         return (pacemaker.isBefore("2") || (pacemaker.isBefore("3") && isSuse())) && !corosync.isForVersion3();
+    }
+
+    private boolean shipsCorosync2() {
+        return distribution.filter(Distribution::hasCorosync2).isPresent() && pacemaker.isBefore("3") && isSuse();
+    }
+
+    /// Whether corosync.conf is generated, not imported, and is for the Corosync 2 of the distribution.
+    public boolean generatesCorosync2() {
+        return shipsCorosync2() && isCorosync2() && topology.cluster().corosync().layout().isEmpty();
+    }
+
+    /// The transport that exports write: the design's, or else the distribution's default.
+    public String exportedTransport() {
+        return topology.cluster().corosync().transport().orElse(generatesCorosync2() ? "udpu" : "knet");
     }
 
     /// Whether only the options in corosync.conf indicate version 2. They could be left over from before an upgrade.

@@ -79,6 +79,9 @@ public final class Links {
 
     /// What corosync runs over: knet by default, in corosync 2 udp.
     public String transport() {
+        if (software.generatesCorosync2()) {
+            return software.exportedTransport();
+        }
         return topology.cluster().corosync().transport().orElseGet(() -> software.isCorosync2() ? "udp" : "knet");
     }
 

@@ -93,6 +93,7 @@ public final class Filling {
         last.put(path, block);
         if (path.startsWith(LINK)) {
             cover(path, "linknumber");
+            cover(path, "ringnumber");
         }
         block.parts().forEach(part -> {
             switch (part) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.quorate.analysis.ClusterSoftware;
 import org.quorate.analysis.Facts;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.XmlText;
@@ -23,6 +24,7 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.model.AgentName;
 import org.quorate.model.Cluster;
 import org.quorate.model.ClusterNode;
+import org.quorate.model.Corosync2Conversion;
 import org.quorate.model.Design;
 import org.quorate.model.Topology;
 
@@ -56,7 +58,7 @@ record LabConfiguration(XmlElement cib, String corosync, Map<AgentName, AgentNam
             XmlElement cib = adapt(XmlText.parseWithStatus("cib.xml", exported.text()), plan.facts(), agents);
             CorosyncConf conf =
                     CorosyncConfReader.read("corosync.conf",
-                            new CorosyncExporter().export(withAddresses(plan), ExportOptions.DEFAULT).text());
+                            new CorosyncExporter().export(forCorosync3(withAddresses(plan)), ExportOptions.DEFAULT).text());
             List<CorosyncConf.Item> sections = Stream.of("totem", "nodelist", "quorum").flatMap(name -> conf.sections(name).stream())
                     .flatMap(LabConfiguration::adapt).toList();
             List<LeftOut> always = new CibExporter().export(plan.design(), ExportOptions.DEFAULT).leftOut();
@@ -65,6 +67,12 @@ record LabConfiguration(XmlElement cib, String corosync, Map<AgentName, AgentNam
         } catch (UnusableFileException | IllegalArgumentException failure) {
             throw new IOException("The design cannot be exported for Pacemaker %s: %s".formatted(pacemaker, failure.getMessage()), failure);
         }
+    }
+
+    /// The lab runs Corosync 3, whose udpu supports neither encryption nor a second link.
+    private static Design forCorosync3(Design design) {
+        boolean isOlder = ClusterSoftware.of(design.topology()).generatesCorosync2();
+        return isOlder ? design.withTopology(Corosync2Conversion.toKnet(design.topology())) : design;
     }
 
     /// Adds the lab's addresses to the nodes that have none, and a name to a cluster without one. Corosync needs both.

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -12,13 +13,26 @@ import org.quorate.text.DataFile;
 
 /// A release of a Linux distribution, from `distributions.txt`. A design names it in the `platform` of its cluster nodes.
 ///
-/// @param id        its major release, for the command line: `rhel-9`
-/// @param title     `RHEL 9.4`
-/// @param pacemaker the version, with three numbers
-/// @param pcs       the series; empty if the distribution has no pcs
-/// @param defaults  the options that its Pacemaker is built with
-public record Distribution(String id, String title, String pacemaker, Optional<String> pcs, Map<String, String> defaults) {
+/// @param id          its major release, for the command line: `rhel-9`
+/// @param title       `RHEL 9.4`
+/// @param pacemaker   the version, with three numbers
+/// @param corosync    the series
+/// @param shell       the name and series: `pcs 0.11`, `crmsh 4.6`
+/// @param logFile     Corosync's log file, in a folder that its package creates
+/// @param defaults    the options that its Pacemaker is built with
+/// @param unconfirmed the values that no source confirms
+public record Distribution(String id, String title, String pacemaker, String corosync, String shell, String logFile,
+        Map<String, String> defaults, Set<Detail> unconfirmed) {
 
+    /// The values that can be unconfirmed.
+    public enum Detail {
+        PACEMAKER,
+        COROSYNC,
+        SHELL,
+        LOG_FILE
+    }
+
+    private static final String PCS = "pcs ";
     private static final String STICKINESS = "resource-stickiness";
     private static final List<Row> ROWS = read();
 
@@ -33,6 +47,21 @@ public record Distribution(String id, String title, String pacemaker, Optional<S
 
     public Distribution {
         defaults = Map.copyOf(defaults);
+        unconfirmed = Set.copyOf(unconfirmed);
+    }
+
+    /// Returns all listed releases, in ascending order within each family.
+    public static List<Distribution> all() {
+        return ROWS.stream().map(Row::distribution).toList();
+    }
+
+    /// The series of pcs; empty if the distribution has another shell.
+    public Optional<String> pcs() {
+        return shell.startsWith(PCS) ? Optional.of(shell.substring(PCS.length())) : Optional.empty();
+    }
+
+    public boolean hasCorosync2() {
+        return corosync.startsWith("2.");
     }
 
     /// Returns the choices for a new design: the latest minor release of each major release.
@@ -70,37 +99,47 @@ public record Distribution(String id, String title, String pacemaker, Optional<S
                 .map(sets -> topology.withCluster(cluster.withResourceDefaults(sets))).orElse(topology);
     }
 
-    /// Sets the platform of the cluster nodes, the target versions and the resource defaults of a new design.
+    /// Sets the platform of the cluster nodes, the target versions, the transport and the resource defaults of a new design.
     public Design applyTo(Design design) {
-        Topology topology = design.topology();
+        Topology topology = hasCorosync2() ? Corosync2Conversion.fromKnet(design.topology()) : design.topology();
         List<ClusterNode> nodes =
                 topology.all(ClusterNode.class).map(node -> Components.with(node, "platform", Optional.of(title))).toList();
         return design.withTopology(withInitialDefaults(topology.withElements(topology.elements().with(nodes))))
-                .withTarget(new TargetVersions(Optional.of(pacemaker), pcs));
+                .withTarget(new TargetVersions(Optional.of(pacemaker), pcs()));
     }
 
     private static List<Row> read() {
         List<Row> rows = new ArrayList<>();
-        List<String> family = List.of();
+        List<String> heading = List.of();
         for (String line : DataFile.lines(Distribution.class, "/distributions.txt").toList()) {
+            List<String> cells = List.of(line.strip().split(" {2,}"));
             if (line.startsWith(" ")) {
-                rows.add(row(family, List.of(line.strip().split(" {2,}"))));
+                rows.add(row(List.of(heading.getFirst().split(", ")), heading.getLast(), cells));
             } else {
-                family = List.of(line.split(", "));
+                heading = cells;
             }
         }
         return List.copyOf(rows);
     }
 
-    private static Row row(List<String> family, List<String> cells) {
+    private static Row row(List<String> family, String logFile, List<String> cells) {
         List<String> numbers = List.of(cells.getFirst().split("\\D+"));
         Pattern majorRelease = Pattern.compile("(?i)\\b(?:" + String.join("|", family) + ")(?: release)?[ -]?" + numbers.getFirst()
                 + "(?:(?:\\.|[ -]?SP)(\\d{1,2}))?\\b");
         Map<String, String> defaults =
-                cells.stream().skip(3).map(cell -> cell.split("=", 2)).collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
+                cells.stream().skip(4).map(cell -> cell.split("=", 2)).collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
+        Map<Detail, String> details =
+                Map.of(Detail.PACEMAKER, cells.get(1), Detail.COROSYNC, cells.get(2), Detail.SHELL, cells.get(3), Detail.LOG_FILE, logFile);
+        Set<Detail> unconfirmed =
+                details.entrySet().stream().filter(cell -> cell.getValue().endsWith("?")).map(Map.Entry::getKey)
+                        .collect(Collectors.toSet());
         return new Row(majorRelease, numbers.size() > 1 ? Integer.parseInt(numbers.get(1)) : 0,
                 new Distribution(family.getFirst().toLowerCase(Locale.ROOT) + "-" + numbers.getFirst(),
                         family.getFirst() + " " + cells.getFirst(),
-                        cells.get(1), Optional.of(cells.get(2)).filter(series -> !series.equals("-")), defaults));
+                        unmarked(cells.get(1)), unmarked(cells.get(2)), unmarked(cells.get(3)), unmarked(logFile), defaults, unconfirmed));
+    }
+
+    private static String unmarked(String cell) {
+        return cell.replace("?", "");
     }
 }

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.cli.CommandsTest.run;
 
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,9 +20,11 @@ import org.quorate.export.ExportResult;
 import org.quorate.export.cib.CibExporter;
 import org.quorate.export.formats.Exporters;
 import org.quorate.finding.Finding;
+import org.quorate.finding.Severity;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
 import org.quorate.model.Design;
+import org.quorate.model.Distribution;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Fixer;
 import org.quorate.rules.Remedy;
@@ -58,6 +62,27 @@ class VersionCasesTest {
     @Test
     void sles15HasCorosync2() throws Exception {
         assertThat(findings(design("sles15-udpu"), "NET-11", "NET-12")).isEmpty();
+    }
+
+    /// An error must also follow from an earlier, confirmed minor release, or hold without a distribution.
+    @Test
+    void noErrorDependsOnAnUnconfirmedVersion() throws Exception {
+        Design delayed = Designs.cluster().nodes(2).fence("f", "fence_ipmilan", "node1").param("f", "pcmk_delay_base", "node1:5s").design();
+        for (Design design : List.of(design("removed-in-rhel10"), design("too-new-for-rhel92"), delayed)) {
+            Map<String, String> confirmed = new HashMap<>();
+            for (Distribution release : Distribution.all()) {
+                if (release.unconfirmed().contains(Distribution.Detail.PACEMAKER)) {
+                    assertThat(errors(design, release.title())).isSubsetOf(errors(design, confirmed.getOrDefault(release.id(), "other")));
+                } else {
+                    confirmed.put(release.id(), release.title());
+                }
+            }
+        }
+    }
+
+    private static List<String> errors(Design design, String platform) {
+        return new Checker(Rules.standard()).check(Versioned.on(design, platform)).findings().stream()
+                .filter(finding -> finding.severity() == Severity.ERROR).map(Finding::rule).toList();
     }
 
     @Test

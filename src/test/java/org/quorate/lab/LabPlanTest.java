@@ -7,17 +7,21 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.blueprint.Distributions;
 import org.quorate.cib.XmlElement;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.AgentName;
+import org.quorate.model.Design;
+import org.quorate.template.Templates;
 
 class LabPlanTest {
 
@@ -101,5 +105,11 @@ class LabPlanTest {
 
         assertThat(LabConfiguration.of(LabPlan.of(DesignText.parse("design", design).design()), "2.1.5").corosync())
                 .contains(expected, "cluster_name: lab");
+    }
+
+    @Test
+    void aDesignForCorosync2RunsOnKnet() throws Exception {
+        Design design = Distributions.applied(Templates.all().getFirst().create(Map.of()), "sles-15");
+        assertThat(LabConfiguration.of(LabPlan.of(design), "2.1.5").corosync()).contains("transport: knet").doesNotContain("rrp_mode");
     }
 }

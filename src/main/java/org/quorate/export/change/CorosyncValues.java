@@ -51,8 +51,9 @@ public final class CorosyncValues {
         }
         List<String> names = new ArrayList<>(Stream.concat(around.stream(), Stream.of(section.name())).toList());
         if (section.name().equals("interface")) {
-            names.add(values.getOrDefault("linknumber", "0"));
+            names.add(values.getOrDefault("linknumber", values.getOrDefault("ringnumber", "0")));
             values.remove("linknumber");
+            values.remove("ringnumber");
         }
         return names.stream().collect(Collectors.joining(" "));
     }

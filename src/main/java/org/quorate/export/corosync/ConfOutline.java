@@ -8,12 +8,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.quorate.analysis.ClusterSoftware;
+import org.quorate.analysis.NodeIds;
 import org.quorate.corosync.CorosyncConf;
 import org.quorate.corosync.CorosyncConf.Item;
 import org.quorate.corosync.CorosyncConf.Option;
 import org.quorate.corosync.CorosyncConf.Section;
 import org.quorate.corosync.PcsDefaults;
-import org.quorate.analysis.NodeIds;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Corosync;
 import org.quorate.model.ElementId;
@@ -32,12 +33,14 @@ final class ConfOutline {
 
     private final Topology topology;
     private final Corosync corosync;
+    private final ClusterSoftware software;
     private final List<ClusterNode> nodes;
 
     /// @param nodes those that the file is to have
     ConfOutline(Topology topology, List<ClusterNode> nodes) {
         this.topology = topology;
         corosync = topology.cluster().corosync();
+        software = ClusterSoftware.of(topology);
         this.nodes = nodes;
     }
 
@@ -76,7 +79,7 @@ final class ConfOutline {
     }
 
     private Section logging() {
-        List<Item> items = new ArrayList<>(options(corosync.logging().isEmpty() ? PcsDefaults.LOGGING : corosync.logging()));
+        List<Item> items = new ArrayList<>(options(corosync.logging().isEmpty() ? PcsDefaults.logging(topology) : corosync.logging()));
         corosync.subsystems().forEach(subsystem -> {
             List<Item> inner = new ArrayList<>(List.of(Option.of("subsys", subsystem.name())));
             inner.addAll(options(subsystem.options()));
@@ -86,7 +89,7 @@ final class ConfOutline {
     }
 
     private Section totem() {
-        String transport = corosync.transport().orElse(PcsDefaults.TRANSPORT);
+        String transport = software.exportedTransport();
         List<Item> items = new ArrayList<>();
         items.add(Option.of("version", "2"));
         if (!topology.cluster().name().isEmpty()) {
@@ -117,9 +120,10 @@ final class ConfOutline {
         return option.startsWith(COMPRESSION) ? 2 : option.startsWith(CRYPTO) ? 3 : option.equals(UUID) ? 4 : 0;
     }
 
-    private static Section interfaceOf(Corosync.Link link) {
+    private Section interfaceOf(Corosync.Link link) {
         Map<String, String> all = new TreeMap<>(link.options());
-        all.put("linknumber", Integer.toString(link.number()));
+        boolean hasRings = software.isCorosync2() && !software.isCorosync2Guessed();
+        all.put(hasRings ? "ringnumber" : "linknumber", Integer.toString(link.number()));
         return Section.marked("interface", Integer.toString(link.number()), options(all));
     }
 

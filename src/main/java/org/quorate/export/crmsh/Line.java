@@ -51,8 +51,12 @@ final class Line {
 
     /// A value in other letters than ASCII's, or with a backslash, would come out changed.
     Line pair(String name, String value) {
+        return pair("", name, value);
+    }
+
+    private Line pair(String prefix, String name, String value) {
         said &= NAME.matcher(name).matches() && PLAIN.matcher(value).matches();
-        return raw(name + "=" + (BARE.matcher(value).matches() ? value : "\"" + value.replace("\"", "\\\"") + "\""));
+        return raw(prefix + name + "=" + (BARE.matcher(value).matches() ? value : "\"" + value.replace("\"", "\\\"") + "\""));
     }
 
     Line pair(String name, Optional<String> value) {
@@ -88,7 +92,12 @@ final class Line {
         expecting(set, "id").unless(set.children().isEmpty());
         set.children().forEach(pair -> {
             expecting(pair, "id", "name", "value").unless(!pair.name().equals("nvpair") || pair.attribute("value").isEmpty());
-            pair(pair.attribute("name").orElse(""), pair.attribute("value").orElse(""));
+            String name = pair.attribute("name").orElse("");
+            String id = pair.attribute("id").orElse("");
+            // crmsh before 5.0 copies the name into the id that it generates, where # is invalid
+            boolean needsId = name.startsWith("#");
+            unless(needsId && !NAME.matcher(id).matches());
+            pair(needsId ? "$" + id + ":" : "", name, pair.attribute("value").orElse(""));
         });
         return this;
     }

@@ -28,6 +28,7 @@ public final class OperationRules {
                 new Ops15OneValueForAnOption(),
                 new Ops16IpcLimit(),
                 new Ops17NoRuntimeCopies(),
-                new Ops18SupportedFeatures());
+                new Ops18SupportedFeatures(),
+                new Ops19ShippedSoftware());
     }
 }

@@ -40,7 +40,7 @@ public record Sizing(int members, int memberLimit, Optional<Votes> votes, Option
 
     private static Load load(Facts facts) {
         StartProbes probes = probes(facts);
-        return new Load(Connections.of(facts), probes, CibSize.of(start(facts), probes));
+        return new Load(Connections.of(facts), probes, CibSize.of(start(facts), probes, facts.version()));
     }
 
     private static Startup start(Facts facts) {

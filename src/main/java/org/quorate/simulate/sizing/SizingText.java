@@ -24,6 +24,10 @@ public record SizingText(Sizing sizing, FailoverLoad failover) {
             lines.addAll(connections(load.connections()));
             lines.add("%s %s at cluster start. Estimated CIB size: %s kB with its status.".formatted(number(load.probes().total()),
                     Count.form(load.probes().total(), "probe", "probes"), number(Math.ceilDiv(load.cib().total(), 1000))));
+            if (load.cib().mayExceedBuffer()) {
+                lines.add("Before Pacemaker 3.0.1, the compressed CIB must fit into PCMK_ipc_buffer (default: %d KiB)."
+                        .formatted(CibSize.IPC_BUFFER_KIB));
+            }
         }, () -> lines.add("Connections, probes and CIB size are unknown without the whole CIB."));
         return lines;
     }

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,8 @@ import org.quorate.Designs;
 import org.quorate.RandomShop;
 import org.quorate.RealTool;
 import org.quorate.RealTool.Outcome;
+import org.quorate.blueprint.Blueprint;
+import org.quorate.blueprint.Blueprints;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.XmlText;
 import org.quorate.designfile.DesignFile;
@@ -98,6 +101,13 @@ class CrmshExporterTest {
             assertThat(RealTool.require("bash").run(folder, "-c", "CIB_file=" + file + " crm_resource -r web --meta -g resource-stickiness")
                     .output().strip()).as(file).isEqualTo(stickiness);
         }
+    }
+
+    @Test
+    void loadsNamesThatAreInvalidInIds() throws IOException, UnusableFileException {
+        Blueprints all = Blueprints.load(List.of());
+        assertLoads(all.combine(all.named(Blueprint.Kind.WORKLOAD, "hana-scale-up"), Optional.of("azure"))
+                .create(Map.of("distribution", "sles-15")));
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.quorate.analysis.ClusterSoftware;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.SbdFacts;
 import org.quorate.corosync.PcsDefaults;
@@ -43,6 +44,7 @@ public final class SetupWords {
     private final Topology topology;
     private final PcsVersion version;
     private final Corosync corosync;
+    private final ClusterSoftware software;
     private final List<ClusterNode> nodes;
     private final List<LeftOut> leftOut = new ArrayList<>();
     private final List<String> byHand = new ArrayList<>();
@@ -51,6 +53,7 @@ public final class SetupWords {
         this.version = version;
         this.topology = topology;
         corosync = topology.cluster().corosync();
+        software = ClusterSoftware.of(topology);
         nodes = topology.all(ClusterNode.class).toList();
     }
 
@@ -110,6 +113,9 @@ public final class SetupWords {
         if (topology.cluster().name().isBlank()) {
             return Optional.of("the cluster has no name");
         }
+        if (software.generatesCorosync2()) {
+            return Optional.of("pcs cannot set up Corosync 2. Export the formats corosync and crmsh instead");
+        }
         return missingAddresses();
     }
 
@@ -133,14 +139,19 @@ public final class SetupWords {
             lines.add(Stream.concat(Stream.of(nodes.get(i).name()), nodes.get(i).addresses().stream().map(address -> "addr=" + address)).toList());
             tell(nodes.get(i), i + 1);
         }
-        String transport = corosync.transport().orElse(PcsDefaults.TRANSPORT);
+        String transport = software.exportedTransport();
         List<String> words = new ArrayList<>(List.of("transport", transport));
         Map<String, String> rest = new LinkedHashMap<>(corosync.totem());
         words.addAll(taken(rest, "", TRANSPORT));
         links().forEach(words::addAll);
         words.addAll(headed("compression", taken(rest, "knet_compression_", Set.of("level", "model", "threshold"))));
         words.addAll(headed("crypto", taken(rest, "crypto_", Set.of("cipher", "hash", "model"))));
-        words.addAll(headed("totem", taken(rest, "", TOTEM)));
+        List<String> totem = new ArrayList<>(taken(rest, "", TOTEM));
+        if (software.generatesCorosync2()) {
+            // only for the ha_cluster role, which writes corosync.conf itself on SLES
+            totem.addAll(taken(rest, "", Set.of("rrp_mode")));
+        }
+        words.addAll(headed("totem", totem));
         rest.remove("cluster_uuid");
         tell(rest, "totem");
         Map<String, String> quorum = new LinkedHashMap<>(corosync.quorum());
@@ -149,7 +160,7 @@ public final class SetupWords {
         String twoNode = PcsDefaults.twoNode(nodes.size(), corosync.quorum(), topology.quorumDevice().isPresent()) ? "1" : "0";
         quorum.remove("two_node", twoNode);
         tell(quorum, "quorum");
-        if (!corosync.logging().isEmpty() && !corosync.logging().equals(PcsDefaults.LOGGING)) {
+        if (!corosync.logging().isEmpty() && !corosync.logging().equals(PcsDefaults.logging(topology))) {
             leftOut.add(LeftOut.of("Corosync logging options: pcs writes its own."));
         }
         corosync.subsystems().forEach(subsystem -> tell(subsystem.options(), "logging.logger_subsys " + subsystem.name()));
