@@ -108,7 +108,7 @@ need_setting() {
         passed "$2 is ${3:-empty}"
     else
         disruptive "$2 is ${present:-empty} in $file; expected ${3:-empty}" \
-            "sed -i -e '\$a\\' -e '/^\\s*$2\\s*=/d' $file && echo $(quoted "$2=\"$3\"") >>$file"
+            "sed -i '/^\\s*$2\\s*=/d; \$a\\' $file && echo $(quoted "$2=\"$3\"") >>$file"
     fi
 }
 
