@@ -20,7 +20,10 @@ values:
   address-parts: [ip, probe]
 
 outside:
-  - {for: address in $(addresses), do: "Create a load balancer rule for $(address.ip), with a health probe on port $(address.probe)."}
+  - for: address in $(addresses)
+    do: Create a load balancer rule for $(address.ip), with HA ports, Floating IP and a health probe on port $(address.probe).
+  - Set net.ipv4.tcp_timestamps=0 on each node. Otherwise the health probes fail.
+  - Give the nodes outbound access to Azure's API, for example with a NAT gateway. Fencing needs it behind an internal load balancer.
   - {unless: $(adding), do: Allow the nodes' managed identities to power all cluster VMs off and on.}
 
 newCluster:

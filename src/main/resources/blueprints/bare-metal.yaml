@@ -1,6 +1,6 @@
 blueprint: platform
 title: Bare metal
-summary: Hosts with two cluster links, fenced through their BMCs
+summary: Hosts with redundant cluster links, fenced through their BMCs
 
 parameters:
   - {name: fencing, label: Method, section: Fencing, choices: {ipmi: IPMI, redfish: Redfish}, default: ipmi, onlyNew: true}
@@ -9,22 +9,30 @@ parameters:
   - {name: second-subnet, label: Link 1 subnet, section: Advanced, type: subnet, default: 10.0.1.0/24, onlyNew: true}
 
 outside:
-  - {unless: $(adding), do: "Create the user $(bmc-user) on each BMC, with permission to control power."}
+  - unless: $(adding)
+    do:
+      - Create the user $(bmc-user) on each BMC, as an administrator.
+      - if: $(fencing) = ipmi
+        do: Enable IPMI over LAN on each BMC.
+        else: Give each BMC a certificate for its address, and make the cluster nodes trust it.
+      - {unless: $(second-subnet), do: Bond each host's ports in $(subnet) across two switches.}
 
 newCluster:
   topology:
     networks:
-      - {name: ring0, purpose: cluster, subnet: $(subnet)}
-      - {name: ring1, purpose: cluster, subnet: $(second-subnet)}
+      - {name: ring0, purpose: cluster, subnet: $(subnet), bonded: {unless: $(second-subnet), do: true}}
+      - {if: $(second-subnet), name: ring1, purpose: cluster, subnet: $(second-subnet)}
       - {name: management, purpose: management, subnet: $(bmc-subnet)}
     hosts:
       - for: host in $(machines)
         name: $(host.name)
         controller: {address: $(bmc-subnet+10+#host), port: {network: management}}
-        ports: [{network: ring0, address: $(subnet+10+#host)}, {network: ring1, address: $(second-subnet+10+#host)}]
+        ports:
+          - {network: ring0, address: $(subnet+10+#host)}
+          - {if: $(second-subnet), network: ring1, address: $(second-subnet+10+#host)}
   cluster:
     corosync:
-      links: [{number: 0, network: ring0}, {number: 1, network: ring1}]
+      links: [{number: 0, network: ring0}, {if: $(second-subnet), number: 1, network: ring1}]
       totem: {token: $(token)}
     nodes: [{for: node in $(members), node: $(node.name), nodeId: $(#node)}]
     resources:

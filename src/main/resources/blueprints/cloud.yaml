@@ -14,6 +14,10 @@ values:
     - host
     - {unless: $(adding), do: {if: $(zones.count) = $(sites.count), do: {unless: $(members.count) = 4, do: site}}}
 
+outside:
+  - unless: $(distribution) = rhel*|debian*|ubuntu*
+    do: On SLES, set CLOUD_NETCONFIG_MANAGE=no for the network interface. Otherwise cloud-netconfig removes floating IP addresses.
+
 newCluster:
   topology:
     sites: [{for: zone in $(zone-names), name: $(zone)}]

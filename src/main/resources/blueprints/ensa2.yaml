@@ -27,7 +27,12 @@ values:
 outside:
   - Mount /sapmnt/$(sid) and /usr/sap/$(sid) from NFS on all nodes at boot.
   - Make $(ascs-host) and $(ers-host) resolve to their floating IP addresses.
-  - Disable the start of both instances at boot, and SAP's own restart of the enqueue server.
+  - task: Install ASCS as $(ascs-host) and ERS as $(ers-host), each on the node that has its floating IP address.
+    blocks: [ascs-startsrv, ers-startsrv]
+  - {task: "Create the SAP users with the same IDs on all nodes, and register both instances on each node.", when: between}
+  - {task: "Stop both instances. Disable their start at boot, and SAP's own restart of both enqueue servers.", when: between}
+  - {task: Enable the systemd units sapping and sappong on all nodes., when: between}
+  - {task: "Set up SAP's cluster connector, and add $(sid.lower)adm to the group haclient.", when: after}
 
 newCluster:
   scenarios:

@@ -20,7 +20,14 @@ values:
 
 outside:
   - {for: address in $(addresses), do: "Create an internal load balancer for $(address.ip), with a health check on port $(address.probe)."}
-  - {unless: $(adding), do: Allow the nodes' service account to reset all cluster VMs.}
+  - In the VPC firewall, allow traffic between the nodes, from the clients, and from the health checks (35.191.0.0/16, 130.211.0.0/22).
+  - In /etc/default/instance_configs.cfg, set target_instance_ips and ip_forwarding to false, and restart the guest agent.
+    Otherwise each node routes the floating IP addresses to itself.
+  - unless: $(adding)
+    do:
+      - Give the nodes access to the Compute Engine API, and allow their service account to reset all cluster VMs.
+      - task: Delay Corosync at boot with ExecStartPre=/bin/sleep 60 in a systemd drop-in. Otherwise a fenced node can return too early.
+        when: after
 
 newCluster:
   cluster:

@@ -14,19 +14,32 @@ parameters:
   - {name: directory, label: Mount point, section: Guests, type: path, default: /srv/vm}
   - {name: volume-group, label: Volume group, section: Guests, type: name, default: shared}
   - {name: volume, label: Logical volume, section: Advanced, type: name, default: vm}
+  # DLM works on one bonded link in each distribution; see NET-23.
+  - {name: second-subnet, label: Link 1 subnet, section: Advanced, type: subnet, optional: true, onlyNew: true}
   - {name: guest-addresses, label: Guest addresses, section: Advanced, type: names,
      default: {for: guest in $(guests), do: $(subnet+150+#guest)}, per: guests}
 
 values:
   cluster-name: virt
-  placed: [{name: storage-clone, nodes: $(nodes)}, {for: guest in $(guests), name: vm-$(guest), nodes: $(nodes)}]
+  several-links: With several Corosync links, set protocol=sctp in /etc/dlm/dlm.conf, and load the kernel module sctp.
+  clones: [locking, storage]
+  placed: [{for: group in $(clones), name: $(group)-clone, nodes: $(nodes)}, {for: guest in $(guests), name: vm-$(guest), nodes: $(nodes)}]
 
 outside:
-  - Create the shared volume group $(volume-group), with use_lvmlockd = 1 in lvm.conf.
-  - Create GFS2 on $(volume-group)/$(volume) with $(nodes.count) journals and the lock table $(name):$(volume).
-  - Store each guest's definition and disk in $(directory), and disable its autostart.
-  - Install pacemaker-remote and the cluster's authkey in each guest.
-  - Allow SSH between the hosts for live migration.
+  - Attach the shared disk to each host, and set use_lvmlockd = 1 in lvm.conf.
+  - Create a network bridge for the guests, with the same name on each host.
+  - Allow root to use SSH between the hosts without a password or host key prompt, for live migration.
+  - {if: $(adding), do: $(several-links), else: {if: $(second-subnet), do: $(several-links)}}
+  - task: On one host, run vgcreate --shared $(volume-group) DISK, and lvcreate --activate sy --name $(volume) --size SIZE $(volume-group).
+    blocks: [storage-clone]
+  - task: On that host, run mkfs.gfs2 -p lock_dlm -j $(nodes.count) -t $(name):$(volume) /dev/$(volume-group)/$(volume).
+    when: between
+  - task: On the other hosts, run lvmdevices --adddev DISK if LVM uses a devices file, and then vgchange --lockstart $(volume-group).
+    when: between
+  - task: Install each guest with its address from the design, its disk in $(directory)/NAME.qcow2, and cache=none for live migration.
+    blocks: [{for: guest in $(guests), do: vm-$(guest)}]
+  - {task: Run the host script with --apply in each guest., when: between}
+  - {task: "Shut down each guest, save its definition as $(directory)/NAME.xml (virsh dumpxml), and disable its autostart.", when: between}
 
 newCluster:
   intentions: {liveMigration: true}
@@ -44,8 +57,9 @@ design:
     properties: {no-quorum-policy: freeze}
     resourceDefaults: {resource-stickiness: 100}
     resources:
-      - {clone: storage-clone, of: storage, meta: {interleave: "true", clone-max: $(nodes.count)}}
-      - {group: storage, members: [dlm, lvmlockd, shared-volume, shared-fs]}
+      - {for: group in $(clones), clone: $(group)-clone, of: $(group), meta: {interleave: "true", clone-max: $(nodes.count)}}
+      - {group: locking, members: [dlm, lvmlockd]}
+      - {group: storage, members: [shared-volume, shared-fs]}
       - primitive: dlm
         agent: ocf:pacemaker:controld
         operations:
@@ -80,9 +94,12 @@ design:
           - {name: migrate_from, timeout: 60s}
           - {name: monitor, interval: 10s, timeout: 30s}
     constraints:
-      - unless: $(confine)
-        location: storage-on-hosts
-        resource: storage-clone
+      - {colocation: storage-with-locking, resource: storage-clone, with: locking-clone, score: INFINITY}
+      - {order: locking-then-storage, first: locking-clone, then: storage-clone}
+      - for: group in $(clones)
+        unless: $(confine)
+        location: $(group)-on-hosts
+        resource: $(group)-clone
         discovery: never
         rules: [{score: -INFINITY, expressions: [{attribute: "#kind", operation: ne, value: cluster}]}]
       - for: guest in $(guests)

@@ -18,13 +18,15 @@ values:
     - {for: node in $(secondary), name: $(node), site: 2}
     - {name: $(maker.1), site: 3}
   hana-nodes: [{do: $(nodes)}, {do: $(secondary)}]
+  site-tasks:
+    - Locate $(maker) outside both sites, and give each site its own /hana/shared.
+    - Allow HANA's internal traffic between the nodes of each site.
   replicas:
     - {for: node in $(nodes), node: $(node), primary: {if: $(#node) = 1, do: true}, mode: synchronous, site: SITE1}
     - {for: node in $(secondary), node: $(node), mode: synchronous, site: SITE2}
 
 outside:
   - Make $(nodes.1) and $(secondary.1) the only master name server candidates of their sites.
-  - Locate $(maker) outside both sites, and give each site its own /hana/shared.
 
 design:
   cluster:

@@ -13,6 +13,8 @@ parameters:
 
 values:
   cluster-name: hana-$(sid.lower)
+  # The tasks before the installation
+  site-tasks: []
   addresses: [{name: hana, ip: $(ip), probe: 625$(instance)}]
   placed:
     - {name: topology-clone, nodes: $(hana-nodes)}
@@ -20,9 +22,12 @@ values:
     - {name: hana-address, nodes: $(hana-nodes)}
 
 outside:
-  - Set up system replication for $(sid) in mode sync or syncmem.
-  - Add the agents' HA/DR hooks to global.ini, with a sudo rule for $(sid.lower)adm.
+  - {do: $(site-tasks)}
+  - Install HANA $(sid) with instance number $(instance) on both sites, and back up the primary on $(nodes.1).
+  - Set up system replication for $(sid) in mode sync or syncmem, and wait until it is active.
+  - Add the agents' HA/DR hooks to global.ini on both sites, with a sudo rule for $(sid.lower)adm, and load them.
   - Disable the start of HANA at boot.
+  - {task: Check with SAPHanaSR-showAttr that the secondary has the state SOK. Otherwise no takeover happens., when: after}
 
 design:
   goals: [{survive: $(failure-kinds)}]

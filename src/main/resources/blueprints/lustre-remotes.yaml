@@ -27,9 +27,13 @@ values:
         - {name: ost$(#servers+#servers+-1), home: $(servers.2), partner: $(servers.1)}
 
 outside:
-  - Create one ZFS pool per target, with multihost=on and no import at boot.
-  - Format each target with both servers of its pair as service nodes.
-  - Install pacemaker-remote, the Lustre agent and the cluster's authkey on each server.
+  - Install ZFS and the Lustre server on each server, and configure LNet. With TCP, allow its port 988.
+  - unless: $(distribution) = sles*|debian*|ubuntu*
+    do: On RHEL, install the ZFS agent from ClusterLabs/resource-agents on all nodes. The distribution omits it.
+  - Attach each pair's disks to both of its servers, and give each server its own host ID (zgenhostid).
+  - Create one ZFS pool per target (mgs, mdt0, ost0 and so on), with multihost=on and no import at boot.
+  - Format each target as the dataset NAME/NAME, with both servers of its pair as service nodes and both metadata servers as MGS nodes.
+  - Create $(directory)/NAME on both servers of each target. Mount the targets once, mgs first; then unmount them and export the pools.
 
 newCluster:
   cluster:

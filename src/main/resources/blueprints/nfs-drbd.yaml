@@ -15,6 +15,7 @@ parameters:
   - {name: ip, label: Floating IP, section: File server, type: address, default: $(floating+106)}
   - {name: drbd-resource, label: DRBD resource, section: Advanced, type: name, default: nfs}
   - {name: state-device, label: State device, section: Advanced, type: path, default: /dev/drbd0}
+  - {name: state-directory, label: State folder, section: Advanced, type: path, default: /srv/nfs-state}
   - {name: share-device, label: Share device, section: Advanced, type: path, default: /dev/drbd1}
   - {name: fstype, label: File system, section: Advanced, choices: {ext4: ext4, xfs: XFS}, default: ext4}
 
@@ -24,9 +25,13 @@ values:
   placed: [{name: drbd-clone, nodes: $(nodes)}, {name: nfs, nodes: $(nodes)}]
 
 outside:
-  - Create the DRBD resource $(drbd-resource) with protocol C, and $(fstype) on $(state-device) and $(share-device).
-  - In DRBD, set fencing resource-and-stonith and the handler crm-fence-peer.9.sh.
-  - Disable the systemd units of DRBD and the NFS server.
+  - Install DRBD's kernel module, and define the resource $(drbd-resource) on both nodes, with protocol C, port 7788 and the volumes
+    $(state-device) and $(share-device).
+  - Synchronise $(drbd-resource) from $(nodes.1), create $(fstype) on both volumes, and run drbdadm down $(drbd-resource) on both nodes.
+  # The handlers need a running cluster, so they follow the first synchronisation.
+  - In DRBD, set fencing resource-and-stonith, and the handlers fence-peer (crm-fence-peer.9.sh) and unfence-peer (crm-unfence-peer.9.sh).
+    With DRBD 8.4, use crm-fence-peer.sh, and crm-unfence-peer.sh for after-resync-target.
+  - {task: "Mount $(ip):$(directory) on the clients, with NFS version 4.", when: after}
 
 design:
   goals: [{survive: $(failure-kinds)}]
@@ -51,13 +56,13 @@ design:
       - {group: nfs, members: [fs-state, fs-share, nfsd, export, {for: part in $(address-parts), do: nfs-$(part)}]}
       - primitive: fs-state
         agent: ocf:heartbeat:Filesystem
-        parameters: {device: $(state-device), directory: /var/lib/nfs, fstype: $(fstype)}
+        parameters: {device: $(state-device), directory: $(state-directory), fstype: $(fstype)}
       - primitive: fs-share
         agent: ocf:heartbeat:Filesystem
         parameters: {device: $(share-device), directory: $(directory), fstype: $(fstype)}
       - primitive: nfsd
         agent: ocf:heartbeat:nfsserver
-        parameters: {nfs_server_scope: $(name)}
+        parameters: {nfs_shared_infodir: $(state-directory), nfs_server_scope: $(name)}
       - primitive: export
         agent: ocf:heartbeat:exportfs
         parameters: {directory: $(directory), clientspec: $(clients), options: "rw,mountpoint", fsid: 1}

@@ -20,9 +20,10 @@ values:
   placed: [{name: unfence-trigger-clone, nodes: $(computes)}, {name: evacuate, nodes: $(nodes)}, {name: fence-nova, nodes: $(nodes)}]
 
 outside:
-  - Install pacemaker-remote and the cluster's authkey on each compute node.
-  - Keep the instances' disks on shared storage.
+  - Set up OpenStack, with the instances' disks on shared storage.
   - Give each compute node the same host name in Nova as in the cluster.
+  - Give $(user) the admin role in project $(tenant), so that the agents can mark hosts as down and evacuate them.
+  - Make nova-compute wait at boot until the evacuation of its host has finished.
 
 newCluster:
   cluster:

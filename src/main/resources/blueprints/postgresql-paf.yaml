@@ -32,10 +32,16 @@ values:
   placed: [{name: pgsqld-clone, nodes: $(nodes)}, {name: pg-address, nodes: $(nodes)}]
 
 outside:
-  - Install PAF, and set up $(replication) streaming replication from $(nodes.1).
-  - In primary_conninfo, set host to $(ip) and application_name to the node's name.
-  - In pg_hba.conf, reject replication of a node from itself.
-  - Stop PostgreSQL cleanly, and disable its systemd unit.
+  - Install PostgreSQL $(version) on each node, and create the primary on $(nodes.1), with its data in $(datadir).
+  - Set listen_addresses = '*', port = $(port) and hot_standby = on.
+  - Create a replication user, and allow its connections from the nodes in pg_hba.conf.
+  - Copy $(nodes.1) to each standby with pg_basebackup --write-recovery-conf. Start each standby once.
+  - Stop PostgreSQL cleanly, $(nodes.1) first, and disable the start of this instance at boot.
+  - On each node, also $(nodes.1), set host=$(ip), port=$(port) and the node's name as application_name in primary_conninfo.
+  - In each node's pg_hba.conf, reject replication from the node itself and from $(ip).
+  - {if: $(version) = 10|11,
+     do: "Put primary_conninfo, recovery_target_timeline = 'latest' and standby_mode = on into $(pgdata)/recovery.conf.pcmk."}
+  - {if: $(replication) = synchronous, do: List the nodes in synchronous_standby_names on each node.}
 
 design:
   goals: [{survive: $(failure-kinds)}]

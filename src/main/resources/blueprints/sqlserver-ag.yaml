@@ -21,9 +21,13 @@ values:
   placed: [{name: ag-clone, nodes: $(nodes)}, {name: listener, nodes: $(nodes)}]
 
 outside:
-  - Create $(group) with CLUSTER_TYPE = EXTERNAL, and synchronous commit on $(nodes.1) and $(nodes.2).
+  - Install SQL Server and mssql-server-ha on each node, and enable hadr.hadrenabled with mssql-conf.
+  - Create a database mirroring endpoint on port 5022 on each node, with a shared certificate.
+  - Create $(group) with CLUSTER_TYPE = EXTERNAL, and synchronous commit on $(nodes.1) and $(nodes.2). Join $(nodes.2).
   - {if: $(third) = witness, do: Join $(nodes.3) as a configuration-only replica., else: Join $(nodes.3) with synchronous commit.}
-  - Install mssql-server-ha, and store the agent's login in /var/opt/mssql/secrets/passwd.
+  - On each node, create a login with VIEW SERVER STATE, and with ALTER, CONTROL and VIEW DEFINITION on $(group).
+    Store it in /var/opt/mssql/secrets/passwd.
+  - {task: "Add the databases and a listener for $(ip) to $(group), and register the listener's name in DNS.", when: after}
 
 design:
   goals: [{survive: $(failure-kinds)}]

@@ -19,7 +19,9 @@ record ResourceValues(AgentName agent, String id, Function<String, Optional<Stri
     /// `{NAME=DEFAULT|FILTER}`
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{([\\w-]+)(?:=([^|{}]*))?(?:\\|(\\w+))?}");
     private static final Pattern URL = Pattern.compile("(?:\\w+://([\\d.]+).*)|([\\d.]+)");
-    private static final List<String> FILTERS = List.of("count", "last", "stem", "host", "lower", "server", "port");
+    private static final List<String> FILTERS = List.of("count", "last", "stem", "host", "lower", "server", "port", "number");
+    private static final List<String> FILTERS_OF_FORMAT_4 = List.of("server", "port", "number");
+    private static final Pattern SAP_INSTANCE = Pattern.compile("[^_]+_[A-Za-z]+(\\d\\d)_.*");
 
     /// @throws IllegalArgumentException if a placeholder is malformed
     static void validate(String word) {
@@ -35,7 +37,8 @@ record ResourceValues(AgentName agent, String id, Function<String, Optional<Stri
 
     /// Whether a word has a filter that format 4 introduced.
     static boolean needsFormat4(String word) {
-        return PLACEHOLDER.matcher(word).results().anyMatch(found -> "server".equals(found.group(3)) || "port".equals(found.group(3)));
+        return PLACEHOLDER.matcher(word).results()
+                .anyMatch(found -> found.group(3) != null && FILTERS_OF_FORMAT_4.contains(found.group(3)));
     }
 
     Optional<String> value(String parameter) {
@@ -86,6 +89,7 @@ record ResourceValues(AgentName agent, String id, Function<String, Optional<Stri
             case "lower" -> Optional.of(value.toLowerCase(Locale.ROOT));
             case "server" -> ServerAddress.parse(value).map(ServerAddress::host);
             case "port" -> ServerAddress.parse(value).flatMap(ServerAddress::port);
+            case "number" -> Optional.of(SAP_INSTANCE.matcher(value)).filter(Matcher::matches).map(name -> name.group(1));
             case "stem" -> Optional.of(value.replaceFirst("_.*", ""));
             default -> Optional.of(URL.matcher(value)).filter(Matcher::matches).map(url -> url.group(url.group(1) == null ? 2 : 1));
         };

@@ -15,7 +15,8 @@ public record Traffic(List<String> ports, List<String> hosts) {
     public static final String UNKNOWN = "unknown";
 
     private static final Pattern NUMBERS = Pattern.compile("\\d{1,5}(-\\d{1,5})?");
-    private static final Pattern PORT = Pattern.compile("(unknown|\\d{1,5}(-\\d{1,5})?|\\{[^{}/]+})/(tcp|udp|sctp|unknown)|[a-z]+");
+    private static final Pattern PORT =
+            Pattern.compile("(unknown|\\d{1,5}(-\\d{1,5})?|(?:[\\d-]*\\{[^{}/]+}){1,2}\\d*)/(tcp|udp|sctp|unknown)|[a-z]+");
 
     public enum Kind {
         STORAGE,

@@ -62,6 +62,8 @@ public enum Verb {
     WRITES(1),
     /// the systemd units that would start its program outside the cluster; only in the built-in catalogue
     REPLACES(1),
+    /// the folder that each stop unmounts; only in the built-in catalogue
+    UNMOUNTS(1),
     /// how its monitor detects a cut path; only in the built-in catalogue
     DETECTS(2, List.of("storage", "attempts", "pause", "timeout", "dampen", "minimum", "devices", "failed")),
     /// the SNMP version that a fence agent uses by default; only in the built-in catalogue
@@ -99,6 +101,6 @@ public enum Verb {
     /// The verbs of the profile format.
     static List<String> ofProfiles() {
         return Stream.of(values()).filter(verb -> verb != TARGET_LIST && verb != SNMP && verb != WRITES && verb != ROUTES
-                && verb != DETECTS && verb != REPLACES && verb != CALLS).map(Identifiers::of).toList();
+                && verb != DETECTS && verb != UNMOUNTS && verb != REPLACES && verb != CALLS).map(Identifiers::of).toList();
     }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.agents.Traffic;
 import org.quorate.analysis.Flow.Purpose;
@@ -41,6 +42,7 @@ final class FlowInventory {
                 facts.topology().all(VirtualMachine.class).flatMap(vm -> flows.disks(vm).stream()),
                 facts.topology().all(Primitive.class).flatMap(this::lockManager),
                 facts.topology().all(Primitive.class).flatMap(this::onEachNode),
+                facts.topology().all(Primitive.class).flatMap(flows::toRoutedAddress),
                 betweenPeers()).flatMap(Function.identity());
     }
 
@@ -50,20 +52,22 @@ final class FlowInventory {
         List<String> ports = List.of(facts.software().usesCrmsh() ? "22/tcp" : "2224/tcp");
         Stream<Endpoint> others =
                 Stream.concat(facts.remotes().stream().map(flows::remoteEnd), facts.topology().quorumDevice().map(flows::qnetd).stream());
-        return Stream.concat(onFirstLink(Purpose.ADMINISTRATION, tool, node, members, ports),
+        return Stream.concat(onLink(0, Purpose.ADMINISTRATION, tool, node, members, ports),
                 others.map(other -> new Flow(Purpose.ADMINISTRATION, tool, endpoints.of(node), List.of(other), ports)));
     }
 
     private Stream<Flow> lockManager(Primitive resource) {
         return facts.agent(resource).traffic(Traffic.Kind.DLM).stream().flatMap(traffic -> {
             List<Node> nodes = flows.holders(resource).toList();
-            return nodes.stream().flatMap(node -> onFirstLink(Purpose.DLM, resource.name(), node, nodes, traffic.ports()));
+            List<List<String>> ports = DlmTransport.of(facts, resource).portsByLink(traffic.ports(), facts.links().count());
+            return IntStream.range(0, ports.size()).boxed().flatMap(
+                    link -> nodes.stream().flatMap(node -> onLink(link, Purpose.DLM, resource.name(), node, nodes, ports.get(link))));
         });
     }
 
-    private Stream<Flow> onFirstLink(Purpose purpose, String subject, Node from, List<Node> nodes, List<String> ports) {
+    private Stream<Flow> onLink(int link, Purpose purpose, String subject, Node from, List<Node> nodes, List<String> ports) {
         return nodes.stream().filter(to -> !to.equals(from))
-                .map(to -> new Flow(purpose, subject, flows.linkEnd(from, 0), List.of(flows.linkEnd(to, 0)), ports));
+                .map(to -> new Flow(purpose, subject, flows.linkEnd(from, link), List.of(flows.linkEnd(to, link)), ports));
     }
 
     /// A guest node is not placed on the holder, because it can be on another host during a migration.

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.quorate.agents.Verb;
 import org.quorate.analysis.Flow.Purpose;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.ElementId;
@@ -67,6 +68,13 @@ public final class Flows {
     /// Returns the storage, connectivity and client flows of a resource that runs on a node.
     public List<Flow> of(Primitive resource, Node node) {
         return resources.of(resource, endpoints.of(node));
+    }
+
+    /// Returns the client flows to an address that a cloud routes to its node, unless another resource has that address.
+    Stream<Flow> toRoutedAddress(Primitive resource) {
+        return facts.agent(resource).value(Verb.ROUTES).filter(Addresses::isNumeric)
+                .filter(address -> endpoints.addressBook().owners(address).isEmpty()).stream()
+                .flatMap(address -> places(resource).stream().map(node -> resources.clients(resource, endpoints.of(node), address)));
     }
 
     /// Returns the replication and live migration flows of a resource from one node to its other nodes.

@@ -9,9 +9,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
+import org.quorate.agents.Traffic;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
 import org.quorate.model.Network;
+import org.quorate.model.Primitive;
 
 /// Collects the known ports at which flows arrive on each node and on the qnetd host.
 public final class ListeningPorts {
@@ -28,6 +31,8 @@ public final class ListeningPorts {
         for (Flow flow : facts.flows().all().toList()) {
             flow.destinations().forEach(destination -> receivers(destination).forEach(receiver -> add(receiver, flow, destination)));
         }
+        facts.flows().withUnknownPeers().forEach(resource -> addAtAnyAddress(resource, Traffic.Kind.REPLICATION, "replication"));
+        facts.primitives(AgentTrait.HEALTH_PROBE).forEach(resource -> addAtAnyAddress(resource, Traffic.Kind.CLIENTS, "health probes"));
     }
 
     /// Returns the program or purpose for which the ports of a flow are open.
@@ -60,6 +65,17 @@ public final class ListeningPorts {
         Map<String, String> open = ports.computeIfAbsent(receiver, _ -> new LinkedHashMap<>());
         flow.ports().stream().filter(port -> !open.containsKey(port) && PortRange.parse(port).isPresent())
                 .forEach(port -> open.put(port, use(flow)));
+    }
+
+    /// Adds traffic whose ports are known although the design lacks its addresses.
+    private void addAtAnyAddress(Primitive resource, Traffic.Kind kind, String purpose) {
+        List<String> all = facts.agent(resource).traffic(kind).map(Traffic::ports).orElse(List.of());
+        List<String> known = all.stream().filter(port -> PortRange.parse(port).isPresent()).toList();
+        String use = known.equals(all) ? purpose : purpose + " on its usual ports";
+        for (Node node : facts.flows().places(resource)) {
+            Map<String, String> open = ports.computeIfAbsent(node.element(), _ -> new LinkedHashMap<>());
+            known.forEach(port -> open.putIfAbsent(port, use));
+        }
     }
 
     /// Returns the objects of an endpoint up to its first machine, and the node on that machine. The host of a VM only forwards.

@@ -92,7 +92,7 @@ final class ResourceFlows {
         return networks.size() == 1 ? Optional.of(networks.getFirst()) : Optional.empty();
     }
 
-    private Flow clients(Primitive resource, Endpoint node, String address) {
+    Flow clients(Primitive resource, Endpoint node, String address) {
         Endpoint anywhere = Endpoint.unknown("clients");
         Optional<ElementId> network = endpoints.network(address);
         Endpoint holder = network.map(node::on).orElseGet(() -> node.withAttachments(List.of())).withAddress(Optional.of(address));

@@ -14,6 +14,7 @@ import org.quorate.blueprint.Growth;
 import org.quorate.blueprint.Parameter;
 import org.quorate.cli.output.Streams;
 import org.quorate.cli.output.Terminal;
+import org.quorate.export.TaskNotice;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
@@ -52,10 +53,6 @@ final class BlueprintListing {
         Checker checker = ProfileOption.checkerOf(after, file, streams);
         checker.check(after).beyond(checker.check(before)).findings().stream().filter(finding -> finding.severity() != Severity.INFO)
                 .forEach(finding -> streams.err().println(Terminal.line("New finding " + finding.rule() + ": " + finding.message())));
-        List<String> tasks = after.info().outside().stream().filter(task -> !before.info().outside().contains(task)).toList();
-        if (!tasks.isEmpty()) {
-            streams.notes().println("To do outside the cluster:");
-            tasks.forEach(task -> streams.notes().println("  " + Terminal.line(task)));
-        }
+        TaskNotice.added(before.info(), after.info()).forEach(streams.notes()::println);
     }
 }

@@ -20,11 +20,13 @@ import org.quorate.designfile.DesignText;
 import org.quorate.drawing.Overlay;
 import org.quorate.drawing.Palette;
 import org.quorate.drawing.goals.GoalOverview;
+import org.quorate.export.DeploymentStages;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.Exporter;
 import org.quorate.export.HardwarePicture;
 import org.quorate.export.Needs;
+import org.quorate.export.TaskNotice;
 import org.quorate.export.UnknownParts;
 import org.quorate.export.cib.PacemakerTarget;
 import org.quorate.export.formats.Exporters;
@@ -91,6 +93,10 @@ final class ExportCommand implements Callable<Integer> {
             description = "Write the generic part of the guarded pcs script to FILE. Keep FILE in the same folder as the script.")
     private @Nullable String runner;
 
+    @Option(names = "--stage", paramLabel = "N",
+            description = "Export stage N of a first deployment: omit the resources that wait for later tasks outside the cluster.")
+    private @Nullable Integer stage;
+
     @Option(names = "--section", paramLabel = "NAME", description = "Export only this section.")
     private @Nullable String section;
 
@@ -145,6 +151,9 @@ final class ExportCommand implements Callable<Integer> {
         if (view != PictureView.HARDWARE && overlay != Overlay.NONE && overlay != Overlay.FINDINGS) {
             throw new Refusal("The Cluster and Services views have only the overlay findings. Remove --overlay or --view.");
         }
+        if (stage != null && (!List.of(PCS, "cib", "crmsh", "ansible", "hosts").contains(format) || "plain".equals(style))) {
+            throw new Refusal("--stage applies only to --format pcs in the guarded style, cib, crmsh, ansible and hosts.");
+        }
         if (format.equals(REPORT)) {
             return report();
         }
@@ -177,7 +186,7 @@ final class ExportCommand implements Callable<Integer> {
         if (result.text().isEmpty()) {
             throw new Refusal("Nothing was exported, for the reasons above.");
         }
-        design.info().outside().forEach(task -> streams.notes().println("to do: " + Terminal.line(task)));
+        TaskNotice.of(design.info()).forEach(streams.notes()::println);
         exporter.caution(design, options).ifPresent(caution -> streams.notes().println("info: " + caution));
         String file = output == null ? DesignFiles.STANDARD : output;
         if (runnerFile != null) {
@@ -280,9 +289,9 @@ final class ExportCommand implements Callable<Integer> {
                 : FileNames.path(input).map(path -> String.valueOf(path.toAbsolutePath().normalize().getFileName())).orElse(input);
     }
 
-    private static ExportResult export(Exporter exporter, Design design, ExportOptions options) throws Refusal {
+    private ExportResult export(Exporter exporter, Design design, ExportOptions options) throws Refusal {
         try {
-            return exporter.export(design, options);
+            return exporter.export(stage == null ? design : DeploymentStages.design(design, stage), options);
         } catch (IllegalArgumentException impossible) {
             throw new Refusal(impossible.getMessage());
         }

@@ -1,8 +1,12 @@
 package org.quorate.report;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.quorate.analysis.preparation.Preparation;
 import org.quorate.analysis.preparation.PreparationSummary;
+import org.quorate.export.DeploymentStages;
+import org.quorate.model.Info;
+import org.quorate.model.TaskGroup;
 
 /// What has to be on the machines, to be ticked off.
 final class Checklist {
@@ -23,9 +27,18 @@ final class Checklist {
     }
 
     static List<Html> outside(Review review) {
-        List<String> tasks = review.design().info().outside();
+        Info info = review.design().info();
+        if (info.tasks().isEmpty()) {
+            return List.of();
+        }
         Table table = new Table().column("Done", 7).column("Task", 93);
-        tasks.forEach(task -> table.row(Html.of("td", Table.box()).styled("tick"), task));
-        return tasks.isEmpty() ? List.of() : List.of(Html.of("h2", "To do outside the cluster"), table.html("prepare"));
+        for (TaskGroup group : TaskGroup.of(info)) {
+            table.group(group.title());
+            group.texts().forEach(task -> table.row(Html.of("td", Table.box()).styled("tick"), task));
+        }
+        List<Html> section = new ArrayList<>(List.of(Html.of("h2", "To do outside the cluster")));
+        DeploymentStages.instruction(info).ifPresent(sentence -> section.add(Html.of("p", sentence)));
+        section.add(table.html("prepare"));
+        return section;
     }
 }

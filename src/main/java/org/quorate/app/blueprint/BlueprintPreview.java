@@ -20,6 +20,7 @@ import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Resource;
 import org.quorate.model.Scenario;
+import org.quorate.model.TaskGroup;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 import org.quorate.simulate.whatif.ScenarioRun;
@@ -28,7 +29,7 @@ import org.quorate.simulate.whatif.event.UnclearEventException;
 import org.quorate.simulate.whatif.placement.Engine;
 
 /// Draws, checks and simulates the design that a request creates. Computed in the background.
-record BlueprintPreview(DisplayList cluster, DisplayList services, String commands, List<Line> lines, List<String> outside,
+record BlueprintPreview(DisplayList cluster, DisplayList services, String commands, List<Line> lines, List<TaskGroup> outside,
         String summary) {
 
     /// @param severity empty for a scenario that is met
@@ -65,7 +66,7 @@ record BlueprintPreview(DisplayList cluster, DisplayList services, String comman
                 ServicesPicture.WHOLE.draw(after, facts, ExportOptions.DEFAULT.withSelect(added)).list(),
                 adding ? ChangeScript.of(before, after, Differences.between(before, after), ExportOptions.DEFAULT).text()
                         : new PcsExporter().export(after, ExportOptions.DEFAULT.withStyle("plain")).text(),
-                lines, after.info().outside().stream().skip(before.info().outside().size()).toList(),
+                lines, TaskGroup.added(before.info(), after.info()),
                 (adding ? "Adds " : "Creates ") + Growth.between(before, after) + ".");
     }
 

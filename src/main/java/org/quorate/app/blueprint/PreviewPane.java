@@ -14,6 +14,7 @@ import org.quorate.app.control.Labels;
 import org.quorate.app.finding.Severities;
 import org.quorate.app.theme.Theme;
 import org.quorate.finding.Severity;
+import org.quorate.model.TaskGroup;
 
 /// The right side of the dialog: drawings or commands, scenario results, findings and tasks.
 final class PreviewPane extends VBox {
@@ -63,8 +64,13 @@ final class PreviewPane extends VBox {
             head.getStyleClass().add("blueprint-section");
             lines.getChildren().add(head);
         }
-        for (int i = 0; i < preview.outside().size(); i++) {
-            lines.getChildren().add(row(Labels.of(Integer.toString(i + 1), "muted"), preview.outside().get(i)));
+        int number = 0;
+        for (TaskGroup group : preview.outside()) {
+            lines.getChildren().add(Labels.of(group.title(), "muted"));
+            for (String task : group.texts()) {
+                number++;
+                lines.getChildren().add(row(Labels.of(Integer.toString(number), "muted"), task));
+            }
         }
     }
 

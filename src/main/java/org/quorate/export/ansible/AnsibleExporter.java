@@ -12,6 +12,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.Exporter;
+import org.quorate.export.TaskNotice;
 import org.quorate.export.WatchdogNotice;
 import org.quorate.export.cib.CibElements;
 import org.quorate.export.pcs.command.Adapted;
@@ -63,6 +64,7 @@ public final class AnsibleExporter implements Exporter {
         WatchdogNotice.unchecked(topology, options).forEach(line -> comment(text, line));
         head(text, plan, rest);
         sbd.flatMap(RoleSbd::summary).ifPresent(sentence -> comment(text, sentence));
+        TaskNotice.of(design.info()).forEach(line -> comment(text, line));
         options.goals().forEach(line -> comment(text, "Goals: " + line));
         options.findings().forEach(finding -> comment(text, "Error in the design: " + finding));
         leftOut.forEach(left -> comment(text, "Omitted or changed: " + left.message()));

@@ -20,6 +20,7 @@ import org.quorate.cib.XmlText;
 import org.quorate.corosync.PcsDefaults;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
+import org.quorate.export.TaskNotice;
 import org.quorate.export.WatchdogNotice;
 import org.quorate.export.change.CorosyncValues;
 import org.quorate.export.change.Differences;
@@ -65,6 +66,7 @@ public final class ChangeScript {
             "push", "stops the resources to be removed, then applies new.xml. Review it first:  pcs -f new.xml config");
 
     private final Design after;
+    private final List<String> tasks;
     private final ExportOptions options;
     private final List<LeftOut> byHand = new ArrayList<>();
     private final Map<LeftOut, List<ElementId>> origins = new HashMap<>();
@@ -84,6 +86,7 @@ public final class ChangeScript {
     private ChangeScript(Design before, Design after, List<ObjectChange> changes, ExportOptions options) {
         this.after = after;
         this.options = options;
+        tasks = TaskNotice.added(before.info(), after.info());
         version = Adapted.of(after, options.target()).version();
         Side old = side(before);
         Side now = side(after);
@@ -340,6 +343,7 @@ public final class ChangeScript {
                 : "#   " + variables + "bash THIS-FILE " + String.join(" | ", functions).replace("build", "build [CIB]"));
         text.line("#");
         functions.forEach(name -> text.line("#   %-9s %s".formatted(name, FUNCTIONS.get(name))));
+        text.paragraph(tasks);
         text.paragraph(WatchdogNotice.unchecked(after.topology(), ExportOptions.DEFAULT));
         text.list("This change requires stopping the whole cluster:", order.map(StopOrder::sentence).stream().toList());
         text.list("Goals (simulated):", options.goals());

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
+import org.quorate.export.TaskNotice;
 import org.quorate.export.pcs.command.PcsPlan;
 import org.quorate.export.pcs.command.PcsPlan.Device;
 import org.quorate.export.pcs.command.PcsPlan.Setup;
@@ -70,6 +71,7 @@ final class GuardedScript {
             text.comment("The script reads these secrets from the environment, or asks for them: "
                     + String.join(", ", plan.secrets().names()) + ".");
         }
+        text.paragraph(TaskNotice.of(info));
         text.paragraph(watchdogNotice);
         text.list("Goals (simulated):", options.goals());
         text.shortcomings(options.findings(), plan.leftOut());

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
+import org.quorate.export.TaskNotice;
 import org.quorate.export.pcs.command.PcsPlan;
 import org.quorate.export.pcs.command.PcsPlan.Part;
 import org.quorate.export.pcs.command.PcsPlan.Setup;
@@ -96,6 +97,7 @@ final class PlainScript {
             text.line("# While build runs, 'ps' on this node shows the passwords.");
         }
         text.needs(plan.needs());
+        text.paragraph(TaskNotice.of(info));
         text.paragraph(watchdogNotice);
         text.list("Goals (simulated):", options.goals());
         text.shortcomings(options.findings(), plan.leftOut());

@@ -3,6 +3,7 @@ package org.quorate.rules.network;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.finding.Severity;
@@ -45,6 +46,11 @@ final class Net05TwoLinks implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
+        boolean hasDlm = facts.primitives(AgentTrait.LOCK_MANAGER).findAny().isPresent();
+        return singleLink(facts).map(problem -> hasDlm ? problem.withCase("dlm") : problem);
+    }
+
+    private static Stream<Problem> singleLink(Facts facts) {
         if (facts.nodes().clusterNodes().size() < 2 || facts.links().count() != 1) {
             return Stream.empty();
         }

@@ -32,6 +32,7 @@ public final class NetworkRules {
                 new Net19OneWordOnAddresses(),
                 new Net20OptionsFit(),
                 new Net21NodesMeet(),
-                new Net22NetworksAreCarried());
+                new Net22NetworksAreCarried(),
+                new Net23DlmFitsTheLinks());
     }
 }

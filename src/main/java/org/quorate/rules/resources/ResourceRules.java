@@ -78,6 +78,7 @@ public final class ResourceRules {
                 new Res65DependentsCanFollow(),
                 new Res66StateStaysWithTheHost(),
                 new Res67StorageIsAccessible(),
-                new Res68ReplicasAreConsistent());
+                new Res68ReplicasAreConsistent(),
+                new Res69MountSurvivesItsUser());
     }
 }

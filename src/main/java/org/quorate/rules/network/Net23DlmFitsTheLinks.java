@@ -1,0 +1,46 @@
+package org.quorate.rules.network;
+
+import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
+import org.quorate.analysis.DlmTransport;
+import org.quorate.analysis.Facts;
+import org.quorate.finding.Severity;
+import org.quorate.model.ClusterPart;
+import org.quorate.model.Primitive;
+import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
+import org.quorate.rules.Rule;
+
+final class Net23DlmFitsTheLinks implements Rule {
+
+    private static final String IMPACT = "Over TCP, older kernels refuse to start DLM, and newer ones use only link 0.";
+
+    @Override
+    public String id() {
+        return "NET-23";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.CIB.only(ClusterPart.RESOURCES, ClusterPart.PARAMETERS).andCorosync();
+    }
+
+    @Override
+    public Stream<Problem> check(Facts facts) {
+        return facts.links().count() < 2 ? Stream.empty()
+                : facts.primitives(AgentTrait.LOCK_MANAGER).flatMap(resource -> problems(facts, resource));
+    }
+
+    private static Stream<Problem> problems(Facts facts, Primitive resource) {
+        String opening = "%s runs DLM on %d corosync links".formatted(resource.name(), facts.links().count());
+        if (DlmTransport.isLimitedToOneLink(facts)) {
+            return Stream.of(Problem.of(opening + ", but RHEL supports only one.", resource.id()).withCase("unsupported").because(IMPACT));
+        }
+        return switch (DlmTransport.of(facts, resource)) {
+            case SCTP -> Stream.empty();
+            case TCP -> Stream.of(Problem.of(opening + " with TCP.", resource.id()).withCase("tcp").at("args").because(IMPACT));
+            case UNKNOWN -> Stream.of(Problem.of(opening + ", and it is unknown whether dlm.conf selects SCTP.", resource.id())
+                    .withCase("unknown").as(Severity.INFO).because(IMPACT));
+        };
+    }
+}
