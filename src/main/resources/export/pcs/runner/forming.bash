@@ -133,10 +133,12 @@ form_cluster() {
 }
 
 explain_interrupted_forming() {
+    local start
     if is_fresh "$COROSYNC_CONF"; then
         say 'These hosts are not a cluster yet. Run the script again.'
     elif [[ -z $KEYS_IN_PLACE ]] && pgrep -x corosync >/dev/null; then
-        say "The cluster did not finish starting. Run 'pcs cluster start --all --wait=180', then this script again."
+        start=$(declare -f form | sed -n 's/^ *\(pcs cluster start [^;]*\).*/\1/p')
+        say "The cluster did not finish starting. Run '$start', then this script again."
     else
         say 'Start again with: pcs cluster destroy --all'
     fi

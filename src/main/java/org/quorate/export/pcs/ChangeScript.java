@@ -72,6 +72,7 @@ public final class ChangeScript {
     private final Map<LeftOut, List<ElementId>> origins = new HashMap<>();
     private final PcsVersion version;
     private final PcsPlan whole;
+    private final ClusterStart start;
     private final List<Part> parts;
     private final ChangeScriptGuards turnover;
     private final Optional<JoinText> join;
@@ -91,6 +92,9 @@ public final class ChangeScript {
         Side old = side(before);
         Side now = side(after);
         whole = now.plan();
+        // SBD settings are changed manually, so either delay can be in force.
+        start = new ClusterStart(
+                Math.max(Facts.of(before.topology()).sbd().startDelay(), Facts.of(after.topology()).sbd().startDelay()) / 1000);
         CorosyncCommands commands = corosync(before, after,
                 whole.setup().flatMap(Setup::device).map(Device::command).orElse(List.of("quorum", "device", "add")));
         corosync = commands.commands();
@@ -106,7 +110,7 @@ public final class ChangeScript {
         secrets = PcsPlanner.secrets(Stream.concat(first.stream(), parts.stream()).toList());
         spelling = Spelling.plain(secrets, version);
         join = joining.isEmpty() ? Optional.empty() : Optional.of(new JoinText(first, joining, entries(old, now, joining.keySet()),
-                whole.setup().flatMap(Setup::sbd).map(PcsPlan.Watchdogs::enable).orElse(List.of()), spelling));
+                whole.setup().flatMap(Setup::sbd).map(PcsPlan.Watchdogs::enable).orElse(List.of()), start, spelling));
         changes.stream().filter(change -> change.part() == ObjectChange.Part.MACHINE_ROOM)
                 .forEach(change -> addManual(change.key(), new LeftOut(change.element(), told(change))));
         changes.stream().filter(Differences::isOfSbd)
@@ -376,9 +380,9 @@ public final class ChangeScript {
 
     private void outage(List<Command> commands) {
         if (!commands.isEmpty()) {
-            String ending = FormingText.start(Facts.of(after.topology()).sbd().startDelay() / 1000) + "\npcs property set maintenance-mode=";
             text.lines("\n" + STOPPED + "() {");
             refuseValuesByHand();
+            String ending = start.allNodes() + "\npcs property set maintenance-mode=";
             text.line(INDENTATION + "trap 'echo \"Not finished. To start the cluster again, run:  " + ending.replace("\n", "; ")
                     + "\" >&2' EXIT");
             text.lines(INDENTATION + "pcs property set maintenance-mode=true\n" + INDENTATION + "pcs cluster stop --all");

@@ -11,8 +11,6 @@ import org.quorate.export.pcs.command.Spelling;
 
 /// The commands that make fresh hosts a cluster.
 record FormingText(Setup setup, Spelling spelling) {
-    private static final long SHORT_DELAY_SECONDS = 30;
-
     /// @param more arguments for further hosts
     List<String> auth(List<String> more) {
         return auth(spelling, Stream.concat(setup.auth().stream(), more.stream()).toList());
@@ -35,13 +33,8 @@ record FormingText(Setup setup, Spelling spelling) {
                             spelling.version().confirmation()), initialise)));
             lines.addAll(command(sbd.enable()));
         });
-        lines.addAll(List.of("pcs cluster enable --all", start(setup.sbd().map(Watchdogs::startDelay).orElse(0L))));
+        lines.addAll(List.of("pcs cluster enable --all", new ClusterStart(setup.sbd().map(Watchdogs::startDelay).orElse(0L)).allNodes()));
         return lines;
-    }
-
-    /// pcsd answers only after sbd's start delay, and pcs gives up after a minute by default.
-    static String start(long delay) {
-        return "pcs cluster start --all --wait=180" + (delay > SHORT_DELAY_SECONDS ? " --request-timeout=" + (delay + 180) : "");
     }
 
     /// pcs takes it only where SBD is enabled.

@@ -21,7 +21,8 @@ import org.quorate.model.FencingLevel.NodeTarget;
 /// @param nodes   the addresses of each new cluster node
 /// @param entries the steps that give a file the nodes, as a cluster gets them when they join
 /// @param sbd     the words of `stonith sbd enable`; none without SBD
-record JoinText(List<Part> parts, Map<String, List<String>> nodes, List<Step> entries, List<String> sbd, Spelling spelling) {
+record JoinText(List<Part> parts, Map<String, List<String>> nodes, List<Step> entries, List<String> sbd, ClusterStart start,
+        Spelling spelling) {
     private static final String HAS_RULE = "grep -q 'id=\"" + JoiningNodesDesign.RULE + "\"' ";
 
     /// pcs refuses a fencing level for a node that has not joined yet, so these levels are added with cibadmin.
@@ -52,9 +53,8 @@ record JoinText(List<Part> parts, Map<String, List<String>> nodes, List<Step> en
         nodes.forEach((name, addresses) -> {
             List<String> all = addresses.stream().map(address -> "addr=" + address).toList();
             text.inside(FormingText.auth(spelling, List.of(name, all.getFirst())));
-            text.inside(spelling.command("pcs",
-                    Stream.of(List.of("cluster", "node", "add", name), all, watchdogs(name)).flatMap(List::stream).toList(),
-                    List.of("--enable", "--start", "--wait=180")));
+            List<String> add = Stream.of(List.of("cluster", "node", "add", name), all, watchdogs(name)).flatMap(List::stream).toList();
+            text.inside(start.newNode(name, add, spelling));
         });
         text.lines(INDENTATION + "echo \"No resources run on the new nodes until the push.\"\n}");
     }

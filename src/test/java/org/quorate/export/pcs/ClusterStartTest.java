@@ -1,0 +1,37 @@
+package org.quorate.export.pcs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.quorate.Designs;
+import org.quorate.export.ExportOptions;
+
+class ClusterStartTest {
+
+    private static Designs delayed(int nodes) {
+        Designs designs = Designs.cluster().nodes(nodes).sbd().sbdOption("SBD_DELAY_START", "92");
+        for (int number = 1; number <= nodes; number++) {
+            designs.addresses("node" + number, "192.0.2." + number);
+        }
+        return designs;
+    }
+
+    private static String change(Designs before, Designs after) {
+        return ChangeScript.of(before.design(), after.design(), List.of(), ExportOptions.DEFAULT).text();
+    }
+
+    @Test
+    void aJoiningNodeIsStartedWithTimeForTheDelay() {
+        assertThat(change(delayed(3), delayed(5))).doesNotContain("--start").containsSubsequence("pcs cluster node add node4",
+                "pcs cluster start node4 --wait=180 --request-timeout=272", "pcs cluster node add node5");
+    }
+
+    @Test
+    void aRestartAllowsForTheDelayThatIsStillInForce() {
+        Designs after = delayed(3).sbdOption("SBD_DELAY_START", "no").quorum("wait_for_all", "1");
+
+        assertThat(change(delayed(3), after)).containsSubsequence("pcs cluster stop --all",
+                "pcs cluster start --all --wait=180 --request-timeout=272");
+    }
+}
