@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.quorate.Designs;
 import org.quorate.Versioned;
 import org.quorate.analysis.Facts;
 import org.quorate.corosync.PcsDefaults;
@@ -118,9 +117,8 @@ class DistributionsTest {
     @ParameterizedTest
     @CsvSource({"rhel-9, true", "rhel-10.0, true", "rhel-10.1, false"})
     void aLargeCibIsComparedWithTheIpcBuffer(String distribution, boolean isLimited) {
-        Design design = Distributions.applied(Templates.all().getLast().create(Map.of()), distribution);
-        Facts small = Facts.of(Designs.cluster().nodes(2).design().topology());
-        SizingText text = new SizingText(Sizing.of(Facts.of(design.topology())), FailoverLoad.of(small, WhatIf.of(small)));
+        Facts facts = Facts.of(create("lustre-remotes", distribution).topology());
+        SizingText text = new SizingText(Sizing.of(facts), FailoverLoad.of(facts, WhatIf.of(facts)));
         assertThat(text.sentences().stream().anyMatch(line -> line.contains("PCMK_ipc_buffer"))).isEqualTo(isLimited);
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -20,11 +20,9 @@ import org.quorate.export.ExportOptions;
 import org.quorate.export.formats.Exporters;
 import org.quorate.fencing.RandomFencing;
 import org.quorate.finding.Finding;
-import org.quorate.model.ClusterNode;
-import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.OptionHistory;
-import org.quorate.model.Topology;
+import org.quorate.model.Settings;
 import org.quorate.model.edit.Changes;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Remedy;
@@ -57,11 +55,17 @@ class VersionLawTest {
         Design declared = Versioned.to(version, design);
         List<String> results = results(declared);
         List<String> exports = exports(declared, PLAIN, FORMATS);
-        for (Design other : List.of(Remedy.setProperty("dc-version", version + "-1a2b3c").apply(design),
-                onPlatform(PLATFORMS.get(seed % PLATFORMS.size()), design))) {
-            assertThat(results(other)).containsExactlyElementsOf(results);
-            assertThat(exports(other, PLAIN, FORMATS)).containsExactlyElementsOf(exports);
-        }
+        Design running = Remedy.setProperty("dc-version", version + "-1a2b3c").apply(design);
+        assertThat(results(running)).containsExactlyElementsOf(results);
+        assertThat(exports(running, PLAIN, FORMATS)).containsExactlyElementsOf(exports);
+
+        // besides the version, a platform determines the shipped software (OPS-19) and the log folder
+        String platform = PLATFORMS.get(seed % PLATFORMS.size());
+        Design installed = Versioned.on(design, platform).withSettings(new Settings(design.settings().waivers(), Map.of("OPS-19", "off")));
+        String logFolder = platform.contains("RHEL") ? "/var/log/cluster/" : "/var/log/corosync/";
+        assertThat(results(installed)).containsExactlyElementsOf(results);
+        assertThat(exports(installed, PLAIN, FORMATS))
+                .containsExactlyElementsOf(exports.stream().map(word -> word.replace("/var/log/corosync/", logFolder)).toList());
         assertThat(exports(design, PLAIN.withTarget(version), FORMATS)).containsExactlyElementsOf(exports);
     }
 
@@ -86,13 +90,6 @@ class VersionLawTest {
             }
         }
         return Remedy.setProperty("batch-limit", "30").apply(design);
-    }
-
-    private static Design onPlatform(String platform, Design design) {
-        Topology topology = design.topology();
-        List<ClusterNode> nodes =
-                topology.all(ClusterNode.class).map(node -> Components.with(node, "platform", Optional.of(platform))).toList();
-        return design.withTopology(topology.withElements(topology.elements().with(nodes)));
     }
 
     /// Returns the findings, the CIB after each fix, and the prediction for the failure of each node.

@@ -36,8 +36,8 @@ public record CibSize(long configuration, long status, boolean hasFixedBuffer) {
         return configuration + status;
     }
 
-    /// Whether the CIB fits into the default IPC buffer only if it compresses well enough.
+    /// Whether the uncompressed CIB may exceed the default IPC buffer. The margin allows for an inexact estimate and a growing history.
     boolean mayExceedBuffer() {
-        return hasFixedBuffer && total() > IPC_BUFFER_KIB * 1024L;
+        return hasFixedBuffer && total() > IPC_BUFFER_KIB * 1024L * 3 / 4;
     }
 }
