@@ -70,7 +70,7 @@ class BundledBlueprintsTest {
             "ensa2, aws, distribution, sles-16",
             "ensa2, bare-metal, nodes, a b c", "nfs-drbd, bare-metal, fencing, redfish", "sqlserver-ag, bare-metal, third, synchronous",
             "lustre-remotes, bare-metal, distribution, rhel-8", "openstack-compute, bare-metal, distribution, rhel-10",
-            "gfs2-kvm-guests, bare-metal, guests, a"})
+            "gfs2-kvm-guests, bare-metal, guests, a", "gfs2-kvm-guests, bare-metal, distribution, rhel-9"})
     void otherValuesPassToo(String workload, String platform, String parameter, String value) throws Exception {
         assertSound(combination(workload, platform).create(Map.of(parameter, value)));
     }

@@ -2,6 +2,7 @@ package org.quorate.app.blueprint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -26,6 +27,8 @@ class BlueprintDialogTest {
         Frames.until(() -> !window.lookup("#blueprint-summary").queryLabeled().getText().isEmpty());
         assertThat(window.lookup("#blueprint-results .ok-icon").queryAll()).hasSize(3);
         assertThat(window.lookup("#blueprint-script").queryTextInputControl().getText()).contains("db1:db1;db2:db2");
+        assertThat(window.lookup("#blueprint-results .muted").queryAllAs(Labeled.class)).extracting(Labeled::getText)
+                .containsSubsequence("Before the deployment", "1", "2");
         window.clickOn("#blueprint-apply");
         window.settle();
 
