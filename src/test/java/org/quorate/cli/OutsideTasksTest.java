@@ -40,7 +40,7 @@ class OutsideTasksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"pcs", "pcs --style plain", "pcs --stage 1", "crmsh", "ansible", "report"})
+    @ValueSource(strings = {"pcs", "pcs --style plain", "pcs --stage 1", "ansible", "report"})
     void exportsListTheTasksInOrder(String options) throws IOException {
         assertThat(export(options).out()).contains("--stage").containsSubsequence("Before the deployment", "First task",
                 "Between stages 1 and 2", "Second task", "After the deployment", "Third task");
@@ -48,7 +48,15 @@ class OutsideTasksTest {
 
     @Test
     void aTaskStaysInItsComment() throws IOException {
-        assertThat(export("crmsh").out()).contains("- First task reboot\n");
+        assertThat(export("pcs").out()).contains("- First task reboot");
+    }
+
+    /// crmsh stores comments in the CIB, and refuses those with two hyphens.
+    @Test
+    void forCrmshOnlyTheTerminalListsTheTasks() throws IOException {
+        CommandsTest.Outcome exported = export("crmsh");
+        assertThat(exported.out()).doesNotContain("--", "First task");
+        assertThat(exported.err()).contains("--stage", "First task");
     }
 
     @ParameterizedTest

@@ -13,7 +13,6 @@ import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.ExportResult.Origin;
 import org.quorate.export.Exporter;
-import org.quorate.export.TaskNotice;
 import org.quorate.export.WatchdogNotice;
 import org.quorate.export.cib.CibElements;
 import org.quorate.finding.LeftOut;
@@ -81,10 +80,7 @@ public final class CrmshExporter implements Exporter {
                 text.lines().add("");
             }
         });
-        List<String> tasks = options.isPartial() ? List.of() : TaskNotice.of(design.info());
         return new ExportResult(String.join("\n", text.lines()), leftOut, text.origins())
-                // crmsh joins a line that ends with a backslash to the next one
-                .withHeader(tasks.stream().map(line -> "# " + line.replaceFirst("[\\\\ ]+$", "")).toList())
                 .withHeader(WatchdogNotice.unchecked(design.topology(), options).stream().map("# "::concat).toList());
     }
 

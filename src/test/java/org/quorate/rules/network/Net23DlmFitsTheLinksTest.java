@@ -39,7 +39,7 @@ class Net23DlmFitsTheLinksTest {
     void twoLinksNeedSctp() {
         RuleVerdict.of(rule, dlm(2)).finds(on("dlm").ofCase("unknown").as(Severity.INFO));
         assertThat(ports(dlm(2))).containsExactly("21064/tcp", "21064/sctp");
-        RuleVerdict.of(rule, dlm(2).param("dlm", "args", "--protocol=tcp")).finds(on("dlm").ofCase("tcp"));
+        RuleVerdict.of(rule, dlm(2).param("dlm", "args", "--protocol=tcp")).finds(on("dlm").ofCase("tcp").at("args"));
     }
 
     @Test
