@@ -1,18 +1,22 @@
 package org.quorate.app;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.files.DesignStore;
 import org.quorate.app.preview.PreviewPanel;
 import org.quorate.app.shell.Notices;
 import org.quorate.designfile.DesignFile;
+import org.quorate.designfile.NewFolder;
+import org.quorate.export.deployment.Deployment;
 import org.quorate.text.Count;
 
 /// Asks where an exported text shall go, writes it, and says so.
-record ExportSaving(DesignStore store, Dialogs dialogs, Notices notices) {
+record ExportSaving(DesignStore store, Dialogs dialogs, Notices notices) implements PreviewPanel.Saving {
 
-    void save(PreviewPanel.Save text) {
+    @Override
+    public void save(PreviewPanel.Save text) {
         dialogs.exportFile("Save export", text.name(), List.of(new Dialogs.FileKind("All files", List.of("*"))), store.folder())
                 .ifPresent(file -> {
                     try {
@@ -21,11 +25,31 @@ record ExportSaving(DesignStore store, Dialogs dialogs, Notices notices) {
                         } else {
                             DesignFile.writeText(file, text.text());
                         }
-                        notices.say(file.getFileName() + " was saved."
-                                + (text.errors().isEmpty() ? "" : " The design has " + Count.of(text.errors().size(), "error") + "."));
+                        notices.say(file.getFileName() + " was saved." + errorCount(text.errors()));
                     } catch (IOException failed) {
                         dialogs.tell(file.getFileName() + " could not be saved.", String.valueOf(failed.getMessage()));
                     }
                 });
+    }
+
+    @Override
+    public void saveFolder(String name, Deployment deployment, List<String> errors) {
+        if (deployment.files().isEmpty()) {
+            dialogs.tell("There is nothing to deploy.", "Add a cluster node first.");
+            return;
+        }
+        dialogs.chooseFolder("Choose where to create " + name, store.folder()).ifPresent(parent -> {
+            try {
+                Path folder = NewFolder.create(parent, name, deployment.files());
+                notices.say("The folder " + folder.getFileName() + " was created. Start with " + Deployment.OVERVIEW_FILE + "."
+                        + errorCount(errors));
+            } catch (IOException failed) {
+                dialogs.tell(name + " could not be saved.", failed.getMessage() + " Choose another folder.");
+            }
+        });
+    }
+
+    private static String errorCount(List<String> errors) {
+        return errors.isEmpty() ? "" : " The design has " + Count.of(errors.size(), "error") + ".";
     }
 }

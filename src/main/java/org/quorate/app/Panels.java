@@ -43,7 +43,7 @@ record Panels(PalettePanel palette, OutlinePanel outline, InspectorPanel inspect
     /// @param field  puts the cursor into a field of the inspector
     /// @param remedy applies a remedy that was not shown
     record Requests(Consumer<ElementId> go, Consumer<List<ElementId>> choose, Consumer<List<ElementId>> show, Consumer<List<ElementId>> seek,
-                    Consumer<Finding> reveal, Consumer<Finding> why, Consumer<PreviewPanel.Save> save,
+                    Consumer<Finding> reveal, Consumer<Finding> why, PreviewPanel.Saving save,
                     DoubleConsumer room, Consumer<String> field, Consumer<Fix> remedy, Consumer<List<PathTrace>> highlight) {
     }
 

@@ -7,6 +7,7 @@ import javafx.event.Event;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.ButtonBase;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -38,6 +39,8 @@ record ShownStep(DesignerWindow window, Scene scene, String selected) {
                 field.requestFocus();
                 field.setText(what.substring(what.indexOf('=') + 1));
             }
+            case "choose" -> ((ComboBox<?>) find(what.substring(0, what.indexOf('=')))).getSelectionModel()
+                    .select(Integer.parseInt(what.substring(what.indexOf('=') + 1)) - 1);
             case "key" -> press(KeyCode.valueOf(what));
             case "compare" -> compareWith(Path.of(what));
             case "lesson" -> openLesson(what);

@@ -64,7 +64,7 @@ final class WorkArea {
         work.check().listen(this::showFindings);
         panels = Panels.of(work, dialogs, paletteTarget(), notices, new Panels.Requests(this::go, this::choose, views::reveal,
                 ids -> views.shown().seek(ids),
-                this::reveal, this::explain, exports::save, this::makeRoom, this::focusField, new UnseenRemedy(work.session(), notices),
+                this::reveal, this::explain, exports, this::makeRoom, this::focusField, new UnseenRemedy(work.session(), notices),
                 canvas.model()::highlight));
         frame = new WindowFrame(views, panels.side(), panels.lower(), panels.right());
         // Each view remembers whether the side panels are folded; outside Hardware they are at first.

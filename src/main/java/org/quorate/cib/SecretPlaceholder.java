@@ -1,9 +1,11 @@
 package org.quorate.cib;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.quorate.agents.SecretParameters;
+import org.quorate.finding.LeftOut;
 import org.quorate.model.ElementId;
 import org.quorate.model.Value;
 
@@ -38,5 +40,10 @@ public final class SecretPlaceholder {
     public static Optional<Value.Secret> parse(String text) {
         Matcher matcher = FORM.matcher(text);
         return matcher.matches() && ElementId.isValid(matcher.group(1)) ? Optional.of(new Value.Secret(matcher.group(1))) : Optional.empty();
+    }
+
+    /// Reports the secrets for which an export has placeholders.
+    public static LeftOut omitted(List<String> names) {
+        return LeftOut.of("Secret values are omitted. Replace QUORATE-SECRET(NAME) with the value of " + String.join(", ", names) + ".");
     }
 }

@@ -150,6 +150,11 @@ class RandomInputTest {
         }
 
         @Override
+        public Optional<Path> chooseFolder(String title, Optional<Path> folder) {
+            return Optional.ofNullable(files.getFirst().getParent());
+        }
+
+        @Override
         public Optional<Path> saveFile(String title, String name, List<FileKind> kinds, Optional<Path> folder) {
             return random.nextInt(3) == 0 ? Optional.empty()
                     : Optional.of(files.getFirst().resolveSibling("saved-" + random.nextInt(5) + ".yaml"));

@@ -83,6 +83,11 @@ public final class ScriptedDialogs implements Dialogs {
     }
 
     @Override
+    public Optional<Path> chooseFolder(String title, Optional<Path> folder) {
+        return file;
+    }
+
+    @Override
     public Optional<Path> saveFile(String title, String name, List<FileKind> kinds, Optional<Path> folder) {
         proposed = name;
         return file;

@@ -250,6 +250,11 @@ final class TutorialUser implements AutoCloseable {
         }
 
         @Override
+        public Optional<Path> chooseFolder(String title, Optional<Path> folder) {
+            return saveFile(title, "", List.of(), folder);
+        }
+
+        @Override
         public Optional<Path> saveFile(String title, String name, List<FileKind> kinds, Optional<Path> folder) {
             assertThat(namedFile).as("file name in the tutorial for the dialog %s", title).isPresent();
             return namedFile;

@@ -22,7 +22,7 @@ import org.quorate.model.QuorumDevice;
 public record PreparedHost(ElementId element, String name, HostRole role, String otherName, List<String> addresses) {
 
     /// Returns the nodes in their order, and then the qnetd host.
-    static List<PreparedHost> all(Facts facts) {
+    public static List<PreparedHost> all(Facts facts) {
         Map<Node, Remote> remotes = new HashMap<>();
         facts.remotes().forEach(remote -> remotes.put(remote.node(), remote));
         List<PreparedHost> hosts = new ArrayList<>();

@@ -49,6 +49,8 @@ public interface Dialogs {
     /// @param folder where it starts; empty: where the user was last
     List<Path> openFiles(String title, List<FileKind> kinds, Optional<Path> folder);
 
+    Optional<Path> chooseFolder(String title, Optional<Path> folder);
+
     Optional<Path> saveFile(String title, String name, List<FileKind> kinds, Optional<Path> folder);
 
     /// Asks where something shall go that was made of a design. It never takes the place of one.

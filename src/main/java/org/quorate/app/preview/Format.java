@@ -2,6 +2,7 @@ package org.quorate.app.preview;
 
 import java.util.List;
 import org.quorate.export.Exporter;
+import org.quorate.export.deployment.DeploymentExporter;
 
 /// A format that the preview offers.
 ///
@@ -23,7 +24,11 @@ public record Format(String title, Exporter exporter, List<String> targets, List
         return exporter instanceof DesignFileText;
     }
 
+    boolean isDeployment() {
+        return exporter instanceof DeploymentExporter;
+    }
+
     boolean isScript() {
-        return fileEnding.equals(".sh");
+        return fileEnding.endsWith(".sh");
     }
 }

@@ -4,7 +4,7 @@ import atlantafx.base.controls.Spacer;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
@@ -38,6 +38,8 @@ import org.quorate.export.Needs;
 import org.quorate.export.UnknownParts;
 import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
+import org.quorate.export.deployment.Deployment;
+import org.quorate.export.deployment.DeploymentExporter;
 import org.quorate.export.pcs.ChangeScript;
 import org.quorate.finding.LeftOut;
 import org.quorate.model.Design;
@@ -64,6 +66,15 @@ public final class PreviewPanel implements Panel {
     public record Save(String name, String text, boolean script, List<String> errors) {
     }
 
+    /// Asks where an export goes, and writes it.
+    public interface Saving {
+
+        void save(Save text);
+
+        /// @param errors of the design
+        void saveFolder(String name, Deployment deployment, List<String> errors);
+    }
+
     private final DesignSession session;
     private final Selection selection;
     private final Derived<Meaning, CheckResult> check;
@@ -81,9 +92,11 @@ public final class PreviewPanel implements Panel {
     private final Label state = new Label();
     /// made when the panel is first shown
     private Optional<ScriptView> script = Optional.empty();
+    private final StepsView steps = new StepsView();
+    private final Button saveButton = saveButton();
     private final VBox content;
     private final Dialogs dialogs;
-    private final Consumer<Save> save;
+    private final Saving save;
     private volatile Format wantedFormat;
     private volatile Optional<String> wantedTarget = Optional.empty();
     private volatile Optional<Style> wantedStyle = Optional.empty();
@@ -100,7 +113,7 @@ public final class PreviewPanel implements Panel {
     /// @param save    asks for a file and writes the text to it
     public PreviewPanel(DesignSession session, Selection selection, Derived<Meaning, CheckResult> check, GoalTask goals,
                         List<Format> formats, Tasks tasks,
-            Dialogs dialogs, Consumer<Save> save) {
+            Dialogs dialogs, Saving save) {
         this.session = session;
         this.selection = selection;
         this.check = check;
@@ -183,8 +196,13 @@ public final class PreviewPanel implements Panel {
         if (script.isEmpty()) {
             ScriptView view = new ScriptView(ids -> selection.set(ids.stream().filter(session.design().topology().elements()::contains).toList()));
             VirtualizedScrollPane<ScriptView> scroll = new VirtualizedScrollPane<>(view, ScrollBarPolicy.ALWAYS, ScrollBarPolicy.AS_NEEDED);
-            VBox.setVgrow(scroll, Priority.ALWAYS);
-            content.getChildren().add(scroll);
+            steps.visibleProperty().bind(format.valueProperty().map(Format::isDeployment));
+            scroll.visibleProperty().bind(steps.visibleProperty().not());
+            for (Region body : List.of(scroll, steps)) {
+                body.managedProperty().bind(body.visibleProperty());
+                VBox.setVgrow(body, Priority.ALWAYS);
+                content.getChildren().add(body);
+            }
             script = Optional.of(view);
         }
         return content;
@@ -197,7 +215,11 @@ public final class PreviewPanel implements Panel {
 
     @Override
     public void takeFocus() {
-        script.ifPresent(ScriptView::requestFocus);
+        if (wantedFormat.isDeployment()) {
+            steps.requestFocus();
+        } else {
+            script.ifPresent(ScriptView::requestFocus);
+        }
     }
 
     /// Asks for a file and writes the text of the present design, as soon as that text and its warnings are on the screen.
@@ -213,7 +235,7 @@ public final class PreviewPanel implements Panel {
     }
 
     private void beginSaving() {
-        saving = content.getScene() != null;
+        saving = content.getScene() != null && (result.isStale() || result.failure().isEmpty());
         saveOnceShown();
     }
 
@@ -231,10 +253,12 @@ public final class PreviewPanel implements Panel {
 
     private void write(Exported text) {
         if (wholeOnly && (!text.whole().leftOut().isEmpty() || !wantedPart.isEmpty())) {
-            content.lookup("#export-save").requestFocus();
+            saveButton.requestFocus();
+        } else if (text.deployment().isPresent()) {
+            save.saveFolder(fileName(session.design()) + "-deployment", text.deployment().get(), errors);
         } else if (Unsafe.isAllowed(text.hazards(), dialogs)) {
             String name = isOfChanges() ? "change" : wantedPart.isEmpty() ? fileName(session.design()) : "selection";
-            save.accept(new Save(name + wantedFormat.fileEnding(), text.whole().text(), wantedFormat.isScript(), errors));
+            save.save(new Save(name + wantedFormat.fileEnding(), text.whole().text(), wantedFormat.isScript(), errors));
         }
     }
 
@@ -280,19 +304,26 @@ public final class PreviewPanel implements Panel {
     /// @param shown the same with passwords hidden
     /// @param hazards on the way of a script of changes
     /// @param caution what the exporter says of applying the text
-    private record Exported(ExportResult whole, ExportResult shown, List<Hazard> hazards, Optional<String> caution) {
+    private record Exported(ExportResult whole, ExportResult shown, List<Hazard> hazards, Optional<String> caution,
+            Optional<Deployment> deployment) {
     }
 
     private Exported export(Design design) {
         ExportOptions findings = ExportOptions.DEFAULT.withFindings(errors).withGoals(verdict);
         ExportOptions chosen = wantedTarget.map(findings::withTarget).orElse(findings);
         ExportOptions options = wantedPart.isEmpty() ? chosen : chosen.withSelect(Needs.of(design.topology(), wantedPart));
+        Design hidden = OpenSecrets.hidden(design);
+        if (wantedFormat.exporter() instanceof DeploymentExporter exporter) {
+            Deployment deployment = exporter.deployment(design, options);
+            return new Exported(deployment.overview(), hidden == design ? deployment.overview() : exporter.export(hidden, options),
+                    List.of(), exporter.caution(options), Optional.of(deployment));
+        }
         Design before = saved.orElse(design);
         ExportResult whole = written(before, design, options);
-        Design hidden = OpenSecrets.hidden(design);
         return new Exported(whole, hidden == design ? whole : written(OpenSecrets.hidden(before), hidden, options),
                 isOfChanges() ? Hazards.of(before, design, Differences.between(before, design)) : List.of(),
-                isOfChanges() || whole.text().isEmpty() ? Optional.empty() : wantedFormat.exporter().caution(design, options));
+                isOfChanges() || whole.text().isEmpty() ? Optional.empty() : wantedFormat.exporter().caution(design, options),
+                Optional.empty());
     }
 
     /// @param before where a script of changes begins
@@ -312,9 +343,11 @@ public final class PreviewPanel implements Panel {
             complete.setText("The export failed: " + failure.get().getMessage());
             complete.getStyleClass().setAll("export-state", "incomplete");
             caution.setText("");
+            steps.show(List.of());
             saving = false;
         } else if (!result.isStale()) {
             result.value().ifPresent(exported -> show(exported.shown(), exported.hazards().stream().map(Hazard::told).toList()));
+            steps.show(result.value().flatMap(Exported::deployment).map(Deployment::steps).orElse(List.of()));
             caution.setText(result.value().flatMap(Exported::caution).orElse(""));
             saveOnceShown();
         }
@@ -323,11 +356,16 @@ public final class PreviewPanel implements Panel {
     private void show(ExportResult present, List<String> unsafe) {
         script.ifPresent(view -> view.show(present, wantedFormat.highlight()));
         List<String> leftOut = present.leftOut().stream().map(LeftOut::message).toList();
-        boolean fine = leftOut.isEmpty() && unsafe.isEmpty() && (saved.isPresent() || !isOfChanges());
+        List<String> warnings = present.warnings();
+        boolean fine = leftOut.isEmpty() && warnings.isEmpty() && unsafe.isEmpty() && (saved.isPresent() || !isOfChanges());
         complete.getStyleClass().setAll("export-state", fine ? "complete" : "incomplete");
         complete.setGraphic(new FontIcon(fine ? "mdi2c-check-circle" : "mdi2a-alert"));
         complete.setText((unsafe.isEmpty() ? "" : "Risks during the change: " + some(unsafe) + "\n") + (isOfChanges() ? changes(present, leftOut) : held(leftOut)));
-        complete.setTooltip(leftOut.isEmpty() ? null : new Tooltip(String.join("\n", leftOut)));
+        if (!warnings.isEmpty()) {
+            complete.setText(Count.of(warnings.size(), "warning") + ": " + some(warnings) + "\n" + complete.getText());
+        }
+        List<String> details = Stream.concat(warnings.stream(), leftOut.stream()).toList();
+        complete.setTooltip(details.isEmpty() ? null : new Tooltip(String.join("\n", details)));
         mark();
     }
 
@@ -382,7 +420,7 @@ public final class PreviewPanel implements Panel {
         copy.setMinWidth(Region.USE_PREF_SIZE);
         List.of(format, target, style).forEach(choice -> choice.setMinWidth(Region.USE_PREF_SIZE));
         FlowPane what = new FlowPane(8, 6, format, target, style);
-        HBox how = new HBox(linked, part, state, new Spacer(), copy, saveButton());
+        HBox how = new HBox(linked, part, state, new Spacer(), copy, saveButton);
         List.of(what, how).forEach(line -> line.getStyleClass().add("preview-line"));
         VBox head = new VBox(what, how);
         head.getStyleClass().add("preview-head");
@@ -392,6 +430,8 @@ public final class PreviewPanel implements Panel {
     private void choose(Format chosen) {
         if (chosen != wantedFormat) {
             wantedFormat = chosen;
+            saveButton.setText(chosen.isDeployment() ? "Save folder…" : "Save…");
+            linked.setDisable(chosen.isDeployment());
             showTargets();
             part.setDisable(!hasParts());
             choosePart();

@@ -8,7 +8,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import javafx.application.Platform;
 import javafx.scene.Node;
+import javafx.scene.TraversalDirection;
 import javafx.scene.control.Label;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
 import org.fxmisc.richtext.CodeArea;
@@ -44,6 +47,13 @@ public final class ScriptView extends CodeArea {
         setId(id);
         getStyleClass().add("script");
         setEditable(false);
+        // CodeArea consumes Tab even if it is read-only.
+        addEventFilter(KeyEvent.KEY_PRESSED, event -> {
+            if (event.getCode() == KeyCode.TAB && !event.isControlDown()) {
+                requestFocusTraversal(event.isShiftDown() ? TraversalDirection.PREVIOUS : TraversalDirection.NEXT);
+                event.consume();
+            }
+        });
         setParagraphGraphicFactory(this::number);
         // a view without a size cannot scroll: the line waits until the panel is laid out
         heightProperty().subscribe((before, now) -> {

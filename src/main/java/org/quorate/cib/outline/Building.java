@@ -150,7 +150,7 @@ final class Building {
         List<String> secrets = written.all().flatMap(element -> element.attribute("value").stream()).map(SecretPlaceholder::parse)
                 .flatMap(Optional::stream).map(Value.Secret::name).distinct().sorted().toList();
         if (!secrets.isEmpty()) {
-            all.add(LeftOut.of("Secret values are omitted. Replace QUORATE-SECRET(NAME) with the value of " + String.join(", ", secrets) + "."));
+            all.add(SecretPlaceholder.omitted(secrets));
         }
         return all;
     }

@@ -1,10 +1,10 @@
 package org.quorate.cli.output;
 
 import java.io.PrintStream;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.quorate.text.Folds;
+import org.quorate.text.WordWrap;
 
 /// Prints text for people. Wraps lines, applies styles, and escapes control characters.
 public final class TextOutput {
@@ -76,22 +76,8 @@ public final class TextOutput {
         needsBlankLine = false;
     }
 
-    /// Breaks only at spaces, so a long name or path stays whole.
     private static List<String> wrap(String text, int width) {
-        String safe = Terminal.line(text);
-        List<String> lines = new ArrayList<>();
-        int start = 0;
-        while (safe.length() - start > width) {
-            int end = safe.lastIndexOf(' ', start + width);
-            end = end > start ? end : safe.indexOf(' ', start + width);
-            if (end < 0) {
-                break;
-            }
-            lines.add(safe.substring(start, end));
-            start = end + 1;
-        }
-        lines.add(safe.substring(start));
-        return lines;
+        return WordWrap.lines(Terminal.line(text), width);
     }
 
     /// Groups similar items, unless the output is verbose.

@@ -6,12 +6,12 @@ import org.quorate.finding.LeftOut;
 import org.quorate.model.Topology;
 
 /// What belongs to the cluster and stands in other files than the CIB.
-final class BesideTheCib {
+public final class BesideTheCib {
 
     private BesideTheCib() {
     }
 
-    static List<LeftOut> of(Topology topology) {
+    public static List<LeftOut> of(Topology topology) {
         List<LeftOut> leftOut = new ArrayList<>();
         topology.quorumDevice().ifPresent(device -> leftOut.add(LeftOut.of(device.id(),
                 "Quorum device " + device.name() + ": it belongs in corosync.conf, not in the CIB.")));

@@ -3,6 +3,7 @@ package org.quorate.export.hosts;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -75,15 +76,17 @@ public final class HostsExporter implements Exporter {
     }
 
     private static List<String> variables(Facts facts, Secrets secrets) {
+        List<String> variables = new ArrayList<>(facts.software().usesCrmsh() ? List.of() : List.of("HACLUSTER_PASSWORD"));
+        fenceSecrets(facts, secrets).forEach(variable -> variables.add(variable + " (on cluster nodes, to query fence devices)"));
+        return variables;
+    }
+
+    /// Returns the environment variables with which the script queries fence devices.
+    public static List<String> fenceSecrets(Facts facts, Secrets secrets) {
         Set<Value> values = facts.topology().fenceDevices().flatMap(device -> device.instanceAttributes().stream())
                 .flatMap(set -> set.pairs().stream()).map(Nv::value).collect(Collectors.toSet());
-        List<String> variables = new ArrayList<>(facts.software().usesCrmsh() ? List.of() : List.of("HACLUSTER_PASSWORD"));
-        secrets.variables().forEach((name, variable) -> {
-            if (values.contains(new Value.Secret(name))) {
-                variables.add(variable + " (on cluster nodes, to query fence devices)");
-            }
-        });
-        return variables;
+        return secrets.variables().entrySet().stream().filter(secret -> values.contains(new Value.Secret(secret.getKey())))
+                .map(Map.Entry::getValue).toList();
     }
 
     /// Returns the beginnings of the paths that exist only while a resource runs. A device has many names, so all of them count.

@@ -128,8 +128,8 @@ class PreviewPanelTest {
         window.openPanel("export");
         ComboBox<Format> format = window.lookup("#export-format").queryComboBox();
         Label caution = window.lookup("#export-caution").queryAs(Label.class);
-        Format crmsh = format.getItems().get(2);
-        Format cib = format.getItems().get(1);
+        Format crmsh = format.getItems().get(4);
+        Format cib = format.getItems().get(3);
 
         Frames.after(() -> format.setValue(crmsh));
         Frames.until(() -> script(window).contains("primitive web"));
