@@ -45,9 +45,15 @@ need_service() {
     esac
 }
 
-# The deployment starts these services. This script never does.
+# The deployment starts these services. This script never does. Only pcs stops Debian's default cluster itself.
 need_cluster_service() {
-    if [[ -n $IN_CLUSTER ]]; then need_service "$1" failed; else unchecked "Service $1: the deployment starts it"; fi
+    if [[ -n $IN_CLUSTER ]]; then
+        need_service "$1" failed
+    elif [[ $TOOL != pcs && $(systemctl is-active "$1" 2>/dev/null) == active ]]; then
+        disruptive "Service $1 runs with the configuration of its package" "systemctl disable --now $1"
+    else
+        unchecked "Service $1: the deployment starts it"
+    fi
 }
 
 need_remote_daemon() {

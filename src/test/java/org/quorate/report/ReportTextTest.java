@@ -290,7 +290,7 @@ class ReportTextTest {
                 "one cluster node may fail while the quorum device is reachable, and none without it", "The cluster has no services",
                 "only if: node1 is a virtual machine", "Not shown: Corosync link 1",
                 "The platform of node1 is x86_64, rhel 9.4, Pacemaker 2.1.7",
-                "for the fence devices: /etc/cluster/ipmi-pw and /root/.ssh/id_rsa", "Certificates");
+                "/etc/cluster/ipmi-pw", "/root/.ssh/id_rsa", "corosync-qnetd (with its certificate)");
         assertThat(text(report(template("three-node-remotes-guests")))).doesNotContain("is assumed to work", "keeps its power");
     }
 

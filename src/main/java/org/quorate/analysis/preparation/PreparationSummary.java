@@ -3,10 +3,12 @@ package org.quorate.analysis.preparation;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.quorate.analysis.Addresses;
 import org.quorate.text.Groups;
 import org.quorate.text.Names;
 import org.quorate.text.Ranges;
@@ -15,6 +17,8 @@ import org.quorate.text.Ranges;
 public record PreparationSummary(String title, Map<String, String> topics) {
 
     private static final int MOST_PARTS = 12;
+    private static final String PACKAGES = "Packages";
+    private static final String SIMILAR_PACKAGES = "Packages (names may differ)";
     private static final String DEPLOYED = "Set up by the deployment";
 
     private record Entry(String topic, String text) {
@@ -22,7 +26,8 @@ public record PreparationSummary(String title, Map<String, String> topics) {
 
     /// Returns a summary for each role. The topics that are alike for all roles follow in a summary of their own.
     public static List<PreparationSummary> of(List<Preparation> roles) {
-        List<PreparationSummary> summaries = new ArrayList<>(roles.stream().map(PreparationSummary::ofRole).toList());
+        List<PreparedHost> hosts = roles.stream().flatMap(role -> role.hosts().stream()).toList();
+        List<PreparationSummary> summaries = new ArrayList<>(roles.stream().map(role -> ofRole(role, hosts)).toList());
         if (summaries.size() > 1) {
             Map<String, String> common = new LinkedHashMap<>(summaries.getFirst().topics());
             summaries.forEach(summary -> common.entrySet().retainAll(summary.topics().entrySet()));
@@ -32,10 +37,12 @@ public record PreparationSummary(String title, Map<String, String> topics) {
         return summaries;
     }
 
-    private static PreparationSummary ofRole(Preparation role) {
+    private static PreparationSummary ofRole(Preparation role, List<PreparedHost> hosts) {
         Map<Entry, Set<String>> entries = new LinkedHashMap<>();
-        role.needs().forEach((need, machines) -> entries(need)
+        role.needs().forEach((need, machines) -> entries(need, hosts)
                 .forEach(entry -> entries.computeIfAbsent(entry, _ -> new HashSet<>()).addAll(machines)));
+        entries.entrySet().removeIf(entry -> entry.getKey().topic().equals(SIMILAR_PACKAGES)
+                && entries.getOrDefault(new Entry(PACKAGES, entry.getKey().text()), Set.of()).containsAll(entry.getValue()));
         Map<String, String> topics = new LinkedHashMap<>();
         for (List<Entry> ofTopic : Groups.of(entries.keySet(), Entry::topic)) {
             List<String> parts = new ArrayList<>();
@@ -59,7 +66,7 @@ public record PreparationSummary(String title, Map<String, String> topics) {
                 : parts.getFirst() + "; %d more, which the host script lists".formatted(parts.size() - 1);
     }
 
-    private static List<Entry> entries(Need need) {
+    private static List<Entry> entries(Need need, List<PreparedHost> hosts) {
         return switch (need) {
             case Need.Program(var name, var packages) -> packages(name, packages);
             case Need.Agent(var name, _, var packages) ->
@@ -68,8 +75,7 @@ public record PreparationSummary(String title, Map<String, String> topics) {
             case Need.Service(var unit, var state) -> service(unit, state);
             case Need.OpenPort(var port, var use, _) -> entry("Open ports", "%s (%s)".formatted(port, use));
             case Need.OwnAddresses _ -> entry("Addresses", "configured as in the design");
-            case Need.NameResolution(var roles) ->
-                    entry("Names", "must resolve each " + Names.listed(roles.stream().map(HostRole::label).toList()));
+            case Need.NameResolution(var roles) -> names(hosts.stream().filter(host -> roles.contains(host.role())).toList());
             case Need.TimeSynchronisation _ -> entry("Time", "the clock is synchronised");
             case Need.HaclusterPassword _ -> entry("Account", "set the same password for hacluster");
             case Need.NoOtherCluster _ -> List.of();
@@ -89,11 +95,23 @@ public record PreparationSummary(String title, Map<String, String> topics) {
         };
     }
 
+    private static List<Entry> names(List<PreparedHost> hosts) {
+        List<PreparedHost> nodes = hosts.stream().filter(host -> host.role() != HostRole.QNETD_HOST).toList();
+        Set<String> names = new LinkedHashSet<>();
+        for (PreparedHost node : nodes) {
+            String address = node.addresses().getFirst();
+            names.add(nodes.size() <= MOST_PARTS && Addresses.isNumeric(address) ? "%s (%s)".formatted(node.name(), address) : node.name());
+        }
+        hosts.stream().flatMap(host -> host.addresses().stream()).filter(address -> !Addresses.isNumeric(address)).forEach(names::add);
+        List<String> all = List.copyOf(names);
+        return all.isEmpty() ? List.of() : entry("Names", "must resolve " + (nodes.size() <= MOST_PARTS ? Names.listed(all) : Ranges.of(all)));
+    }
+
     private static List<Entry> packages(String component, PackageChoice packages) {
         if (packages.usual().isEmpty()) {
             return entry("Without a known package", component);
         }
-        return packages.usual().stream().map(name -> new Entry("Packages", packages.confirmed() ? name : name + " (or similar)")).toList();
+        return packages.usual().stream().map(name -> new Entry(packages.confirmed() ? PACKAGES : SIMILAR_PACKAGES, name)).toList();
     }
 
     private static List<Entry> service(String unit, Need.ServiceState state) {

@@ -96,7 +96,9 @@ final class PlainScript {
             text.line("#");
             text.line("# While build runs, 'ps' on this node shows the passwords.");
         }
-        text.needs(plan.needs());
+        if (plan.setup().isPresent()) {
+            text.comment("Before setup, prepare each machine with the script of 'quorate export --format hosts'.");
+        }
         text.paragraph(TaskNotice.of(info));
         text.paragraph(watchdogNotice);
         text.list("Goals (simulated):", options.goals());

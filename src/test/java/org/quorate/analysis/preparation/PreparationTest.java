@@ -69,7 +69,8 @@ class PreparationTest {
     @CsvSource({"debian-12, pacemaker-cli-utils, fence-agents-sbd", "rhel-9, fence-agents-sbd, pacemaker-cli-utils", "sles-15, crmsh, pcs"})
     void theDistributionNamesThePackages(String distribution, String present, String absent) {
         Design design = Distribution.find(distribution).orElseThrow().applyTo(withDisk().design());
-        assertThat(summaries(design).getFirst().topics().get("Packages")).contains(present).doesNotContain(absent);
+        Map<String, String> topics = summaries(design).getFirst().topics();
+        assertThat(topics.get("Packages") + topics.get("Packages (names may differ)")).contains(present).doesNotContain(absent);
     }
 
     @Test

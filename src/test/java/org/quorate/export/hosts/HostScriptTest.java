@@ -114,6 +114,14 @@ class HostScriptTest {
     }
 
     @Test
+    void withoutPcsTheScriptStopsTheDefaultClusterAndConfiguresSbd() throws IOException {
+        export(Designs.cluster().nodes(3).resource("own", "ocf:suse:own").sbd().sbdOption("SBD_WATCHDOG_TIMEOUT", "20").design());
+        on("node1", APPLY);
+        assertThat(on("node1", "cat /etc/default/sbd /etc/units/{corosync,sbd}").output().lines())
+                .containsExactly("SBD_PACEMAKER=yes", "SBD_WATCHDOG_TIMEOUT=\"20\"", "disabled inactive", "enabled inactive");
+    }
+
+    @Test
     void ownFirewallRulesAreNotTakenAsOpen() {
         assertThat(on("node1", "iptables -P INPUT DROP; " + CHECK).output()).contains("not checkable  Port 5405/udp");
     }
