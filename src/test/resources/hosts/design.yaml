@@ -13,7 +13,7 @@ cluster:
   resources:
     - primitive: pdu
       agent: stonith:fence_recorder
-      parameters: {action: reboot, delay: 15, password: {secret: pdu}, pcmk_host_map: "node2:7"}
+      parameters: {action: reboot, delay: 15, logfile: /var/log/pdu, password: {secret: pdu}, pcmk_host_map: "node2:7"}
     - {primitive: remote1, agent: "ocf:pacemaker:remote", parameters: {server: 192.0.2.21}}
     - {primitive: address, agent: "ocf:heartbeat:IPaddr2", parameters: {ip: 192.0.2.80}}
     - {primitive: shop, agent: "systemd:shop"}

@@ -51,7 +51,9 @@ need_key() {
     if [[ $1 == corosync ]]; then
         file=$(corosync_value keyfile)
     else
-        file=$(setting pacemaker PCMK_authkey_location) owner=hacluster
+        [[ -z $(setting pacemaker PCMK_cert_file) ]] || give_up 'The certificates for Pacemaker Remote: verify them manually' || return
+        file=$(setting pacemaker PCMK_authkey_location)
+        [[ $ROLE != cluster_node ]] || owner=hacluster
     fi
     file=${file:-/etc/$1/authkey}
     if [[ -z $IN_CLUSTER ]]; then
@@ -60,6 +62,8 @@ need_key() {
         unchecked "$file: corosync.conf does not specify encryption"
     elif [[ ! -s $file ]]; then
         failed "$file is missing" '' "Copy it from a cluster node, with owner $owner and mode 0400."
+    elif ! runuser -u "$owner" -- test -x "${file%/*}/"; then
+        failed "$owner cannot enter ${file%/*}" "chgrp haclient $(quoted "${file%/*}") && chmod g+x $(quoted "${file%/*}")"
     elif [[ $(stat -Lc %a "$file") != *0 ]] || ! runuser -u "$owner" -- test -r "$file"; then
         failed "$file has the wrong permissions" "chown $owner: $(quoted "$file") && chmod 0400 $(quoted "$file")"
     else
@@ -70,15 +74,18 @@ need_key() {
 
 # shellcheck disable=SC2016  # the command names the variable, not its value
 need_password() {
-    local hash set='echo "hacluster:${HACLUSTER_PASSWORD:?}" | chpasswd' given=${HACLUSTER_PASSWORD-}
+    local hash changed lifetime expiry today=$(($(date +%s) / 86400))
+    local set='echo "hacluster:${HACLUSTER_PASSWORD:?}" | chpasswd' given=${HACLUSTER_PASSWORD-}
     [[ $given != *[[:cntrl:]]* ]] || refuse 'HACLUSTER_PASSWORD contains a control character.'
-    hash=$(getent shadow hacluster | cut -d: -f2)
+    IFS=: read -r _ hash changed _ lifetime _ _ expiry _ < <(getent shadow hacluster)
     if ! getent passwd hacluster >/dev/null; then
         failed 'The account hacluster does not exist' '' 'Install the missing packages, which create it.'
     elif [[ $hash != \$* && -z $given ]]; then
         failed 'hacluster has no password' 'passwd hacluster' 'Use one password on all machines. --apply reads HACLUSTER_PASSWORD.'
     elif [[ $hash != \$* ]]; then
         disruptive 'hacluster has no password' "$set"
+    elif ((${changed:-1} == 0 || ${changed:-$today} + ${lifetime:-99999} < today || ${expiry:-99999} <= today)); then
+        failed 'The account hacluster or its password has expired' 'chage --expiredate -1 --lastday "$(date +%F)" hacluster'
     elif [[ -z $given ]]; then
         unchecked 'hacluster has a password: set HACLUSTER_PASSWORD to compare it'
     else

@@ -3,6 +3,7 @@
 # shellcheck disable=SC2034  # need_fence_status reads PLANNING
 main() {
     local apply='' name=''
+    set +x # a trace would show the secrets
     while (($#)); do
         case $1 in
             --apply) apply=yes ;;
@@ -36,7 +37,7 @@ main() {
 # machine NAME ROLE OTHER-NAME ADDRESS...
 machine() {
     MACHINES+=("$1")
-    ROLES[$1]+=" $2" ALIAS[$1]=$3 ADDRESSES[$1]+="${*:4} "
+    ROLES[$1]+=" $2" ALIAS[$1]=${ALIAS[$1]:-$3} ADDRESSES[$1]+="${*:4} "
 }
 
 # Sets NAME. A short name matches a full name, but two different domains do not match.
@@ -63,9 +64,10 @@ on() {
     return 1
 }
 
+# shellcheck disable=SC2034  # the checks read MANAGED and UNREADABLE
 check_all() {
     PASSED=0 FAILED=0 UNCHECKED=0 CHANGES=()
-    declare -gA CACHE=()
+    declare -gA CACHE=() MANAGED=() UNREADABLE=()
     for ROLE in ${ROLES[$NAME]}; do "$ROLE" </dev/null || true; done
 }
 
@@ -75,7 +77,7 @@ make_changes() {
     while PLANNING=yes check_all >/dev/null && ((${#CHANGES[@]})); do
         say 'Changes:' "${CHANGES[@]/#/  }"
         for command in "${CHANGES[@]}"; do
-            if [[ $(cluster_evidence) && -z $IN_CLUSTER ]]; then refuse 'Stopped: this machine has just joined a cluster.'; fi
+            if [[ -z $IN_CLUSTER && $(cluster_evidence) ]]; then refuse 'Stopped: this machine has just joined a cluster.'; fi
             TRIED[$command]=yes
             output=$(eval "$command" 2>&1 </dev/null) || say "Unsuccessful: $command" "  ${output##*$'\n'}"
         done
@@ -97,9 +99,7 @@ unchecked() { say "not checkable  $1" && ((++UNCHECKED)); }
 give_up() { unchecked "$1" && return 1; }
 
 # failed PROBLEM COMMAND [TASK]: the administrator makes the correction.
-failed() {
-    say "failed         $1" ${3:+"  to do: $3"} ${2:+"  run: $2"} && ((++FAILED))
-}
+failed() { say "failed         $1" ${3:+"  to do: $3"} ${2:+"  run: $2"} && ((++FAILED)); }
 
 # routine PROBLEM COMMAND: --apply runs the command.
 routine() {

@@ -3,10 +3,13 @@
 is_numeric() { [[ $1 == *:* || $1 =~ ^[0-9.]+$ ]]; }
 interfaces_in() { ip -o address show to "$1" 2>/dev/null | awk '{print $2}'; }
 
+# shellcheck disable=SC2153  # check_all sets ROLE
 need_own_addresses() {
     local address
     for address in ${ADDRESSES[$NAME]}; do
-        if ! is_numeric "$address"; then
+        if ! is_numeric "$address" && [[ $ROLE != cluster_node ]]; then
+            unchecked "The name $address leads to this machine: see its address in the check of a cluster node"
+        elif ! is_numeric "$address"; then
             need_name "$address"
         elif [[ -n $(interfaces_in "$address") ]]; then
             passed "This machine has the address $address"
@@ -41,6 +44,8 @@ need_name() {
         failed "The name $1 does not resolve" '' 'Add it to DNS or to /etc/hosts.'
     elif [[ $found =~ ^(127\.|::1$|fe80:) ]] && [[ $1 != "$NAME" || -z ${2-} ]]; then
         failed "The name $1 resolves to the local address $found" '' "Give it ${2:-its real address} in /etc/hosts."
+    elif [[ -z ${2-} && " ${ADDRESSES[$NAME]}" == *" $1 "* && -z $(interfaces_in "$found") ]]; then
+        failed "The name $1 resolves to $found, which this machine does not have" '' 'Correct it in DNS or in /etc/hosts.'
     elif [[ -z ${2-} || " ${*:2} " == *" $found "* || $found =~ ^(127\.|::1$|fe80:) ]]; then
         passed "The name $1 resolves to $found"
     elif [[ " ${ADDRESSES[*]} " == *" $found "* ]]; then
@@ -95,9 +100,9 @@ need_port() {
 }
 
 packet_filter() {
+    local save
     nft list ruleset
-    iptables-save
-    ip6tables-save
+    for save in ip{,6}tables{,-legacy}-save; do "$save"; done
 }
 
 # zone_allows PORT OPTION...

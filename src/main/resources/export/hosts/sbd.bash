@@ -14,6 +14,12 @@ is_left_to_pcs() { [[ -z $IN_CLUSTER && $TOOL == pcs && $ROLE == cluster_node ]]
 
 need_sbd_setting() { is_left_to_pcs || need_setting sbd "$@"; }
 
+need_sbd_timeout_up_to() {
+    local seconds=$1
+    if [[ $(setting sbd SBD_WATCHDOG_TIMEOUT) =~ ^[1-9][0-9]*$|^$ ]]; then seconds=${BASH_REMATCH[0]:-5}; fi
+    need_setting sbd SBD_WATCHDOG_TIMEOUT $((seconds < $1 ? seconds : $1)) 5
+}
+
 # need_sbd UNIT STARTING-UNIT
 # shellcheck disable=SC2153  # identify sets NAME
 need_sbd() {
@@ -44,12 +50,11 @@ need_sbd() {
 
 # need_start_timeout UNIT SECONDS
 need_start_timeout() {
-    local present microseconds folder=/etc/systemd/system/$1.service.d
+    local present folder=/etc/systemd/system/$1.service.d
     present=$(systemctl show --property TimeoutStartUSec --value "$1" 2>/dev/null)
-    microseconds=$(systemd-analyze timespan "$present" 2>/dev/null | awk 'NR == 2 {print $2}')
-    if [[ -z $microseconds ]]; then
-        unchecked "The start timeout of $1 is at least $2 s: systemd does not answer"
-    elif [[ $present == infinity ]] || ((microseconds >= $2 * 1000000)); then
+    if [[ ! "$present " =~ ^infinity|^(([0-9]+)h )?(([0-9]+)min )?(([0-9]+)[.0-9]*s )?$ ]]; then
+        unchecked "The start timeout of $1 is at least $2 s: systemd reports ${present:-nothing}"
+    elif [[ $present == infinity ]] || ((BASH_REMATCH[2] * 3600 + BASH_REMATCH[4] * 60 + BASH_REMATCH[6] >= $2)); then
         passed "The start timeout of $1 is $present"
     else
         disruptive "The start timeout of $1 is $present; SBD_DELAY_START needs $2 s" \

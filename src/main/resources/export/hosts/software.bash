@@ -29,14 +29,16 @@ install_packages() {
 
 # Sets ENABLED, ACTIVE and, for commands, UNIT. Fails if systemd does not answer.
 read_unit() {
-    UNIT=$(quoted "$1") ENABLED=$(systemctl is-enabled "$1" 2>/dev/null) ACTIVE=$(systemctl is-active "$1" 2>/dev/null)
-    ENABLED=${ENABLED#not-found}
+    UNIT=$1 ENABLED=$(systemctl is-enabled "$1" 2>/dev/null) ACTIVE=$(systemctl is-active "$1" 2>/dev/null)
+    if [[ $ENABLED == alias ]]; then UNIT=$(systemctl show --property Id --value "$1") ENABLED=$(systemctl is-enabled "$UNIT"); fi
+    UNIT=$(quoted "${UNIT%.service}") ENABLED=${ENABLED#not-found}
     [[ -n $ACTIVE ]] || give_up "Service $1: systemd does not answer"
 }
 
 # need_service UNIT [routine|disruptive|failed]: the second word is the kind of correction.
 need_service() {
     read_unit "$1" || return
+    [[ -z ${MANAGED[$UNIT]-} ]] || give_up "Service $1 is running: the cluster manages it" || return
     case $ENABLED:$ACTIVE in
         enabled:active) passed "Service $1 is enabled and running" ;;
         :*) failed "Service $1 is not installed" '' 'Install the missing packages.' ;;
@@ -47,9 +49,12 @@ need_service() {
 
 # The deployment starts these services. This script never does. Only pcs stops Debian's default cluster itself.
 need_cluster_service() {
-    if [[ -n $IN_CLUSTER ]]; then
+    read_unit "$1" || return
+    if [[ -n $IN_CLUSTER && $ENABLED:$ACTIVE == disabled:active ]]; then
+        unchecked "Service $1 is running but not enabled: verify that this is intended"
+    elif [[ -n $IN_CLUSTER ]]; then
         need_service "$1" failed
-    elif [[ $TOOL != pcs && $(systemctl is-active "$1" 2>/dev/null) == active ]]; then
+    elif [[ $TOOL != pcs && $ACTIVE == active ]]; then
         disruptive "Service $1 runs with the configuration of its package" "systemctl disable --now $1"
     else
         unchecked "Service $1: the deployment starts it"
@@ -70,16 +75,17 @@ need_remote_daemon() {
 # need_disabled UNIT REASON: a unit that is not installed passes.
 need_disabled() {
     read_unit "$1" || return
-    if [[ $ENABLED == enabled* ]]; then
-        disruptive "Service $1 starts at boot, but $2" "systemctl disable $UNIT"
-    elif [[ -n $ENABLED ]]; then
-        passed "Service $1 does not start at boot"
-    fi
+    case $ENABLED in
+        enabled) disruptive "Service $1 starts at boot, but $2" "systemctl disable $UNIT" ;;
+        disabled | masked) passed "Service $1 does not start at boot" ;;
+        ?*) unchecked "Service $1 is $ENABLED: verify that no other unit starts it at boot" ;;
+    esac
 }
 
 # need_managed_unit UNIT required|optional: only the cluster may start it.
 need_managed_unit() {
     need_disabled "$1" 'the cluster manages it' || return
+    MANAGED["$UNIT"]=yes
     if [[ $2 == required && -z $ENABLED ]]; then
         failed "Service $1 is not installed" '' 'Install the service, and leave it disabled.'
     elif [[ $2 == required && $ENABLED == masked* ]]; then
@@ -92,7 +98,7 @@ need_managed_unit() {
 # The arguments name the packages of chrony. A new time service can step the clock.
 need_time() {
     local unit installed=''
-    for unit in chrony chronyd ntpsec ntpd systemd-timesyncd; do
+    for unit in chrony chronyd ntpsec ntpd systemd-timesyncd ntp openntpd timemaster phc2sys; do
         read_unit "$unit" || return
         if [[ $ACTIVE == active ]]; then installed=$unit && break; fi
         if [[ $ENABLED == *abled ]]; then installed=${installed:-$unit}; fi

@@ -22,6 +22,7 @@ public final class ListeningPorts {
     private final Facts facts;
     private final Map<ElementId, Map<String, String>> ports = new HashMap<>();
     private final Map<Listener, Set<String>> subnets = new HashMap<>();
+    private final Map<ElementId, Set<String>> incomplete = new HashMap<>();
 
     private record Listener(ElementId receiver, String port) {
     }
@@ -58,9 +59,28 @@ public final class ListeningPorts {
         return List.copyOf(subnets.getOrDefault(new Listener(receiver, port), Set.of()));
     }
 
-    private void add(ElementId receiver, Flow flow, Endpoint destination) {
-        List<String> arrivals = destination.attachments().stream()
+    /// Returns the uses that need more ports than the design specifies.
+    public List<String> usesWithUnknownPorts(ElementId receiver) {
+        return List.copyOf(incomplete.getOrDefault(receiver, Set.of()));
+    }
+
+    private void noteUnknownPorts(ElementId receiver, List<String> needed, String use) {
+        if (needed.isEmpty() || needed.stream().anyMatch(port -> port.startsWith(Traffic.UNKNOWN))) {
+            incomplete.computeIfAbsent(receiver, _ -> new TreeSet<>()).add(use);
+        }
+    }
+
+    /// Without a known subnet, the address of a Corosync link identifies its interface.
+    private List<String> arrivals(Flow flow, Endpoint destination) {
+        List<String> known = destination.attachments().stream()
                 .flatMap(each -> facts.topology().find(each.network(), Network.class).flatMap(Network::subnet).stream()).toList();
+        boolean usesAddress = known.isEmpty() && flow.purpose() == Flow.Purpose.MEMBERSHIP;
+        return usesAddress ? destination.address().filter(Addresses::isNumeric).stream().toList() : known;
+    }
+
+    private void add(ElementId receiver, Flow flow, Endpoint destination) {
+        noteUnknownPorts(receiver, flow.ports(), use(flow));
+        List<String> arrivals = arrivals(flow, destination);
         flow.ports().forEach(port -> subnets.computeIfAbsent(new Listener(receiver, port), _ -> new TreeSet<>()).addAll(arrivals));
         Map<String, String> open = ports.computeIfAbsent(receiver, _ -> new LinkedHashMap<>());
         flow.ports().stream().filter(port -> !open.containsKey(port) && PortRange.parse(port).isPresent())
@@ -75,6 +95,7 @@ public final class ListeningPorts {
         for (Node node : facts.flows().places(resource)) {
             Map<String, String> open = ports.computeIfAbsent(node.element(), _ -> new LinkedHashMap<>());
             known.forEach(port -> open.putIfAbsent(port, use));
+            noteUnknownPorts(node.element(), all, purpose);
         }
     }
 

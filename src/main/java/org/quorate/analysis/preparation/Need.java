@@ -18,6 +18,12 @@ public sealed interface Need {
     record Application(String agent) implements Need {
     }
 
+    /// A requirement that only the administrator can verify.
+    ///
+    /// @param subject a phrase without a verb, in lower case
+    record ManualCheck(String subject) implements Need {
+    }
+
     record Service(String unit, ServiceState state) implements Need {
     }
 
@@ -57,6 +63,10 @@ public sealed interface Need {
 
     /// @param whenUnset the value that sbd uses without the setting
     record SbdSetting(String name, String value, String whenUnset) implements Need {
+    }
+
+    /// The design does not specify the watchdog timeout, so any value up to this one is correct.
+    record WatchdogTimeoutLimit(long seconds) implements Need {
     }
 
     /// The timeouts of the header are in seconds.

@@ -72,6 +72,7 @@ public record PreparationSummary(String title, Map<String, String> topics) {
             case Need.Agent(var name, _, var packages) ->
                     Stream.concat(packages(name, packages).stream(), entry("Agents", name).stream()).toList();
             case Need.Application(var agent) -> entry("Configured applications", agent);
+            case Need.ManualCheck(var subject) -> entry("Verify manually", subject);
             case Need.Service(var unit, var state) -> service(unit, state);
             case Need.OpenPort(var port, var use, _) -> entry("Open ports", "%s (%s)".formatted(port, use));
             case Need.OwnAddresses _ -> entry("Addresses", "configured as in the design");
@@ -84,6 +85,7 @@ public record PreparationSummary(String title, Map<String, String> topics) {
             case Need.Watchdog(var device) -> entry("Watchdog", device);
             case Need.SbdDaemon(var unit, var startedBy) -> entry("SBD", "%s enabled before %s starts".formatted(unit, startedBy));
             case Need.SbdSetting(var name, var value, var unset) -> value.equals(unset) ? List.of() : entry("SBD", name + "=" + value);
+            case Need.WatchdogTimeoutLimit(var seconds) -> entry("SBD", "SBD_WATCHDOG_TIMEOUT=%d or less".formatted(seconds));
             case Need.SbdDisk disk -> entry("Disks and files", disk.device());
             case Need.StartTimeout(var unit, var seconds) -> entry("SBD", "TimeoutStartSec=%d for %s.service".formatted(seconds, unit));
             case Need.ExistingPath path -> entry("Disks and files", path.path());

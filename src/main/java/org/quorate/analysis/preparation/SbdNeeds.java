@@ -64,7 +64,7 @@ final class SbdNeeds {
         settings.putAll(options);
         // it holds the name of one node
         settings.remove("SBD_OPTS");
-        String watchdog = options.getOrDefault(DEVICE, ownWatchdog(node).orElse(SbdDefaults.WATCHDOG_DEVICE));
+        Optional<String> watchdog = Optional.ofNullable(options.get(DEVICE)).or(() -> ownWatchdog(node));
         List<Need> needs = common(watchdog, disks, settings);
         // sbd advises a fifth more than the delay
         long seconds = Math.ceilDiv(facts.sbd().startDelay() * 6 / 5, 1000);
@@ -77,18 +77,28 @@ final class SbdNeeds {
 
     /// pacemaker_remote does not wait for sbd_remote, so a start delay would leave the node without SBD for that time.
     private List<Need> ofRemoteNode(Node node) {
-        Map<String, String> settings = new TreeMap<>(Map.of(TIMEOUT, Long.toString(RemoteWatchdogs.timeoutSeconds(facts)),
-                "SBD_PACEMAKER", "yes", SbdDefaults.DELAY_START, "no"));
-        String watchdog = ownWatchdog(node).orElse(options.getOrDefault(DEVICE, SbdDefaults.WATCHDOG_DEVICE));
+        Map<String, String> settings = new TreeMap<>(Map.of("SBD_PACEMAKER", "yes", SbdDefaults.DELAY_START, "no"));
+        long seconds = RemoteWatchdogs.timeoutSeconds(facts);
+        design.ifPresent(_ -> settings.put(TIMEOUT, Long.toString(seconds)));
+        Optional<String> watchdog = ownWatchdog(node).or(() -> Optional.ofNullable(options.get(DEVICE)));
         List<Need> needs = common(watchdog, isFencedByDisk(node) ? disks : List.of(), settings);
+        if (design.isEmpty() && facts.sbd().waits()) {
+            needs.add(new Need.WatchdogTimeoutLimit(seconds));
+        }
         needs.add(new Need.SbdDaemon("sbd_remote", "pacemaker_remote"));
         return needs;
     }
 
-    private List<Need> common(String watchdog, List<String> ownDisks, Map<String, String> settings) {
+    private List<Need> common(Optional<String> statedWatchdog, List<String> ownDisks, Map<String, String> settings) {
+        String watchdog = statedWatchdog.orElse(SbdDefaults.WATCHDOG_DEVICE);
         List<Need> needs = new ArrayList<>(List.of(list.program("sbd"), new Need.Watchdog(watchdog)));
         ownDisks.forEach(disk -> needs.add(new Need.SbdDisk(disk, header("watchdog"), header("msgwait"))));
-        needs.add(new Need.SbdSetting(DEVICE, watchdog, SbdDefaults.WATCHDOG_DEVICE));
+        if (design.isEmpty()) {
+            needs.add(new Need.ManualCheck("the SBD settings that the design does not specify"));
+        }
+        if (design.isPresent() || statedWatchdog.isPresent()) {
+            needs.add(new Need.SbdSetting(DEVICE, watchdog, SbdDefaults.WATCHDOG_DEVICE));
+        }
         if (!facts.sbd().disks().isUnknown()) {
             needs.add(new Need.SbdSetting(DISKS, String.join(";", ownDisks), ""));
         }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.ListeningPorts;
 import org.quorate.analysis.Remote;
@@ -17,6 +18,7 @@ import org.quorate.model.Numbers;
 final class StackNeeds {
 
     private static final int QNETD_PORT = 5403;
+    private static final String SSH_PORT = "22/tcp";
 
     private final Facts facts;
     private final NeedList list;
@@ -57,6 +59,11 @@ final class StackNeeds {
         }
         listening.of(host.element())
                 .forEach((port, use) -> needs.add(new Need.OpenPort(port, use, listening.subnets(host.element(), port))));
+        listening.usesWithUnknownPorts(host.element())
+                .forEach(use -> needs.add(new Need.ManualCheck("open ports for %s that the design does not specify".formatted(use))));
+        if (listening.of(host.element()).containsKey(SSH_PORT)) {
+            needs.addAll(List.of(list.program("sshd"), new Need.ManualCheck("SSH login with a key from the other nodes")));
+        }
         return needs;
     }
 
@@ -82,11 +89,19 @@ final class StackNeeds {
         if (roles.contains(HostRole.QNETD_HOST)) {
             needs.add(deployed("corosync-qdevice"));
         }
+        logFolder().ifPresent(folder -> needs.add(new Need.ExistingPath(folder, "the log of Corosync")));
         needs.add(new Need.Authkey("corosync"));
         if (!remotePorts.isEmpty() || facts.topology().all(Bundle.class).anyMatch(bundle -> bundle.child().isPresent())) {
             needs.add(new Need.Authkey("pacemaker"));
         }
         return needs;
+    }
+
+    /// Corosync does not start without this folder. Its package creates only the default one.
+    private Optional<String> logFolder() {
+        Map<String, String> logging = facts.topology().cluster().corosync().logging();
+        return Optional.ofNullable(logging.get("logfile")).filter(file -> "yes".equals(logging.get("to_logfile")) && file.startsWith("/"))
+                .map(file -> file.substring(0, file.lastIndexOf('/') + 1));
     }
 
     private static Need deployed(String unit) {

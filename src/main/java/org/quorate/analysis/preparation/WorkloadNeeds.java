@@ -102,10 +102,20 @@ final class WorkloadNeeds {
         }
         List<Need> needs = new ArrayList<>();
         agent.words(Verb.REPLACES).forEach(unit -> needs.add(new Need.Service(unit, Need.ServiceState.REPLACED)));
-        if (!primitive.isFenceDevice() && !agent.is(AgentTrait.SELF_CONTAINED) && !agent.is(AgentTrait.LIBVIRT)) {
+        if (agent.is(AgentTrait.HEALTH_PROBE) && Packages.programs(primitive).isEmpty()) {
+            needs.add(listener(primitive));
+        } else if (!primitive.isFenceDevice() && !agent.is(AgentTrait.SELF_CONTAINED) && !agent.is(AgentTrait.LIBVIRT)) {
             needs.add(new Need.Application(type));
         }
         return needs;
+    }
+
+    /// By default, Azure's agent answers health probes with socat on SUSE and with nc elsewhere. Google's agent uses either.
+    private Need listener(Primitive probe) {
+        boolean dependsOnDistribution = facts.agent(probe).words(Verb.CLOUD).contains("azure") && probe.parameter("nc").isEmpty();
+        return facts.software().distribution().filter(_ -> dependsOnDistribution)
+                .map(distribution -> list.program(distribution.id().startsWith("sles") ? "socat" : "nc"))
+                .orElseGet(() -> new Need.ManualCheck("socat or nc for the agent " + probe.agent().type()));
     }
 
     void addFilesAndDevices() {
@@ -122,13 +132,19 @@ final class WorkloadNeeds {
                 .forEach(alert -> list.add(clusterNodes, List.of(new Need.ExistingPath(alert.path(), alert.name()))));
         for (Node target : facts.nodes().all()) {
             List<FenceDevice> devices = target.kind() == Node.Kind.GUEST ? List.of() : devicesFor(facts, target);
-            devices.stream().filter(WorkloadNeeds::knowsStatus).forEach(device -> list.add(
-                    places.getOrDefault(device.primitive(), clusterNodes), List.of(new Need.FenceStatus(device.name(), target.name()))));
+            devices.forEach(device -> addFenceDevice(device, target));
         }
     }
 
-    private static boolean knowsStatus(FenceDevice device) {
-        return !List.of(FenceAgent.WATCHDOG, FenceAgent.KDUMP, FenceAgent.PRETENCE).contains(device.agent());
+    private void addFenceDevice(FenceDevice device, Node target) {
+        BitSet executors = places.getOrDefault(device.primitive(), clusterNodes);
+        if (device.agent() == FenceAgent.KDUMP) {
+            list.add(target.element(), List.of(new Need.ManualCheck("kdump with fence_kdump_send")));
+        } else if (device.agent() == FenceAgent.PRETENCE) {
+            list.add(executors, List.of(new Need.ManualCheck("the fence device " + device.name())));
+        } else if (device.agent() != FenceAgent.WATCHDOG) {
+            list.add(executors, List.of(new Need.FenceStatus(device.name(), target.name())));
+        }
     }
 
     private Stream<String> paths(Primitive primitive) {

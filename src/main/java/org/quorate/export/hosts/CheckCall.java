@@ -23,6 +23,7 @@ record CheckCall(String library, List<String> words) {
             case Need.Program(var name, var packages) -> call("software", "need_file", name).with(packages(packages));
             case Need.Agent(_, var file, var packages) -> call("software", "need_file", file).with(packages(packages));
             case Need.Application(var agent) -> unchecked("The configuration and data for the agent " + agent + ": verify them manually");
+            case Need.ManualCheck(var subject) -> unchecked("Verify manually: " + subject);
             case Need.Service(var unit, var state) -> service(unit, state);
             case Need.OpenPort(var port, var use, var subnets) -> call("network", "need_port", port, use).with(subnets);
             case Need.OwnAddresses _ -> call("network", "need_own_addresses");
@@ -35,6 +36,7 @@ record CheckCall(String library, List<String> words) {
             case Need.Watchdog(var device) -> call("sbd", "need_watchdog", device);
             case Need.SbdDaemon(var unit, var startedBy) -> call("sbd", "need_sbd", unit, startedBy);
             case Need.SbdSetting(var name, var value, var unset) -> call("sbd", "need_sbd_setting", name, value, unset);
+            case Need.WatchdogTimeoutLimit(var seconds) -> call("sbd", "need_sbd_timeout_up_to", Long.toString(seconds));
             case Need.SbdDisk(var device, var watchdog, var wait) -> call("sbd", "need_sbd_disk", device, text(watchdog), text(wait));
             case Need.StartTimeout(var unit, var seconds) -> call("sbd", "need_start_timeout", unit, Long.toString(seconds));
             case Need.ExistingPath(var path, var resource) -> call("storage", "need_path", path, "for " + resource);

@@ -23,7 +23,8 @@ record FenceQueries(Fencing fencing, Secrets secrets) {
     private static final Pattern AGENT = Pattern.compile("fence_[\\w-]+");
     private static final Pattern PARAMETER = Pattern.compile("[\\w-]+");
     /// These select an action, wait, log the login, or are meant for Pacemaker.
-    private static final Pattern WITHHELD = Pattern.compile("(?i)action|option|op|operation|delay|debug.*|verbose.*|provides|pcmk_.*");
+    private static final Pattern WITHHELD =
+            Pattern.compile("(?i)action|option|op|operation|delay|logfile|debug.*|verbose.*|provides|pcmk_.*");
 
     CheckCall call(String name, String target) {
         FenceDevice device = fencing.device(name).orElseThrow();

@@ -14,6 +14,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.hosts.HostsExporter;
 import org.quorate.export.pcs.PcsExporter;
+import org.quorate.model.Corosync;
 import org.quorate.model.Design;
 import org.quorate.model.Distribution;
 
@@ -94,5 +95,32 @@ class PreparationTest {
         assertThat(host.title()).endsWith("qnetd host");
         assertThat(host.topics().get("Packages")).contains("corosync-qnetd");
         assertThat(host.topics().get("Open ports")).contains("5403/tcp");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"sles-15, azure-lb, need_file socat", "rhel-9, azure-lb, need_file nc nmap-ncat", "rhel-9, gcp-ilb, socat or nc",
+            "sles-15, Dummy, need_file sshd", "sles-15, Dummy, SSH login"})
+    void listenersAreNeeded(String distribution, String agent, String line) {
+        Design design = Distribution.find(distribution).orElseThrow()
+                .applyTo(Designs.cluster().nodes(2).resource("probe", "ocf:heartbeat:" + agent).design());
+        assertThat(new HostsExporter().export(design, ExportOptions.DEFAULT).text()).contains(line);
+    }
+
+    @Test
+    void needsThatCannotBeCheckedAreListed() {
+        Design design = Designs.cluster().nodes(2).resource("ip", "ocf:heartbeat:IPaddr2").param("ip", "ip", "192.0.2.80")
+                .resource("shop", "systemd:shop").group("web", "ip", "shop").fence("dump", "fence_kdump", "node1")
+                .fence("nova", "fence_compute", "node2").design();
+        assertThat(summaries(design).getFirst().topics().get("Verify manually"))
+                .contains("open ports for clients", "fence_kdump_send (on node1)", "fence device nova");
+    }
+
+    @Test
+    void corosyncNeedsItsLogFolderAndEachPortAtTheAddressOfItsLink() {
+        Map<String, String> logging = Map.of("to_logfile", "yes", "logfile", "/srv/log/ring.log");
+        Facts facts = Designs.cluster().nodes(2).addresses("node1", "10.0.0.1", "10.0.1.1").addresses("node2", "10.0.0.2", "10.0.1.2")
+                .corosync(_ -> new Corosync(Optional.empty(), List.of(), Map.of(), Map.of(), logging)).facts();
+        assertThat(needs(facts, HostRole.CLUSTER_NODE)).containsKey(new Need.ExistingPath("/srv/log/", "the log of Corosync"))
+                .containsEntry(new Need.OpenPort("5406/udp", "corosync", List.of("10.0.1.2")), List.of("node2"));
     }
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,7 @@ import org.quorate.RealTool.Outcome;
 import org.quorate.designfile.DesignFile;
 import org.quorate.export.ExportOptions;
 import org.quorate.finding.UnusableFileException;
+import org.quorate.model.Components;
 import org.quorate.model.Design;
 
 /// Runs the host script on a private copy of this machine. systemd and apt are stand-ins; the emulated machines have the real ones.
@@ -148,6 +150,81 @@ class HostScriptTest {
         assertThat(failures(on("node1", "SECRET_PDU=hidden " + CHECK))).singleElement().asString()
                 .contains("pdu cannot read the status of node2", "password=***").doesNotContain("hidden");
         assertThat(failures(on("node1", "SECRET_PDU=off " + CHECK))).singleElement().asString().contains("node2 is off");
+    }
+
+    @Test
+    void aTraceShowsNoSecretAndAnUnusualStatusIsNotOn() {
+        Outcome traced = on("node1", "SECRET_PDU=unsure HACLUSTER_PASSWORD=unsure bash -x hosts.sh");
+        assertThat(traced.said()).contains("cannot read the status of node2: Status: FAILED").doesNotContain("unsure");
+    }
+
+    @Test
+    void unsuccessfulFenceQueriesAreLimited() throws IOException {
+        Designs design = Designs.cluster().nodes(2);
+        for (int number = 1; number <= 11; number++) {
+            design = design.fence("pdu" + number, "fence_recorder", "node1", "node2");
+            if (number == 1 || number == 11) {
+                export(design.design());
+                assertThat(on("node1", "rm -f fence-input; " + CHECK).output()).contains("node2: correct the failed queries first");
+                assertThat(Files.readAllLines(folder.resolve("fence-input"))).filteredOn("action=status"::equals)
+                        .hasSize(Math.min(number, 10));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            node1   | echo enabled-runtime active >/etc/units/shop        | not checkable  Service shop is enabled-runtime
+            node1   | mv /etc/units/{shop,web}; ln -s web /etc/units/shop | run: systemctl disable web
+            node1   | systemctl disable corosync                          | not checkable  Service corosync is running but
+            node1   | mv /etc/units/{systemd-timesyncd,timemaster}        | passed         Service timemaster
+            node1   | ln -s /usr/local/bin/{drop,iptables-legacy-save}    | not checkable  Port 5405/udp
+            remote1 | chown root /etc/pacemaker/authkey                   | passed         /etc/pacemaker/authkey
+            remote1 | echo PCMK_cert_file=/a >>/etc/default/pacemaker     | not checkable  The certificates
+            """)
+    void otherSetupsOfARunningClusterAreRecognised(String host, String setup, String line) {
+        String dropRule = "echo 'echo :INPUT DROP' | install /dev/fd/0 /usr/local/bin/drop";
+        assertThat(on(host, String.join("; ", JOINED, dropRule, setup, CHECK)).output()).contains(line);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"chage -E 1 hacluster", "chage -d 1 -M 90 hacluster", "chown 0:0 /etc/pacemaker; chmod 700 /etc/pacemaker"})
+    void thePrintedCommandRestoresTheAccessOfHacluster(String damage) {
+        String items = "bash hosts.sh | grep -A 1 -E '^failed.*(hacluster|/etc/pacemaker)'";
+        assertThat(on("node1", String.join("; ", JOINED, "chpasswd <<<hacluster:a", damage, items + " | tee items")).output()).isNotEmpty();
+        assertThat(on("node1", "sed -n 's/^  run: //p' items | bash; " + items).said()).isEmpty();
+    }
+
+    @Test
+    void aTimeServiceThatTheClusterManagesStaysDisabled() throws IOException {
+        export(Designs.cluster().nodes(2).resource("time", "systemd:systemd-timesyncd.service").clone("times", "time").design());
+        assertThat(on("node1", APPLY + " >first; " + APPLY).output()).contains("No routine changes", "does not start at boot");
+    }
+
+    @Test
+    void onlyAClusterNodeMustResolveItsOwnNameToItsAddress() throws IOException {
+        export(Designs.cluster().nodes(2).remote("remote1").param("remote1", "server", "remote1").design());
+        String check = "printf '127.0.1.1 remote1\\n192.0.2.99 node1\\n' >/etc/hosts; " + CHECK;
+        assertThat(failures(on("remote1", check))).noneMatch(line -> line.contains("The name remote1"));
+        assertThat(failures(on("node1", check))).anyMatch(line -> line.contains("192.0.2.99, which this machine does not have"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1min 50s, failed", "1min 51s, passed", "1h, passed", "infinity, passed", "'', not checkable"})
+    void theStartTimeoutIsReadWithoutSystemdAnalyze(String timeout, String result) throws IOException {
+        export(Designs.cluster().nodes(3).sbd().sbdOption("SBD_DELAY_START", "92").design());
+        String setup = "ln -s /bin/false /usr/local/bin/systemd-analyze; echo %s >/etc/units/sbd.timeout; ".formatted(timeout);
+        assertThat(on("node1", setup + CHECK).output()).containsPattern(result + " +The start timeout");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, passed", "70, failed"})
+    void unknownSbdSettingsAreNotComparedWithDefaults(int seconds, String result) throws IOException {
+        export(Designs.cluster().nodes(3).remote("remote1").property("stonith-watchdog-timeout", "60s")
+                .cluster(cluster -> Components.with(cluster, "validateWith", Optional.of("pacemaker-3.9"))).design());
+        String setup = "printf 'SBD_WATCHDOG_DEV=/dev/watchdog0\\nSBD_WATCHDOG_TIMEOUT=" + seconds + "' >/etc/default/sbd; ";
+        assertThat(on("remote1", setup + CHECK).output()).containsPattern(result + " +SBD_WATCHDOG_TIMEOUT")
+                .contains("Verify manually: the SBD settings").doesNotContain("SBD_WATCHDOG_DEV");
     }
 
     @Test
