@@ -5,6 +5,7 @@ cloud: aws
 includes: [cloud]
 sources:
   - sap-linuxlab/community.sap_install, values for AWS (March 2026)
+  - ClusterLabs, the API calls of aws-vpc-move-ip and fence_aws
 
 parameters:
   - {name: region, label: Region, section: Cluster, type: name, default: eu-central-1, onlyNew: true}
@@ -30,7 +31,7 @@ values:
 outside:
   - {for: address in $(addresses), do: "Add a route for $(address.ip)/32 to the route table. The address must be outside the VPC's range."}
   - Disable the source/destination check of the instances.
-  - Allow the instances' IAM role to describe, stop, start and reboot them, to describe route tables and to replace routes.
+  - Allow the instances' IAM role to describe, stop and start them, to describe route tables and to replace routes.
   - In the security groups, allow traffic between the nodes, from the clients, and to the EC2 API.
   # The agent's parameter auth_type=role needs resource-agents 4.14. The profile works with each release.
   - On each node, create root's AWS CLI profile default, with the region and without keys (aws configure).

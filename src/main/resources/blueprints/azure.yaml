@@ -6,6 +6,7 @@ includes: [cloud]
 sources:
   - Azure/sap-automation-qa, expected cluster values (February 2026)
   - ClusterLabs/resource-agents, azure-events-az (August 2026)
+  - MicrosoftDocs/azure-docs, high availability for SAP HANA on SLES, and its load balancer (November 2025)
 
 parameters:
   - {name: zones, label: Zones, section: Cluster, type: names, default: $(sites), most: 3, onlyNew: true}
@@ -20,8 +21,10 @@ values:
   address-parts: [ip, probe]
 
 outside:
+  - Create an internal standard load balancer, with the nodes in its backend pool.
   - for: address in $(addresses)
-    do: Create a load balancer rule for $(address.ip), with HA ports, Floating IP and a health probe on port $(address.probe).
+    do: Add the frontend $(address.ip) and a rule with HA ports, Floating IP, an idle timeout of 30 minutes and a TCP health probe on port
+      $(address.probe).
   - Set net.ipv4.tcp_timestamps=0 on each node. Otherwise the health probes fail.
   - Give the nodes outbound access to Azure's API, for example with a NAT gateway. Fencing needs it behind an internal load balancer.
   - {unless: $(adding), do: Allow the nodes' managed identities to power all cluster VMs off and on.}

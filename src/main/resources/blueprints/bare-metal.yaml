@@ -1,6 +1,7 @@
 blueprint: platform
 title: Bare metal
 summary: Hosts with redundant cluster links, fenced through their BMCs
+  - ClusterLabs/fence-agents, the defaults of fence_ipmilan
 
 parameters:
   - {name: fencing, label: Method, section: Fencing, choices: {ipmi: IPMI, redfish: Redfish}, default: ipmi, onlyNew: true}

@@ -5,6 +5,8 @@ includes: [sap]
 picture: {nodes: [[service, address], [service, address]], link: apart}
 sources:
   - SUSE/suse-best-practices, ENSA2 with simple mount (August 2026)
+  - MicrosoftDocs/azure-docs, SAP NetWeaver on SLES with simple mount
+  - sap-linuxlab/community.sap_install, the tasks for ASCS and ERS
 
 parameters:
   - {name: nodes, label: Nodes, section: Cluster, type: nodes, default: [sap1, sap2], least: 2, most: 32}
@@ -27,12 +29,16 @@ values:
 outside:
   - Mount /sapmnt/$(sid) and /usr/sap/$(sid) from NFS on all nodes at boot.
   - Make $(ascs-host) and $(ers-host) resolve to their floating IP addresses.
+  - Create the SAP users and groups with the same IDs on all nodes.
   - task: Install ASCS as $(ascs-host) and ERS as $(ers-host), each on the node that has its floating IP address.
     blocks: [ascs-startsrv, ers-startsrv]
-  - {task: "Create the SAP users with the same IDs on all nodes, and register both instances on each node.", when: between}
-  - {task: "Stop both instances. Disable their start at boot, and SAP's own restart of both enqueue servers.", when: between}
+  - {task: "Register both instances on each node, so that /usr/sap/sapservices lists them.", when: between}
+  - {task: "In both profiles, change Restart_Program to Start_Program for the enqueue process, and remove Autostart.", when: between}
+  - {task: "Install SAP's cluster connector and add $(sid.lower)adm to the group haclient, on each node.", when: between}
+  - {task: Set service/halib and service/halib_cluster_connector in both profiles., when: between}
+  - {task: "Stop both instances and their sapstartsrv. If they have systemd units, disable these on each node.", when: between}
   - {task: Enable the systemd units sapping and sappong on all nodes., when: between}
-  - {task: "Set up SAP's cluster connector, and add $(sid.lower)adm to the group haclient.", when: after}
+  - {task: Check the cluster connector with sapcontrol -nr $(ascs-instance) -function HACheckConfig., when: after}
 
 newCluster:
   scenarios:

@@ -5,6 +5,7 @@ cloud: google_cloud
 includes: [cloud]
 sources:
   - sap-linuxlab/community.sap_install, values for Google Cloud (March 2026); gcp-ilb replaces its haproxy
+  - Google Cloud, the configuration guide for SAP HANA clusters on RHEL; ClusterLabs/fence-agents, fence_gce
 
 parameters:
   - {name: region, label: Region, section: Cluster, type: name, default: europe-west3, onlyNew: true}
@@ -19,13 +20,17 @@ values:
   priority-delay: 60s
 
 outside:
-  - {for: address in $(addresses), do: "Create an internal load balancer for $(address.ip), with a health check on port $(address.probe)."}
+  - Put the nodes into one unmanaged instance group per zone.
+  - for: address in $(addresses)
+    do: Reserve $(address.ip), and create an internal passthrough load balancer for all its ports, with these groups and a TCP health check
+      on port $(address.probe).
   - In the VPC firewall, allow traffic between the nodes, from the clients, and from the health checks (35.191.0.0/16, 130.211.0.0/22).
   - In /etc/default/instance_configs.cfg, set target_instance_ips and ip_forwarding to false, and restart the guest agent.
     Otherwise each node routes the floating IP addresses to itself.
   - unless: $(adding)
     do:
-      - Give the nodes access to the Compute Engine API, and allow their service account to reset all cluster VMs.
+      - Give the nodes access to the Compute Engine API. Allow their service account to list, get, reset, stop and start the cluster VMs,
+        and to read zone operations.
       - task: Delay Corosync at boot with ExecStartPre=/bin/sleep 60 in a systemd drop-in. Otherwise a fenced node can return too early.
         when: after
 

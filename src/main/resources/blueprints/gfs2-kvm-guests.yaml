@@ -7,6 +7,7 @@ picture: {nodes: [[guest, guest], [guest, guest], [guest, guest]], link: storage
 sources:
   - Clusters from Scratch, the chapter on GFS2 (Pacemaker 3.0.2)
   - SUSE/doc-sleha, the chapters on GFS2, virtualization and Pacemaker Remote (August 2026)
+  - SUSE/doc-sleha, the chapter on cluster LVM (August 2026); ClusterLabs/resource-agents, lvmlockd and LVM-activate
 
 parameters:
   - {name: nodes, label: Nodes, section: Cluster, type: nodes, default: [kvm1, kvm2, kvm3], least: 2, most: 16}
@@ -38,7 +39,6 @@ outside:
     when: between
   - task: Install each guest with its address from the design, its disk in $(directory)/NAME.qcow2, and cache=none for live migration.
     blocks: [{for: guest in $(guests), do: vm-$(guest)}]
-  - {task: Run the host script with --apply in each guest., when: between}
   - {task: "Shut down each guest, save its definition as $(directory)/NAME.xml (virsh dumpxml), and disable its autostart.", when: between}
 
 newCluster:

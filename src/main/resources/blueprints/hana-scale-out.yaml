@@ -5,6 +5,7 @@ includes: [hana]
 picture: {nodes: [[primary, service], [replica, replica], []], link: replication}
 sources:
   - SUSE/suse-best-practices, HANA scale-out, performance-optimized (August 2026)
+  - SUSE/SAPHanaSR, the requirements in SAPHanaSR-ScaleOut(7)
 
 parameters:
   # The first node of each site is its master name server.

@@ -3,6 +3,7 @@ blueprint: part
 includes: [sap]
 sources:
   - SUSE/SAPHanaSR, the angi agents, their manual pages and tests (June 2026)
+  - MicrosoftDocs/azure-docs, high availability for SAP HANA on SLES (November 2025)
 
 parameters:
   - {name: sid, label: SID, section: Database, shape: AXX, default: HN1}
@@ -23,10 +24,11 @@ values:
 
 outside:
   - {do: $(site-tasks)}
-  - Install HANA $(sid) with instance number $(instance) on both sites, and back up the primary on $(nodes.1).
-  - Set up system replication for $(sid) in mode sync or syncmem, and wait until it is active.
-  - Add the agents' HA/DR hooks to global.ini on both sites, with a sudo rule for $(sid.lower)adm, and load them.
-  - Disable the start of HANA at boot.
+  - Install HANA $(sid) with instance number $(instance), and the SAP host agent, on both sites.
+  - On $(nodes.1), back up the system database and each tenant, and enable system replication (hdbnsutil -sr_enable).
+  - Stop the secondary, copy SSFS_$(sid).DAT and SSFS_$(sid).KEY to it, and register it in mode sync or syncmem (hdbnsutil -sr_register).
+  - With HANA stopped, add the agents' HA/DR hooks to global.ini on both sites, and their sudo rules for $(sid.lower)adm on each HANA node.
+  - Start both sites, and wait until replication is active. Disable the start of HANA at boot (Autostart in its profile).
   - {task: Check with SAPHanaSR-showAttr that the secondary has the state SOK. Otherwise no takeover happens., when: after}
 
 design:

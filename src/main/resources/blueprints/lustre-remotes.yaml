@@ -7,6 +7,7 @@ picture: {nodes: [[], [], []], remotes: [[files], [files], [files], [files]], li
 sources:
   - LLNL/lustre-tools-llnl, ldev2pcs (April 2025)
   - lustre/lustre-release, the Lustre agent
+  - ClusterLabs/resource-agents, the ZFS agent
 
 parameters:
   - {name: nodes, label: Nodes, section: Cluster, type: nodes, default: [mgmt1, mgmt2, mgmt3], least: 2, most: 32}
@@ -31,7 +32,7 @@ outside:
   - unless: $(distribution) = sles*|debian*|ubuntu*
     do: On RHEL, install the ZFS agent from ClusterLabs/resource-agents on all nodes. The distribution omits it.
   - Attach each pair's disks to both of its servers, and give each server its own host ID (zgenhostid).
-  - Create one ZFS pool per target (mgs, mdt0, ost0 and so on), with multihost=on and no import at boot.
+  - Create one ZFS pool per target (mgs, mdt0, ost0 and so on), with multihost=on, and cachefile=none to prevent an import at boot.
   - Format each target as the dataset NAME/NAME, with both servers of its pair as service nodes and both metadata servers as MGS nodes.
   - Create $(directory)/NAME on both servers of each target. Mount the targets once, mgs first; then unmount them and export the pools.
 

@@ -7,6 +7,7 @@ picture: {nodes: [[files, address], [replica]], link: replication}
 sources:
   - SUSE/doc-sleha, Highly Available NFS Storage with DRBD and Pacemaker (August 2026)
   - LINBIT, DRBD 9 User's Guide and the drbd agent
+  - SUSE/doc-sleha, the chapter on DRBD (August 2026); LINBIT/drbd-utils, drbdsetup(8)
 
 parameters:
   - {name: nodes, label: Nodes, section: Cluster, type: nodes, default: [nfs1, nfs2], least: 2, most: 2}
@@ -27,7 +28,9 @@ values:
 outside:
   - Install DRBD's kernel module, and define the resource $(drbd-resource) on both nodes, with protocol C, port 7788 and the volumes
     $(state-device) and $(share-device).
-  - Synchronise $(drbd-resource) from $(nodes.1), create $(fstype) on both volumes, and run drbdadm down $(drbd-resource) on both nodes.
+  - On both nodes, run drbdadm create-md $(drbd-resource) and drbdadm up $(drbd-resource).
+  - On $(nodes.1), run drbdadm primary --force $(drbd-resource), and create $(fstype) on both volumes.
+  - When both nodes are UpToDate, run drbdadm down $(drbd-resource) on both.
   # The handlers need a running cluster, so they follow the first synchronisation.
   - In DRBD, set fencing resource-and-stonith, and the handlers fence-peer (crm-fence-peer.9.sh) and unfence-peer (crm-unfence-peer.9.sh).
     With DRBD 8.4, use crm-fence-peer.sh, and crm-unfence-peer.sh for after-resync-target.

@@ -6,6 +6,7 @@ otherPlatforms: Compute nodes are physical hosts with BMCs.
 picture: {nodes: [[], [], []], remotes: [[guest, guest], [guest, guest], [guest, guest], [guest, guest]]}
 sources:
   - openstack/puppet-tripleo, instance HA (March 2023; the project is retired)
+  - ClusterLabs/fence-agents, fence_compute
 
 parameters:
   - {name: nodes, label: Controllers, section: Cluster, type: nodes, default: [ctl1, ctl2, ctl3], least: 2, most: 32}
@@ -21,7 +22,7 @@ values:
 
 outside:
   - Set up OpenStack, with the instances' disks on shared storage.
-  - Give each compute node the same host name in Nova as in the cluster.
+  - Give each compute node the same host name in Nova as in the cluster. In Nova, all of them must have the same domain.
   - Give $(user) the admin role in project $(tenant), so that the agents can mark hosts as down and evacuate them.
   - Make nova-compute wait at boot until the evacuation of its host has finished.
 

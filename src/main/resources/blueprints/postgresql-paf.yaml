@@ -4,6 +4,7 @@ summary: Primary and standbys with a floating IP address
 picture: {nodes: [[primary, address], [replica], [replica]], link: replication}
 sources:
   - ClusterLabs/PAF, the pgsqlms agent, its manual and its three-node setup (June 2024)
+  - ClusterLabs/PAF, the quick start for Debian 10
 
 parameters:
   - {name: nodes, label: Nodes, section: Cluster, type: nodes, default: [pg1, pg2, pg3], least: 2, most: 16}
@@ -28,20 +29,36 @@ parameters:
 values:
   cluster-name: postgres
   fencing-priority: true
+  wal-retention: {if: $(version) = 10|11|12, do: wal_keep_segments, else: wal_keep_size}
+  conninfo: primary_conninfo = 'host=$(ip) port=$(port) user=REPLICATION_USER application_name=NODE_NAME'
   addresses: [{name: pg, ip: $(ip), probe: 61000}]
   placed: [{name: pgsqld-clone, nodes: $(nodes)}, {name: pg-address, nodes: $(nodes)}]
 
 outside:
   - Install PostgreSQL $(version) on each node, and create the primary on $(nodes.1), with its data in $(datadir).
-  - Set listen_addresses = '*', port = $(port) and hot_standby = on.
-  - Create a replication user, and allow its connections from the nodes in pg_hba.conf.
-  - Copy $(nodes.1) to each standby with pg_basebackup --write-recovery-conf. Start each standby once.
-  - Stop PostgreSQL cleanly, $(nodes.1) first, and disable the start of this instance at boot.
-  - On each node, also $(nodes.1), set host=$(ip), port=$(port) and the node's name as application_name in primary_conninfo.
-  - In each node's pg_hba.conf, reject replication from the node itself and from $(ip).
-  - {if: $(version) = 10|11,
-     do: "Put primary_conninfo, recovery_target_timeline = 'latest' and standby_mode = on into $(pgdata)/recovery.conf.pcmk."}
+  - In postgresql.conf on each node, set listen_addresses = '*', port = $(port) and hot_standby = on.
+    Set $(wal-retention) high enough for a standby to catch up after an outage.
+  - Create a replication user on $(nodes.1). On each node, put its password into ~postgres/.pgpass (mode 0600), for any host.
+  - In pg_hba.conf on each node, allow the clients, and replication from all nodes. Restart PostgreSQL on $(nodes.1).
+  # --write-recovery-conf would override primary_conninfo, in postgresql.auto.conf.
+  - On each standby, stop PostgreSQL, empty $(datadir), and copy $(nodes.1) into it with pg_basebackup, as postgres and without -R.
+  - if: $(version) = 10|11
+    do:
+      - On each node, put $(conninfo), recovery_target_timeline = 'latest' and standby_mode = on into $(pgdata)/recovery.conf.pcmk.
+      - On each standby, copy that file to $(datadir)/recovery.conf.
+    else:
+      - On each standby, create the empty file $(datadir)/standby.signal, as postgres.
+      - In postgresql.conf on each node, also $(nodes.1), set $(conninfo).
+  - On each node, make "host replication all samehost reject" the first line of pg_hba.conf, so that no node replicates from itself.
   - {if: $(replication) = synchronous, do: List the nodes in synchronous_standby_names on each node.}
+  - if: $(debian)
+    do:
+      if: $(version) = 10|11|12|13|14
+      do: On each node, remove stats_temp_directory from postgresql.conf. The agent does not create that folder.
+  - Stop PostgreSQL cleanly on $(nodes.1). The agent recognises the first primary by this shutdown.
+  - if: $(debian)
+    do: On each node, replace auto with manual in $(pgdata)/start.conf.
+    else: On each node, disable the start of PostgreSQL at boot.
 
 design:
   goals: [{survive: $(failure-kinds)}]

@@ -7,6 +7,7 @@ picture: {nodes: [[primary, address], [replica], [witness]], link: replication}
 sources:
   - microsoft/mssql-server-ha, the ag agent (September 2023)
   - Microsoft, High availability and data protection for availability group configurations
+  - MicrosoftDocs/sql-docs, configuring an availability group on Linux, and its prerequisites (March 2022)
 
 parameters:
   - {name: nodes, label: Nodes, section: Cluster, type: nodes, default: [sql1, sql2, sql3], least: 3, most: 3}
@@ -21,13 +22,18 @@ values:
   placed: [{name: ag-clone, nodes: $(nodes)}, {name: listener, nodes: $(nodes)}]
 
 outside:
-  - Install SQL Server and mssql-server-ha on each node, and enable hadr.hadrenabled with mssql-conf.
-  - Create a database mirroring endpoint on port 5022 on each node, with a shared certificate.
-  - Create $(group) with CLUSTER_TYPE = EXTERNAL, and synchronous commit on $(nodes.1) and $(nodes.2). Join $(nodes.2).
+  - Install SQL Server and mssql-server-ha on each node, with port $(port). Set hadr.hadrenabled to 1 with mssql-conf, and restart.
+    Keep mssql-server enabled at boot, because the agent does not start it.
+  - Check that SERVERPROPERTY('ServerName') returns the node's name on each node. Host names may have at most 15 characters.
+  - Create and start a database mirroring endpoint on port 5022 on each node, with a shared certificate.
+  - On $(nodes.1), create $(group) with CLUSTER_TYPE = EXTERNAL and all three replicas. Give the data replicas synchronous commit,
+    FAILOVER_MODE = EXTERNAL and automatic seeding.
+  - Join $(nodes.2) with synchronous commit.
   - {if: $(third) = witness, do: Join $(nodes.3) as a configuration-only replica., else: Join $(nodes.3) with synchronous commit.}
   - On each node, create a login with VIEW SERVER STATE, and with ALTER, CONTROL and VIEW DEFINITION on $(group).
-    Store it in /var/opt/mssql/secrets/passwd.
-  - {task: "Add the databases and a listener for $(ip) to $(group), and register the listener's name in DNS.", when: after}
+    Write its name and password as two lines to /var/opt/mssql/secrets/passwd, readable only by root.
+  - Grant $(group) CREATE ANY DATABASE on each data replica. Back up the databases in the full recovery model, and add them to $(group).
+  - {task: "Add a listener for $(ip) to $(group), and register its name in DNS.", when: after}
 
 design:
   goals: [{survive: $(failure-kinds)}]

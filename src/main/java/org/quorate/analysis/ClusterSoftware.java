@@ -148,7 +148,7 @@ public final class ClusterSoftware {
                 .anyMatch(agent -> agent.type().startsWith("external/") || agent.provider().filter("suse"::equals).isPresent());
     }
 
-    private boolean isSuse() {
+    public boolean isSuse() {
         return build.map(text -> SUSE_BUILD.matcher(text).lookingAt())
                 .orElseGet(() -> distribution.filter(each -> each.id().startsWith("sles-")).isPresent());
     }

@@ -58,6 +58,12 @@ public final class DeploymentStages {
                         .formatted(count(info)));
     }
 
+    /// Names one resource that each stage after the first adds, up to the stage that `design` is.
+    public static List<String> firstResources(Design design) {
+        return pauses(design.info()).stream().flatMap(group -> group.blocks().stream().limit(1))
+                .takeWhile(name -> design.topology().named(Resource.class, name).isPresent()).toList();
+    }
+
     private static List<TaskGroup> pauses(Info info) {
         return TaskGroup.of(info).stream().filter(group -> group.when() == OutsideTask.When.BETWEEN).toList();
     }

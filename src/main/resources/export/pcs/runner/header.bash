@@ -16,6 +16,8 @@
 #   QNETD_HOST         the server of the quorum device, or nothing
 #   MANUAL_OPTIONS     the values of corosync.conf that pcs cannot set
 #   auth, form         give pcs access to the hosts, and create the cluster
+# If the script contains several stages, it also defines:
+#   LATER_STAGES       one resource that each stage after the first adds
 
 # shellcheck shell=bash
 

@@ -76,6 +76,7 @@ main() {
         build
         find_joining
         if [[ $MODE != --check ]]; then show_whole_plan; fi
+        if [[ -z $BACK ]]; then warn_of_skipped_stage; fi
         find_watched
     fi
     case $MODE in

@@ -67,6 +67,20 @@ plan_footer() {
     echo "Code of this plan: $PLAN_CODE"
 }
 
+# Warns if the plan adds a stage although the cluster has no resource of the preceding one.
+warn_of_skipped_stage() {
+    local name stage=1 preceding='<primitive '
+    for name in "${LATER_STAGES[@]}"; do
+        if ! grep -qF -e "$preceding" -e " id=\"$name\"" before.xml; then
+            say "WARNING: Stage $stage is not deployed, and $name cannot start before the tasks that follow it."
+            say "  Unless these tasks are done, first run the script from 'quorate export --stage $stage'."
+            touch warned
+            return
+        fi
+        preceding=" id=\"$name\"" stage=$((stage + 1))
+    done
+}
+
 # Stops unless an option or the administrator at the terminal approves the plan.
 require_approval() {
     local word=yes verb=changes hint="use --yes=$PLAN_CODE to apply this plan."

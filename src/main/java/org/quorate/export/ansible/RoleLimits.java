@@ -24,6 +24,10 @@ record RoleLimits(Facts facts, PcsPlan plan) {
 
     List<LeftOut> leftOut() {
         List<String> messages = new ArrayList<>();
+        if (facts.software().isSuse()) {
+            messages.add("The playbook stops on SUSE. There, the role would set two_node for any number of nodes, write encryption "
+                    + "options that Corosync does not know, and omit the quorum device. Use --format deployment.");
+        }
         if (!facts.origins().corosync()) {
             messages.add("The design has no corosync.conf. The role replaces that file on every node, without the present links, "
                     + "timeouts and quorum device. Import corosync.conf together with the CIB.");

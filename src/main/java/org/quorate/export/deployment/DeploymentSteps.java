@@ -59,8 +59,12 @@ final class DeploymentSteps {
     }
 
     private static DeploymentStep tasks(TaskGroup group) {
-        return new DeploymentStep("Do the tasks " + group.title().toLowerCase(Locale.ROOT), "Manually, on the systems concerned",
-                group.texts().stream().map("- "::concat).toList(), List.of());
+        List<String> notes = new ArrayList<>(group.texts().stream().map("- "::concat).toList());
+        if (group.afterStage() == 0) {
+            notes.add("If a task needs the cluster's packages, host names or open ports, do steps 2 and 3 first. Repeat step 3 later.");
+        }
+        return new DeploymentStep("Do the tasks " + group.title().toLowerCase(Locale.ROOT), "Manually, on the systems concerned", notes,
+                List.of());
     }
 
     /// Guest nodes are prepared last, because their VMs need prepared hosts.

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.export.DeploymentStages;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.TaskNotice;
@@ -18,6 +19,7 @@ import org.quorate.export.pcs.command.Roles;
 import org.quorate.export.pcs.command.ScriptText;
 import org.quorate.export.pcs.command.ShellQuoting;
 import org.quorate.export.pcs.command.Spelling;
+import org.quorate.model.Design;
 import org.quorate.model.Info;
 
 /// Writes the guarded script: the variables and commands of one design, followed by the [Runner] or by the lines that load it.
@@ -25,6 +27,7 @@ final class GuardedScript {
     private final PcsPlan plan;
     private final PcsVersion version;
     private final Info info;
+    private final List<String> laterStages;
     private final ExportOptions options;
     private final List<String> refusals;
     private final Optional<EmbeddedCib> embedded;
@@ -33,11 +36,12 @@ final class GuardedScript {
 
     /// @param refusals see [PcsRefusals]
     /// @param embedded empty: the script builds the configuration with pcs commands
-    GuardedScript(PcsPlan plan, PcsVersion version, Info info, ExportOptions options, List<String> refusals,
+    GuardedScript(PcsPlan plan, PcsVersion version, Design design, ExportOptions options, List<String> refusals,
             Optional<EmbeddedCib> embedded) {
         this.plan = plan;
         this.version = version;
-        this.info = info;
+        info = design.info();
+        laterStages = DeploymentStages.firstResources(design);
         this.options = options;
         this.refusals = refusals;
         this.embedded = embedded;
@@ -120,6 +124,9 @@ final class GuardedScript {
         });
         array("SECRETS", plan.secrets().names().stream());
         sentences("FORCED", plan.forced());
+        if (!laterStages.isEmpty()) {
+            array("LATER_STAGES", laterStages.stream());
+        }
         if (embedded.isEmpty() && plan.hasRoles() && version.hasRoleVariables()) {
             Roles.VARIABLES.forEach(text::line);
         }

@@ -49,7 +49,7 @@ public final class PcsExporter implements Exporter {
         ExportResult script = switch (options.style().orElse(GUARDED)) {
             case PLAIN -> new PlainScript(plan, version, design.info(), options, refusals)
                     .render(WatchdogNotice.unchecked(exported, options));
-            case GUARDED -> new GuardedScript(plan, version, design.info(), options, refusals, embedded)
+            case GUARDED -> new GuardedScript(plan, version, design, options, refusals, embedded)
                     .render(WatchdogNotice.checked(exported));
             case String other -> throw new IllegalArgumentException("The pcs script style " + other + " does not exist. Use " + GUARDED + " or " + PLAIN);
         };

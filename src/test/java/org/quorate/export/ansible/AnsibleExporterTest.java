@@ -13,10 +13,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.Designs;
+import org.quorate.blueprint.Blueprint;
+import org.quorate.blueprint.Blueprints;
 import org.quorate.export.DesignsToExport;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.pcs.command.RunTime;
@@ -66,6 +70,17 @@ class AnsibleExporterTest {
             assertThat(playbook(design).at("/vars/ha_cluster_resource_primitives/0/instance_attrs/0/attrs/0/value").textValue())
                     .isEqualTo(value);
             assertThat(text.contains("!unsafe \"")).isEqualTo(value.startsWith("{"));
+        }
+    }
+
+    @Test
+    void aDesignForSlesIsReportedAsNotSupported() {
+        Blueprints all = Blueprints.load(List.of());
+        for (String distribution : List.of("sles-15", "rhel-9")) {
+            Design design = all.combine(all.named(Blueprint.Kind.WORKLOAD, "postgresql-paf"), Optional.empty())
+                    .create(Map.of("distribution", distribution));
+            assertThat(new AnsibleExporter().export(design, ExportOptions.DEFAULT).leftOut())
+                    .filteredOn(left -> left.message().contains("stops on SUSE")).hasSize(distribution.equals("sles-15") ? 1 : 0);
         }
     }
 

@@ -57,6 +57,11 @@ class DeploymentExporterTest {
     }
 
     @Test
+    void theFirstTasksReferToThePreparation() {
+        assertThat(file(of(staged(shop(3))), "steps.txt")).containsSubsequence("steps 2 and 3", "2. Copy", "3. Prepare each machine");
+    }
+
+    @Test
     void aGuestIsPreparedInTheStageThatAddsIt() {
         Deployment deployment = of(staged(shop(3)));
 

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.Designs;
 import org.quorate.OnlineCib;
 import org.quorate.RealTool;
 import org.quorate.blueprint.Blueprint;
@@ -19,6 +20,8 @@ import org.quorate.blueprint.Blueprints;
 import org.quorate.export.DeploymentStages;
 import org.quorate.export.ExportOptions;
 import org.quorate.model.Design;
+import org.quorate.model.Info;
+import org.quorate.model.OutsideTask;
 
 /// Applies the stages of a blueprint to one CIB file with the real pcs.
 class StagedDeploymentTest {
@@ -43,6 +46,24 @@ class StagedDeploymentTest {
 
         assertThat(apply(design, 1).exit()).as("an earlier stage removes nothing without approval").isOne();
         assertThat(started()).contains("shared-fs", "vm-guest1", "guest1");
+    }
+
+    @Test
+    void aSkippedStageGetsAWarning() {
+        RealTool.require("pcs");
+        Designs cluster = Designs.cluster().nodes(2).property("stonith-enabled", "false").resource("a").resource("b").resource("c");
+        Design design = cluster.design().withInfo(Info.EMPTY
+                .withTasks(Stream.of("b", "c").map(name -> OutsideTask.before("Prepare.").withBlocks(List.of(name))).toList()));
+        String whole = new PcsExporter().export(design, ExportOptions.DEFAULT).text();
+
+        assertThat(plan(whole)).contains("WARNING: Stage 1 is not deployed, and b", "--stage 1");
+        assertThat(apply(design, 1).said()).doesNotContain("not deployed");
+        assertThat(plan(whole)).contains("WARNING: Stage 2 is not deployed, and c");
+        assertThat(plan(script(design, 2))).contains("Code of this plan").doesNotContain("not deployed");
+    }
+
+    private String plan(String script) {
+        return new ScriptRun(folder, script).run(Map.of(), "--offline", "cib.xml", "--plan").said();
     }
 
     private static String script(Design design, int stage) {
