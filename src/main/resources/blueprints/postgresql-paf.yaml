@@ -30,7 +30,9 @@ values:
   cluster-name: postgres
   fencing-priority: true
   wal-retention: {if: $(version) = 10|11|12, do: wal_keep_segments, else: wal_keep_size}
-  conninfo: primary_conninfo = 'host=$(ip) port=$(port) user=REPLICATION_USER application_name=NODE_NAME'
+  # The agent does not set HOME, so PostgreSQL may not find this file by default.
+  passfile: {if: $(debian), do: /var/lib/postgresql/.pgpass, else: /var/lib/pgsql/.pgpass}
+  conninfo: primary_conninfo = 'host=$(ip) port=$(port) user=REPLICATION_USER passfile=$(passfile) application_name=NODE_NAME'
   addresses: [{name: pg, ip: $(ip), probe: 61000}]
   placed: [{name: pgsqld-clone, nodes: $(nodes)}, {name: pg-address, nodes: $(nodes)}]
 
@@ -38,7 +40,8 @@ outside:
   - Install PostgreSQL $(version) on each node, and create the primary on $(nodes.1), with its data in $(datadir).
   - In postgresql.conf on each node, set listen_addresses = '*', port = $(port) and hot_standby = on.
     Set $(wal-retention) high enough for a standby to catch up after an outage.
-  - Create a replication user on $(nodes.1). On each node, put its password into ~postgres/.pgpass (mode 0600), for any host.
+  - Create a replication user on $(nodes.1). On each node, put its password into $(passfile), for any host.
+    Give that file the owner postgres and mode 0600.
   - In pg_hba.conf on each node, allow the clients, and replication from all nodes. Restart PostgreSQL on $(nodes.1).
   # --write-recovery-conf would override primary_conninfo, in postgresql.auto.conf.
   - On each standby, stop PostgreSQL, empty $(datadir), and copy $(nodes.1) into it with pg_basebackup, as postgres and without -R.

@@ -22,7 +22,7 @@ class BlueprintNeedsTest {
             nfs-drbd        | bare-metal | fencing       | redfish     | certificate
             postgresql-paf  | gcp        | distribution  | rhel-9      | target_instance_ips, ip_forwarding, primary_conninfo, sleep 60
             postgresql-paf  | bare-metal | version       | 11          | wal_keep_segments, recovery.conf.pcmk
-            postgresql-paf  | bare-metal | distribution  | debian-12   | wal_keep_size, Restart, empty, standby.signal, samehost, start.conf
+            postgresql-paf  | bare-metal | distribution  | debian-12   | wal_keep_size, Restart, empty, standby.signal, passfile, samehost
             sqlserver-ag    | bare-metal | distribution  | rhel-9      | ServerName, 5022, FAILOVER_MODE, Join, CREATE ANY, listener
             nfs-drbd        | bare-metal | distribution  | sles-15     | create-md, primary --force, UpToDate, fence-peer
             hana-scale-up   | bare-metal | distribution  | sles-15     | back up, sr_enable, SSFS_HN1.KEY, sr_register, hooks, Start both
