@@ -77,7 +77,7 @@ make_changes() {
     while PLANNING=yes check_all >/dev/null && ((${#CHANGES[@]})); do
         say 'Changes:' "${CHANGES[@]/#/  }"
         for command in "${CHANGES[@]}"; do
-            if [[ -z $IN_CLUSTER && $(cluster_evidence) ]]; then refuse 'Stopped: this machine has just joined a cluster.'; fi
+            [[ ${CACHE[$command]} != disruptive || -z $(cluster_evidence) ]] || refuse 'Stopped: this machine has just joined a cluster.'
             TRIED[$command]=yes
             output=$(eval "$command" 2>&1 </dev/null) || say "Unsuccessful: $command" "  ${output##*$'\n'}"
         done
@@ -112,6 +112,7 @@ routine() {
 disruptive() {
     if [[ -z $IN_CLUSTER ]]; then
         routine "$@"
+        CACHE[$2]=disruptive
     else
         failed "$@" 'Choose a safe time for this command, because it can disturb a running cluster.'
     fi

@@ -124,6 +124,13 @@ class HostScriptTest {
     }
 
     @Test
+    void aMachineThatJoinsDuringApplyStopsAtTheNextDisruptiveChange() {
+        String joins = "echo 'echo cluster_name: shop >/etc/corosync/corosync.conf' | install /dev/fd/0 /usr/local/bin/chpasswd; ";
+        assertThat(on("remote1", joins + APPLY).error()).contains("has just joined");
+        assertThat(on("remote1", "cat /etc/units/{pcsd,pacemaker_remote}").output().lines()).containsOnly("enabled active");
+    }
+
+    @Test
     void ownFirewallRulesAreNotTakenAsOpen() {
         assertThat(on("node1", "iptables -P INPUT DROP; " + CHECK).output()).contains("not checkable  Port 5405/udp");
     }
