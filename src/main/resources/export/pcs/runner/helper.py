@@ -33,6 +33,7 @@ COMMANDS = {
     "new-nodes": joining.show_new_nodes,
     "new-connections": joining.show_new_connections,
     "describe-node": joining.describe_node,
+    "pcsd-timeout": joining.show_pcsd_timeout,
     "joining": joining.write_for_joining,
     "booted-nodes": joining.show_booted_nodes,
     "formable": hosts.require_formable,

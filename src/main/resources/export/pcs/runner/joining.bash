@@ -42,14 +42,17 @@ wait_for_port() {
 
 # Checks the node that read_joining_node has read.
 require_joinable() {
-    local patience=${REMOTE_TIMEOUT:-120}
+    local patience
+    must helper pcsd-timeout new.xml "$1"
+    patience=${REMOTE_TIMEOUT:-$(<output)}
     if [[ $MODE == --check ]]; then patience=0; fi
     if ((patience)) && ! port_answers "$NODE_ADDRESS" 2224; then
         say "Waiting up to $patience s for pcsd of $1 at $NODE_ADDRESS, port 2224." >&2
     fi
     wait_for_port "$NODE_ADDRESS" 2224 "$patience" ||
         stop "pcsd of $1 does not answer at $NODE_ADDRESS, port 2224. \
-Start it there, or copy the key, start pacemaker_remote (port $NODE_PORT) and use --keys-in-place."
+If the node is still booting, raise REMOTE_TIMEOUT. \
+Otherwise start pcsd there, or copy the key, start pacemaker_remote (port $NODE_PORT) and use --keys-in-place."
     must_pass require_unblocked_port "$1" "$NODE_ADDRESS" "$NODE_PORT"
 }
 

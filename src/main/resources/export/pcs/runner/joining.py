@@ -12,6 +12,7 @@ import status
 
 DEFAULT_PORT = "3121"
 PROBE_TIMEOUT = 3
+PCSD_TIMEOUT = 120
 
 # resource is the connection of a remote node, or the VM of a guest node. command holds the arguments of pcs.
 Node = collections.namedtuple("Node", "kind resource address port is_enabled command")
@@ -128,6 +129,41 @@ def describe_node(file, name):
     print(node.address, node.port, *node.command, sep="\n")
 
 
+def show_pcsd_timeout(file, name):
+    """Prints the seconds to wait for a node's pcsd. A guest node also gets its remote-connect-timeout to boot."""
+    boot = 0
+    for _, layers in primitives(cib.read_configuration(file)):
+        meta = values_of(layers, "meta_attributes")
+        if meta.get("remote-node") == name:
+            boot = sbd.seconds(meta.get("remote-connect-timeout", "")) or 0
+    print(PCSD_TIMEOUT + int(boot))
+
+
+def set_dependencies(sets):
+    """Each set depends on the previous one, and so does each member of a sequential set."""
+    previous = []
+    for each in sets:
+        members = [member.get("id") for member in each.iter("resource_ref")]
+        yield from itertools.product(members, previous)
+        if each.get("sequential") not in ("false", "0"):
+            yield from zip(members[1:], members)
+        previous = members
+
+
+def read_dependencies(configuration):
+    """Yields pairs of a resource and one that it needs. A group or clone is pushed whole."""
+    for order in configuration.iter("rsc_order"):
+        yield order.get("then"), order.get("first")
+        yield from set_dependencies(order.findall("resource_set"))
+    for colocation in configuration.iter("rsc_colocation"):
+        if not colocation.get("score", "").startswith("-"):
+            yield colocation.get("rsc"), colocation.get("with-rsc")
+            yield from set_dependencies(reversed(colocation.findall("resource_set")))
+    for resource in configuration.findall("resources/*"):
+        for member in resource.findall(".//group") + resource.findall(".//primitive"):
+            yield from itertools.permutations((resource.get("id"), member.get("id")))
+
+
 def needed_resources(new, nodes):
     """Returns the VMs of the given guest nodes, and the resources that these are ordered after or colocated with."""
     needed = {
@@ -136,12 +172,7 @@ def needed_resources(new, nodes):
         for pair in primitive.findall("meta_attributes/nvpair[@name='remote-node']")
         if pair.get("value") in nodes
     }
-    dependencies = [(order.get("then"), order.get("first")) for order in new.iter("rsc_order")]
-    dependencies += [
-        (colocation.get("rsc"), colocation.get("with-rsc"))
-        for colocation in new.iter("rsc_colocation")
-        if not colocation.get("score", "").startswith("-")
-    ]
+    dependencies = list(read_dependencies(new))
     while True:
         more = {primary for dependent, primary in dependencies if dependent in needed} - needed - {None}
         if not more:
@@ -165,9 +196,9 @@ def add_missing_settings(present, new):
             target.extend(missing)
 
 
-def add_needed_resources(present, new, nodes):
+def add_needed_resources(present, new, needed):
     """Adds fence devices, templates, and the VMs as ordinary resources: pcs makes them guest nodes later."""
-    ids, needed = cib.ids_in(present), needed_resources(new, nodes)
+    ids = cib.ids_in(present)
     for resource in new.findall("resources/*"):
         is_needed = resource.get("class") == "stonith" or resource.tag == "template" or cib.ids_in(resource) & needed
         if is_needed and resource.get("id") not in ids:
@@ -176,9 +207,20 @@ def add_needed_resources(present, new, nodes):
             cib.child(present, "resources").append(resource)
 
 
-def add_applicable_constraints(present, new):
+def reduce_sets(constraint, needed):
+    """Keeps only the needed members. The others follow with the last push."""
+    for each in constraint.findall("resource_set"):
+        each[:] = [member for member in each if member.get("id") in needed]
+        if not len(each):
+            constraint.remove(each)
+
+
+def add_applicable_constraints(present, new, needed):
     ids = cib.ids_in(present)
     for constraint in new.findall("constraints/*"):
+        members = {member.get("id") for member in constraint.iter("resource_ref")}
+        if members & needed and not members <= ids:
+            reduce_sets(constraint, needed)
         named = {element.get(key) for element in constraint.iter() for key in ("rsc", "with-rsc", "first", "then")}
         named |= {member.get("id") for member in constraint.iter("resource_ref")}
         if constraint.get("id") not in ids and named - {None} <= ids:
@@ -209,7 +251,8 @@ def write_for_joining(old_file, new_file, result_file, *nodes):
     if not sbd.fencing_wait(present) and any(node.kind == "remote" for node in read_nodes(old_file).values()):
         postpone_watchdog_fencing(new)
     add_missing_settings(present, new)
-    add_needed_resources(present, new, nodes)
-    add_applicable_constraints(present, new)
+    needed = needed_resources(new, nodes)
+    add_needed_resources(present, new, needed)
+    add_applicable_constraints(present, new, needed)
     keep_nodes_empty(present, nodes)
     tree.write(result_file)

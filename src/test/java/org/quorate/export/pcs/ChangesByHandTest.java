@@ -269,6 +269,37 @@ class ChangesByHandTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"slow, 420", "usual, 120", "far, 120"})
+    void theWaitForPcsdIncludesTheBootOfAGuest(String node, String seconds) throws IOException {
+        Files.writeString(folder.resolve("nodes.xml"), """
+                <cib><configuration><resources><primitive id="far" class="ocf" provider="pacemaker" type="remote"/>
+                <primitive id="vm1"><meta_attributes><nvpair name="remote-node" value="usual"/></meta_attributes></primitive>
+                <primitive id="vm2"><meta_attributes><nvpair name="remote-node" value="slow"/>
+                <nvpair name="remote-connect-timeout" value="5min"/></meta_attributes></primitive></resources></configuration></cib>""");
+
+        assertThat(RealTool.require("python3").run(folder, "helper.py", "pcsd-timeout", "nodes.xml", node).said().lines())
+                .containsExactly(seconds);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rsc_order, disk vm web", "rsc_order, disk / vm / web", "rsc_order, storage / vm web", "rsc_colocation, disk vm web",
+            "rsc_colocation, web / vm / disk"})
+    void aJoiningVmGetsTheStorageThatSetsAndGroupsGiveIt(String kind, String sets) throws IOException {
+        String members = sets.replace("/", "|").replaceAll("\\w+", "<resource_ref id='$0'/>").replace("|", "</resource_set><resource_set>");
+        Files.writeString(folder.resolve("empty.xml"), "<cib><configuration/></cib>");
+        Files.writeString(folder.resolve("nodes.xml"), """
+                <cib><configuration><resources><primitive id="lock"/><primitive id="web"/><group id="storage"><primitive id="disk"/></group>
+                <primitive id="vm"><meta_attributes><nvpair name="remote-node" value="guest"/></meta_attributes></primitive></resources>
+                <constraints><rsc_order id="pair" first="lock" then="storage"/><%s id="sets"><resource_set>%s</resource_set></%s>
+                </constraints></configuration></cib>""".formatted(kind, members, kind));
+
+        RealTool.require("python3").run(folder, "helper.py", "joining", "empty.xml", "nodes.xml", "joining.xml", "guest");
+
+        assertThat(folder.resolve("joining.xml")).content().doesNotContain("web", "<resource_set />")
+                .contains("<primitive id=\"lock\"", "<group id=\"storage\"", "id=\"pair\"", "<resource_ref id=\"vm\"");
+    }
+
+    @ParameterizedTest
     @CsvSource({"Stop, db, 1", "Move, db, 1", "Restart, db:0, 1", "Start, db, 0", "Migrate, db, 0", "Move, f1, 0", "Stop, f1, 1"})
     void onlyWhatInterruptsAServiceNeedsApproval(String action, String resource, int status) throws IOException {
         Files.writeString(folder.resolve("effects"), "  > %s    %s    ( node1 )\n".formatted(action, resource));
