@@ -48,13 +48,19 @@ final class TestBed implements AutoCloseable {
 
     void boot(List<String> machines) throws IOException {
         List.of("debootstrap", "qemu-system-x86_64", "qemu-img", "ipmi_sim", "socat", "ssh").forEach(RealTool::require);
+        buildImages();
+        if (!KEEP || !isUp()) {
+            control("up", machines.toArray(String[]::new));
+        }
+    }
+
+    /// Builds the images unless they exist, and returns their folder.
+    Path buildImages() throws IOException {
         Files.createDirectories(folder);
         if (!Files.exists(IMAGES.resolve("ready"))) {
             output(execute("", List.of(TOOLS + "build-images", IMAGES.toString())));
         }
-        if (!KEEP || !isUp()) {
-            control("up", machines.toArray(String[]::new));
-        }
+        return IMAGES.toAbsolutePath();
     }
 
     private boolean isUp() {
