@@ -23,12 +23,12 @@ cluster:
   resources:
     - primitive: remote1
       agent: ocf:pacemaker:remote
-      parameters: {server: 192.0.2.21}
+      parameters: {server: 192.0.2.21, reconnect_interval: 60s}
     - primitive: writer
       agent: systemd:writer
       operations: [{name: monitor, interval: 30s, timeout: 100s}, {name: start, timeout: 100s}, {name: stop, timeout: 100s}]
   constraints:
-    - {location: remote1-on-node1, resource: remote1, node: node1, score: 100}
+    - {location: remote1-on-node1, resource: remote1, node: node1, score: 2000}
     - {location: writer-on-remote1, resource: writer, node: remote1, score: 300}
     - {location: writer-on-node3, resource: writer, node: node3, score: 200}
     - {location: writer-on-node2, resource: writer, node: node2, score: 100}
@@ -36,3 +36,4 @@ cluster:
 settings:
   waivers:
     - {rule: NET-05, reason: The test bed has one network.}
+    - {rule: FEN-66, reason: The test shows this risk.}

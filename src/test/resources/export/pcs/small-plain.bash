@@ -9,7 +9,7 @@
 #   push    applies new.xml in one step. Review it first:  pcs -f new.xml config
 #
 # While build runs, 'ps' on this node shows the passwords.
-# Before setup, run 'systemctl disable --now pacemaker_remote' on the remote nodes: pcs starts it.
+# Before setup, prepare each machine with the script of 'quorate export --format hosts'.
 
 # shellcheck disable=SC2016,SC2088,SC2317    # values of the design are not meant to expand
 set -euo pipefail

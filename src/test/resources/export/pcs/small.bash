@@ -7,13 +7,44 @@
 # Review the runner once, then compare its checksum:  tail -n N THIS-FILE | sha256sum
 #   SUM
 #
-# Before the setup, install the software and files of the services, and prepare the following:
-#   - node1 and node2: pacemaker corosync pcs resource-agents fence-agents; ports 2224/tcp 5405/udp
-#   - remote1: pacemaker-remote pcs resource-agents; ports 2224/tcp 3121/tcp
-#   - guest1: pacemaker-remote pcs resource-agents; ports 2224/tcp 3121/tcp
-# On each new host, start pcsd and set the same password for hacluster.
-# On new remote nodes and in guest images, run 'systemctl disable --now pacemaker_remote': pcs starts it,
-# and refuses a node on which it runs. With --keys-in-place, it must run instead.
+# First prepare the machines. The script of 'quorate export --format hosts' checks and applies this list.
+#   node1 and node2, cluster nodes
+#     Packages: corosync, pacemaker, pcs, ipmitool
+#     Packages (names may differ): pacemaker-cli-utils, fence-agents-ipmilan, resource-agents, libvirt-clients, libvirt-daemon-system
+#     Agents: fence_ipmilan, VirtualDomain, Dummy
+#     Names: must resolve node1 (10.0.0.1), node2 (10.0.0.2), remote1 (10.9.0.10) and guest1
+#     Open ports: 2224/tcp (pcsd), 5405/udp (corosync)
+#     Running: pcsd, libvirt
+#     Set up by the deployment: corosync, pacemaker, /etc/corosync/authkey, /etc/pacemaker/authkey
+#     Disabled if installed: sbd
+#     VMs: the libvirt definition, disks and bridges of each VM, without autostart
+#     Fence devices: report the status of their targets
+#   remote1, remote node
+#     Packages: pacemaker-remote, pcs
+#     Packages (names may differ): pacemaker-cli-utils, resource-agents
+#     Agents: Dummy
+#     Names: must resolve node1 (10.0.0.1) and node2 (10.0.0.2)
+#     Open ports: 2224/tcp (pcsd), 3121/tcp (pacemaker_remote)
+#     Running: pcsd
+#     Until it joins: systemctl disable --now pacemaker_remote
+#     Set up by the deployment: /etc/pacemaker/authkey
+#     Disabled if installed: sbd_remote
+#   guest1, guest node
+#     Inside the VM: boot it manually, prepare it, and shut it down
+#     Packages: pacemaker-remote, pcs
+#     Packages (names may differ): pacemaker-cli-utils, resource-agents
+#     Agents: Dummy
+#     Names: must resolve node1 (10.0.0.1) and node2 (10.0.0.2)
+#     Open ports: 2224/tcp (pcsd), 3121/tcp (pacemaker_remote)
+#     Running: pcsd
+#     Until it joins: systemctl disable --now pacemaker_remote
+#     Set up by the deployment: /etc/pacemaker/authkey
+#     Disabled if installed: sbd_remote
+#   All of these machines
+#     Time: the clock is synchronised
+#     Addresses: configured as in the design
+#     Account: set the same password for hacluster
+# With --keys-in-place, copy the authkey to the remote and guest nodes and start pacemaker_remote there instead.
 # The script reads these secrets from the environment, or asks for them: SECRET_BMC.
 #
 # Errors in the design:

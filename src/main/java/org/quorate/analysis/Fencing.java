@@ -250,6 +250,19 @@ public final class Fencing {
         return levels.stream().map(level -> new Step(Optional.of(level), level.devices())).toList();
     }
 
+    /// Returns the devices on which the fencing of a node relies. A device that only may cover it counts if no other one does.
+    public List<FenceDevice> devicesFor(Node node) {
+        List<FenceDevice> tried = steps(node.name()).stream().flatMap(step -> step.devices().stream()).distinct()
+                .flatMap(name -> device(name).stream()).filter(FenceDevice::enabled).toList();
+        List<FenceDevice> certain = tried.stream().filter(device -> device.reach(node.name()) == FenceDevice.Reach.YES).toList();
+        return certain.isEmpty() || !levels(node.name()).isEmpty() ? tried : certain;
+    }
+
+    /// Whether a node must read the SBD disks for its fencing.
+    public boolean isByDisk(Node node) {
+        return devicesFor(node).stream().anyMatch(device -> device.agent() == FenceAgent.SBD);
+    }
+
     /// The levels that hold for a node, in ascending order. Levels of one target belong together, and a node has those of
     /// one target only: its own name's, else those of the first pattern or attribute that matches it. Levels outside 1 to 9
     /// do not exist for the fencer.

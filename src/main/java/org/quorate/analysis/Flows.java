@@ -143,6 +143,24 @@ public final class Flows {
                 .orElseGet(() -> new Flow(Purpose.SBD, disk, endpoints.of(node), List.of(Endpoint.unknown(disk)), List.of()));
     }
 
+    /// Returns the flows without which sbd resets a remote node. Unlike a cluster node, it cannot stay up on quorum; see [RemoteWatchdogs].
+    /// One of two disks is enough. A majority of three is one of each pair.
+    public List<Flow> sbdOfRemote(Node node) {
+        List<String> disks = facts.sbd().disks().value().orElse(List.of());
+        if (disks.isEmpty() || !RemoteWatchdogs.isBlindToCluster(facts, node) || !facts.fencing().isByDisk(node)) {
+            return List.of();
+        }
+        if (disks.size() < 3) {
+            return List.of(toAnyDisk(node, disks));
+        }
+        return IntStream.range(0, 3).mapToObj(i -> toAnyDisk(node, List.of(disks.get(i), disks.get((i + 1) % 3)))).toList();
+    }
+
+    private Flow toAnyDisk(Node node, List<String> disks) {
+        return new Flow(Purpose.SBD, "SBD disk " + String.join(" or ", disks), endpoints.of(node),
+                disks.stream().flatMap(disk -> sbd(node, disk).destinations().stream()).toList(), List.of());
+    }
+
     /// Returns the flows from the host of an unmanaged VM to its disks.
     public List<Flow> disks(VirtualMachine vm) {
         return vm.host().filter(_ -> endpoints.of(Part.of(vm.id())).resource().isEmpty())

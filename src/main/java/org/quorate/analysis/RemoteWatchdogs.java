@@ -6,6 +6,7 @@ import org.quorate.text.Ranges;
 
 /// Finds the remote nodes whose fencing relies on their own watchdog. Pacemaker cannot tell whether sbd runs on them.
 public final class RemoteWatchdogs {
+    public static final String LIMIT = "Diskless SBD resets a remote node that hangs, but not one that is only unreachable (FEN-66).";
 
     private RemoteWatchdogs() {
     }
@@ -34,5 +35,17 @@ public final class RemoteWatchdogs {
         return Optional.of(new Gap("whether sbd and a watchdog run on " + names, "yes; otherwise resources can run twice",
                 "Pacemaker cannot verify sbd and the watchdog on %s: assuming that both work. Otherwise, resources can run twice"
                         .formatted(names)));
+    }
+
+    /// Whether sbd on a node never sees the cluster's state. It first waits for pacemakerd, which remote nodes do not have.
+    ///
+    /// Source: sbd src/sbd-pacemaker.c (`servant_pcmk`), since 1.4.2 with Pacemaker 2.0.5; observed on Debian 12
+    static boolean isBlindToCluster(Facts facts, Node node) {
+        return node.kind() == Node.Kind.REMOTE && !facts.version().isBefore("2.0.5");
+    }
+
+    /// Whether fencing by these devices succeeds without resetting a running node.
+    public static boolean leavesRunning(Facts facts, Node node, List<String> devices) {
+        return WatchdogWait.isWatchdog(devices) && isBlindToCluster(facts, node);
     }
 }

@@ -6,6 +6,7 @@ find_watched() {
     mapfile -t WATCHED <output
     if ((${#WATCHED[@]} == 0)); then return; fi
     say "  ! The cluster will rely on the watchdog and sbd_remote of: ${WATCHED[*]}"
+    say '    A watchdog resets a remote node that hangs, but not one that is only unreachable (FEN-66).'
     if [[ -n $OFFLINE$BACK ]]; then
         say '    This run does not verify them. Without them, resources can run twice.'
         WATCHED=()

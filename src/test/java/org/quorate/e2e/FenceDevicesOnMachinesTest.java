@@ -136,6 +136,20 @@ class FenceDevicesOnMachinesTest {
 
     @Test
     @Order(11)
+    void aConnectedRemoteNodeIsResetWhenItLosesTheDisk() {
+        int earlier = BED.events().size();
+
+        BED.shell("remote1", "sync; basename $(realpath /sys/block/vdb/device) >/sys/bus/virtio/drivers/virtio_blk/unbind");
+
+        TestBed.until("remote1 is reset", () -> BED.events().stream().skip(earlier).toList(),
+                events -> events.stream().anyMatch(event -> event.machine().equals("remote1") && event.kind().equals("RESET")));
+        BED.control("cut", "remote1");
+        TestBed.until("node1 writes", () -> IsolationTrial.writers(BED).getLast(), "node1"::equals);
+        CLUSTER.reconnect("remote1");
+    }
+
+    @Test
+    @Order(12)
     void namesAStoppedSbd() {
         BED.shell("remote1", "systemctl kill --kill-who=main sbd_remote");
         TestBed.until("sbd has stopped", () -> BED.run("remote1", "systemctl is-active sbd_remote"), state -> state.exit() != 0);

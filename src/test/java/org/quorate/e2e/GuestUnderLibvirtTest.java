@@ -29,13 +29,6 @@ class GuestUnderLibvirtTest {
     private static final String GUEST_SCRIPT = "HACLUSTER_PASSWORD=hacluster bash hosts.sh";
     private static final String SSH = "ssh -F none -i /srv/images/key -o BatchMode=yes -o StrictHostKeyChecking=no -o LogLevel=error"
             + " -o ConnectTimeout=60 -o KexAlgorithms=curve25519-sha256 root@192.0.2.31";
-    private static final String SPECIFICATION = """
-            {"mode": "bare", "pcsd": "nodes", "shim_fence": ["fence_ipmilan"], "libvirt": true, "hosts": {"guest1": "192.0.2.31"},
-             "shared": [{"folder": "%s", "at": "/srv/images"}, {"folder": "%s", "at": "/srv/disks", "writable": true}],
-             "nodes": [{"name": "node1", "addr": "192.0.2.11", "bmc": "203.0.113.11"},
-                       {"name": "node2", "addr": "192.0.2.12", "bmc": "203.0.113.12"}],
-             "others": [{"name": "workstation", "addr": "192.0.2.1"}]}
-            """;
 
     @TempDir
     Path folder;
@@ -47,7 +40,7 @@ class GuestUnderLibvirtTest {
         RealTool.require("libvirtd");
         Path images = new TestBed("guest").buildImages();
         Path disks = Files.createDirectory(folder.resolve("disks"));
-        try (RealCluster started = RealCluster.up(folder, SPECIFICATION.formatted(images, disks))) {
+        try (RealCluster started = RealCluster.up(folder, specification(images, disks))) {
             cluster = started;
             prepareWorkstation();
             for (String node : HYPERVISORS) {
@@ -177,5 +170,15 @@ class GuestUnderLibvirtTest {
     private static String output(Outcome outcome) {
         assertThat(outcome.exit()).as(outcome.said()).isZero();
         return outcome.output().strip();
+    }
+
+    private static String specification(Path images, Path disks) {
+        return """
+                {"mode": "bare", "pcsd": "nodes", "shim_fence": ["fence_ipmilan"], "libvirt": true, "hosts": {"guest1": "192.0.2.31"},
+                 "shared": [{"folder": "%s", "at": "/srv/images"}, {"folder": "%s", "at": "/srv/disks", "writable": true}],
+                 "nodes": [{"name": "node1", "addr": "192.0.2.11", "bmc": "203.0.113.11"},
+                           {"name": "node2", "addr": "192.0.2.12", "bmc": "203.0.113.12"}],
+                 "others": [{"name": "workstation", "addr": "192.0.2.1"}]}
+                """.formatted(images, disks);
     }
 }

@@ -20,13 +20,33 @@ record IsolationTrial(EmulatedCluster cluster, String victim, List<String> earli
 
     /// Returns the kinds of event that stopped the victim.
     List<String> assertFencedBy(String device) {
-        SimulateAnswer predicted = predict();
+        return assertFenced(device, predict(cut(victim)), "cut");
+    }
+
+    /// The same for a victim whose kernel halts.
+    List<String> assertHangFencedBy(String device) {
+        return assertFenced(device, predict("fail:host:" + victim), "hang");
+    }
+
+    void assertRunsTwice() {
+        SimulateAnswer predicted = predict(cut(victim));
+        assertThat(predicted.warnings()).contains("not-reset");
+
+        List<Event> events = cause("cut");
+
+        assertThat(events).filteredOn(event -> event.machine().equals(victim)).extracting(Event::kind).containsOnly("CUT", "WRITE");
+        assertThat(events.stream().dropWhile(event -> !isRecoveredWrite(event)).filter(IsolationTrial::isWrite)).extracting(Event::machine)
+                .containsOnly(victim, predicted.node("writer"));
+    }
+
+    private List<String> assertFenced(String device, SimulateAnswer predicted, String fault) {
+        assertThat(predicted.warnings()).doesNotContain("not-reset");
         assertThat(predicted.fenced()).singleElement().asString().startsWith(victim + " by ").contains("[" + device + "]");
         String successor = predicted.node("writer");
         String before = cluster.status();
         assertThat(ClusterStatus.running(before)).containsEntry("writer", victim);
 
-        List<Event> events = isolate();
+        List<Event> events = cause(fault);
 
         String after = cluster.status();
         assertThat(fenced(after)).containsExactlyInAnyOrderElementsOf(Stream.concat(fenced(before).stream(), Stream.of(victim)).toList());
@@ -66,19 +86,19 @@ record IsolationTrial(EmulatedCluster cluster, String victim, List<String> earli
         return writers;
     }
 
-    private SimulateAnswer predict() {
+    private SimulateAnswer predict(String event) {
         List<String> arguments = new ArrayList<>(List.of(cluster.design().toString()));
-        for (String step : Stream.concat(earlierSteps.stream(), Stream.of(cut(victim))).toList()) {
+        for (String step : Stream.concat(earlierSteps.stream(), Stream.of(event)).toList()) {
             arguments.add((arguments.size() == 1 ? "--do=" : "--then=") + step);
         }
         return SimulateAnswer.to(arguments.toArray(String[]::new));
     }
 
     /// Returns the events from the cut until the writer has recovered.
-    private List<Event> isolate() {
+    private List<Event> cause(String fault) {
         TestBed bed = cluster.bed();
         int earlier = bed.events().size();
-        bed.control("cut", victim);
+        bed.control(fault, victim);
         return TestBed.until("another machine writes",
                 () -> bed.events().stream().skip(earlier).dropWhile(event -> !event.kind().equals("CUT")).toList(),
                 events -> events.stream().filter(this::isRecoveredWrite).count() >= WRITES);

@@ -26,6 +26,7 @@ import org.quorate.RealTool.Outcome;
 class WatchdogOnMachinesTest {
     private static final EmulatedCluster CLUSTER = EmulatedCluster.of("watchdog", "node1", "node2", "node3", "remote1");
     private static final TestBed BED = CLUSTER.bed();
+    private static final List<String> WRITER_ON_NODE3 = List.of("fail:host:remote1", "return:host:remote1");
     private static final String PROTECTED_STATE = """
             find /etc/shadow /etc/default/sbd /etc/corosync /etc/pacemaker /etc/systemd/system -type f | sort | xargs sha256sum
             systemctl show --property Id,InvocationID,ActiveState,UnitFileState corosync pacemaker pacemaker_remote sbd sbd_remote writer
@@ -77,19 +78,28 @@ class WatchdogOnMachinesTest {
 
     @Test
     @Order(4)
-    void theWatchdogFencesARemoteNode() {
-        assertThat(new IsolationTrial(CLUSTER, "remote1", List.of()).assertFencedBy("watchdog")).contains("RESET");
+    void theWatchdogFencesARemoteNodeThatHangs() {
+        assertThat(new IsolationTrial(CLUSTER, "remote1", List.of()).assertHangFencedBy("watchdog")).contains("WATCHDOG", "RESET");
+        CLUSTER.reconnect("remote1");
     }
 
     @Test
     @Order(5)
     void theWatchdogFencesAClusterNode() {
-        assertThat(new IsolationTrial(CLUSTER, "node3", List.of(cut("remote1"))).assertFencedBy("watchdog")).contains("RESET");
+        assertThat(new IsolationTrial(CLUSTER, "node3", WRITER_ON_NODE3).assertFencedBy("watchdog")).contains("RESET");
     }
 
     @Test
     @Order(6)
     void theWriterNeverRanTwice() {
-        assertThat(IsolationTrial.writers(BED)).containsExactly("remote1", "node3", "node2");
+        assertThat(IsolationTrial.writers(BED)).containsExactly("remote1", "node3", "remote1");
+    }
+
+    /// The evidence for FEN-66. It fails once sbd has learnt to watch the cluster from a remote node.
+    @Test
+    @Order(7)
+    void theWatchdogLeavesAnUnreachableRemoteNodeRunning() {
+        CLUSTER.assertCheckPasses("remote1");
+        new IsolationTrial(CLUSTER, "remote1", List.of(cut("node3"))).assertRunsTwice();
     }
 }

@@ -44,6 +44,9 @@ public record PreparationSummary(String title, Map<String, String> topics) {
         entries.entrySet().removeIf(entry -> entry.getKey().topic().equals(SIMILAR_PACKAGES)
                 && entries.getOrDefault(new Entry(PACKAGES, entry.getKey().text()), Set.of()).containsAll(entry.getValue()));
         Map<String, String> topics = new LinkedHashMap<>();
+        if (role.role() == HostRole.GUEST_NODE) {
+            topics.put("Inside the VM", "boot it manually, prepare it, and shut it down");
+        }
         for (List<Entry> ofTopic : Groups.of(entries.keySet(), Entry::topic)) {
             List<String> parts = new ArrayList<>();
             for (List<Entry> alike : Groups.of(ofTopic, entry -> entries.getOrDefault(entry, Set.of()))) {
@@ -106,7 +109,10 @@ public record PreparationSummary(String title, Map<String, String> topics) {
         }
         hosts.stream().flatMap(host -> host.addresses().stream()).filter(address -> !Addresses.isNumeric(address)).forEach(names::add);
         List<String> all = List.copyOf(names);
-        return all.isEmpty() ? List.of() : entry("Names", "must resolve " + (nodes.size() <= MOST_PARTS ? Names.listed(all) : Ranges.of(all)));
+        if (all.isEmpty()) {
+            return List.of();
+        }
+        return entry("Names", "must resolve " + (nodes.size() <= MOST_PARTS ? Names.listed(all) : Ranges.of(all)));
     }
 
     private static List<Entry> packages(String component, PackageChoice packages) {

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.RemoteWatchdogs;
 import org.quorate.fencing.SbdDefaults;
@@ -43,16 +42,12 @@ final class SbdNeeds {
         for (Node node : facts.nodes().all()) {
             if (node.isClusterNode() && facts.sbd().isRunning()) {
                 list.add(node.element(), ofClusterNode(node));
-            } else if (node.kind() == Node.Kind.REMOTE && (watched.contains(node) || isFencedByDisk(node))) {
+            } else if (node.kind() == Node.Kind.REMOTE && (watched.contains(node) || facts.fencing().isByDisk(node))) {
                 list.add(node.element(), ofRemoteNode(node));
             } else if (facts.origins().sbd()) {
                 list.add(node.element(), List.of(new Need.Service(node.isClusterNode() ? "sbd" : "sbd_remote", Need.ServiceState.UNUSED)));
             }
         }
-    }
-
-    private boolean isFencedByDisk(Node node) {
-        return WorkloadNeeds.devicesFor(facts, node).stream().anyMatch(device -> device.agent() == FenceAgent.SBD);
     }
 
     private List<Need> ofClusterNode(Node node) {
@@ -81,7 +76,7 @@ final class SbdNeeds {
         long seconds = RemoteWatchdogs.timeoutSeconds(facts);
         design.ifPresent(_ -> settings.put(TIMEOUT, Long.toString(seconds)));
         Optional<String> watchdog = ownWatchdog(node).or(() -> Optional.ofNullable(options.get(DEVICE)));
-        List<Need> needs = common(watchdog, isFencedByDisk(node) ? disks : List.of(), settings);
+        List<Need> needs = common(watchdog, facts.fencing().isByDisk(node) ? disks : List.of(), settings);
         if (design.isEmpty() && facts.sbd().waits()) {
             needs.add(new Need.WatchdogTimeoutLimit(seconds));
         }

@@ -51,14 +51,6 @@ final class WorkloadNeeds {
         }
     }
 
-    /// Returns the devices on which the fencing of a node relies. A device that only may cover it counts if no other one does.
-    static List<FenceDevice> devicesFor(Facts facts, Node node) {
-        List<FenceDevice> tried = facts.fencing().steps(node.name()).stream().flatMap(step -> step.devices().stream()).distinct()
-                .flatMap(name -> facts.fencing().device(name).stream()).filter(FenceDevice::enabled).toList();
-        List<FenceDevice> certain = tried.stream().filter(device -> device.reach(node.name()) == FenceDevice.Reach.YES).toList();
-        return certain.isEmpty() || !facts.fencing().levels(node.name()).isEmpty() ? tried : certain;
-    }
-
     void addSoftware() {
         places.forEach((primitive, nodes) -> {
             addAgent(primitive.agent(), nodes);
@@ -131,7 +123,7 @@ final class WorkloadNeeds {
         facts.topology().all(Alert.class)
                 .forEach(alert -> list.add(clusterNodes, List.of(new Need.ExistingPath(alert.path(), alert.name()))));
         for (Node target : facts.nodes().all()) {
-            List<FenceDevice> devices = target.kind() == Node.Kind.GUEST ? List.of() : devicesFor(facts, target);
+            List<FenceDevice> devices = target.kind() == Node.Kind.GUEST ? List.of() : facts.fencing().devicesFor(target);
             devices.forEach(device -> addFenceDevice(device, target));
         }
     }

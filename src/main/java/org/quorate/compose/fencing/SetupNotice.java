@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Fencing;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.RemoteWatchdogs;
 import org.quorate.compose.fencing.FencingSetup.Consent;
 import org.quorate.compose.fencing.FencingTable.LevelColumn;
 import org.quorate.model.FencingLevel;
@@ -130,7 +131,8 @@ public record SetupNotice(Kind kind, List<String> nodes, String text) {
                 .filter(node -> !node.isClusterNode() && setup.isWritten(node) && setup.gives(level, node))
                 .filter(node -> setup.existing().of(node).devices(FencingMethod.WATCHDOG).isEmpty()));
         return of(Kind.REMOTE_WATCHDOG, added,
-                names -> "Set up a watchdog and sbd on %s. Otherwise, resources can run twice.".formatted(listed(names)));
+                names -> "Set up a watchdog and sbd on %s. Otherwise, resources can run twice. %s".formatted(listed(names),
+                        RemoteWatchdogs.LIMIT));
     }
 
     private static Optional<SetupNotice> disabled(FencingSetup setup) {

@@ -26,7 +26,7 @@ record RoleLimits(Facts facts, PcsPlan plan) {
         List<String> messages = new ArrayList<>();
         if (facts.software().isSuse()) {
             messages.add("The playbook stops on SUSE. There, the role would set two_node for any number of nodes, write encryption "
-                    + "options that Corosync does not know, and omit the quorum device. Use --format deployment.");
+                    + "options that Corosync does not know, and omit the quorum device. Use the formats corosync and crmsh.");
         }
         if (!facts.origins().corosync()) {
             messages.add("The design has no corosync.conf. The role replaces that file on every node, without the present links, "

@@ -96,7 +96,7 @@ final class Dom02SurvivorsCanFence implements Rule {
                         .formatted(domain, Ranges.ifMany(stuck.stream().map(Node::name).toList())),
                 Stream.concat(Stream.of(domain.element()), stuck.stream().map(Node::element)).toList())
                 .because("Every fencing method fails too, so the cluster does not recover the resources that ran there.");
-        List<String> attempts = plan(facts, outage).duties().stream().filter(duty -> duty.target().equals(stuck.getFirst()))
+        List<String> attempts = WhatIf.planAfter(facts, outage).duties().stream().filter(duty -> duty.target().equals(stuck.getFirst()))
                 .flatMap(duty -> duty.outlook().failed().stream()).map(FenceAvailability.Attempt::text).distinct().toList();
         problem = problem.because("Fencing of %s fails (%s).".formatted(stuck.getFirst().name(), String.join("; ", attempts)));
         for (Edit edit : Precautions.forFencing(facts, outage, outages, all, changed -> stuck(changed, domain).isEmpty())) {
@@ -111,15 +111,10 @@ final class Dom02SurvivorsCanFence implements Rule {
         if (!needsPrediction(facts, outage)) {
             return List.of();
         }
-        FencingPlan plan = plan(facts, outage);
+        FencingPlan plan = WhatIf.planAfter(facts, outage);
         return plan.duties().stream().filter(duty -> plan.isQuorate() && duty.isLost() && !duty.outlook().possible())
                 .map(FencingPlan.Duty::target).filter(facts.fenceAvailability()::canFence)
                 .filter(node -> !isAlwaysApart(facts, node)).toList();
-    }
-
-    private static FencingPlan plan(Facts facts, Outage outage) {
-        WhatIf whatIf = facts.keep(WhatIf.class, "", () -> WhatIf.of(facts));
-        return facts.keep(FencingPlan.class, outage, () -> whatIf.plan(whatIf.running(), outage));
     }
 
     /// NET-22 reports a cluster node that is cut off without any failure.

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.RemoteWatchdogs;
 import org.quorate.simulate.fencing.FencingBuilder;
 import org.quorate.simulate.fencing.SbdSetup;
 import org.quorate.simulate.prevention.Candidate.Effort;
@@ -24,14 +25,15 @@ final class FenceByWatchdog implements Countermeasure {
     @Override
     public List<Candidate> against(Trouble trouble) {
         Facts facts = trouble.facts();
-        List<Node> nodes = trouble.unfenced().stream().filter(node -> !facts.fencing().isByWatchdog(node) && FencingBuilder.hasRoom(facts, node)).toList();
+        List<Node> nodes = trouble.unfenced().stream().filter(node -> !facts.fencing().isByWatchdog(node) && FencingBuilder.hasRoom(facts, node))
+                .filter(node -> node.isClusterNode() || facts.fenceAvailability().canFence(node)).toList();
         if (nodes.isEmpty() || facts.sbd().hasDisks() || !facts.fencing().isEnabled() || !SbdSetup.isSafeWithoutDisks(facts)) {
             return List.of();
         }
         Candidate candidate = Candidate.of(label(nodes, facts), nodes.getFirst().machine().or(() -> Optional.of(nodes.getFirst().element())), Effort.EQUIPMENT,
                 design -> new FencingBuilder(design).addWatchdog(nodes).build());
         return List.of(nodes.stream().allMatch(Node::isClusterNode) ? candidate
-                : candidate.withCaveat("Remote nodes need a watchdog and sbd; otherwise, resources can run twice."));
+                : candidate.withCaveat("Remote nodes need a watchdog and sbd; otherwise, resources can run twice. " + RemoteWatchdogs.LIMIT));
     }
 
     private static String label(List<Node> nodes, Facts facts) {

@@ -349,4 +349,10 @@ public final class WhatIf {
                 timeline.downtimes(), timeline.isPartial(), assignment.engine(), assignment.loopsEstimated(), after, course.decision(),
                 timeline.actions(), Availability.after(facts, after));
     }
+
+    /// The fencing after an outage of the running cluster. Rules share the result.
+    public static FencingPlan planAfter(Facts facts, Outage outage) {
+        WhatIf whatIf = facts.keep(WhatIf.class, "", () -> WhatIf.of(facts));
+        return facts.keep(FencingPlan.class, outage, () -> whatIf.plan(whatIf.running(), outage));
+    }
 }

@@ -75,7 +75,8 @@ class HostScriptTest {
 
     @Test
     void thePrintedCommandsPrepareARemoteNode() {
-        on("remote1", "export HACLUSTER_PASSWORD='one $word'; for _ in 1 2; do bash hosts.sh | sed -n 's/^  run: //p' >run; bash run; done");
+        on("remote1",
+                "export HACLUSTER_PASSWORD='one $word'; for _ in 1 2; do bash hosts.sh | sed -n 's/^  run: //p' >run; bash run; done");
         assertThat(failures(on("remote1", CHECK))).isEmpty();
         assertThat(on("remote1", "cat /etc/default/sbd /etc/units/{pacemaker,sbd}_remote").output().lines())
                 .containsExactly("SBD_PACEMAKER=yes", "SBD_WATCHDOG_TIMEOUT=\"30\"", "disabled inactive", "enabled inactive");
@@ -262,7 +263,8 @@ class HostScriptTest {
         export(Designs.cluster().named(name).nodes(3).addresses("node1", name).addresses("node2", "1:" + text).sbd("/dev/" + name)
                 .sbdOption(name, "1").sbdOption("SBD_STARTMODE", name).resource("unit", "systemd:" + name)
                 .resource("agent", "ocf:suse:" + name).fence("own", "fence_" + name, "node2").fence("pdu", "fence_recorder", "node2")
-                .param("pdu", "ip", name).opaque("vm").param("vm", "config", name).remote("remote1").param("remote1", "port", name).design());
+                .param("pdu", "ip", name).opaque("vm").param("vm", "config", name)
+                .remote("remote1").param("remote1", "port", name).design());
         Outcome applied = on("node1", APPLY + "; " + APPLY + " --as remote1; . /etc/default/sbd; . /etc/default/pacemaker");
         assertThat(applied.output()).containsPattern("node1: \\d+ passed").containsPattern("remote1: \\d+ passed");
         assertThat(folder.resolve("ran")).doesNotExist();

@@ -22,6 +22,7 @@ public final class SbdRules {
                 new Fen46SbdOnRemotes(),
                 new Fen52SbdRuns(),
                 new Fen60NodesReturnInTime(),
-                new Fen61SbdAsksPacemaker());
+                new Fen61SbdAsksPacemaker(),
+                new Fen66RemoteNodeIsReset());
     }
 }

@@ -98,6 +98,7 @@ public final class FencingStage {
             duties = order.inTurn(duties, before.stuck());
             selfReset.spared(duties).ifPresent(warnings::add);
         }
+        selfReset.sparedRemotes(duties, outage).ifPresent(warnings::add);
         pretended(duties, warnings);
         waiting(before, perPartition, duties, warnings);
         Situation situation = situation(before, outage, failures, wereUp, winner.isPresent() ? membership.partitions().get(winner.getAsInt()) : up,
@@ -116,8 +117,10 @@ public final class FencingStage {
                             plan.failures().outage(), all));
         }
         List<String> fenced = all.stream().filter(Duty::isPossible).map(duty -> duty.target().name()).toList();
+        List<Warning> warnings = new ArrayList<>(plan.warnings());
+        selfReset.sparedRemotes(all.subList(plan.duties().size(), all.size()), plan.failures().outage()).ifPresent(warnings::add);
         return new FencingPlan(plan.failures(), plan.membership(), plan.acting(), plan.winner(), all, plan.unfenced(),
-                plan.situation().withGone(fenced), plan.warnings());
+                plan.situation().withGone(fenced), warnings);
     }
 
     private void waiting(ClusterCondition before, List<PartitionVotes> partitions, List<Duty> duties, List<Warning> warnings) {

@@ -10,6 +10,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAvailability;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
+import org.quorate.analysis.RemoteWatchdogs;
 import org.quorate.analysis.SbdFacts;
 import org.quorate.simulate.quorum.NodeVotes;
 import org.quorate.simulate.quorum.PartitionVotes;
@@ -85,6 +86,14 @@ public final class SelfReset {
         return nodes.isEmpty() ? Optional.empty()
                 : Optional.of(new Warning.NotReset(nodes, !sbd.asksPacemaker() ? Warning.NotReset.Cause.PACEMAKER_IGNORED
                         : isLastOfTwoTrusted ? Warning.NotReset.Cause.LAST_OF_TWO : Warning.NotReset.Cause.SLOW_QUORUM_DEVICE));
+    }
+
+    /// The running remote nodes that are assumed fenced without being reset.
+    Optional<Warning> sparedRemotes(List<FencingPlan.Duty> duties, Outage outage) {
+        List<String> nodes = duties.stream().filter(duty -> duty.isPossible() && outage.works(duty.target()))
+                .filter(duty -> RemoteWatchdogs.leavesRunning(facts, duty.target(), duty.outlook().devices()))
+                .map(duty -> duty.target().name()).toList();
+        return nodes.isEmpty() ? Optional.empty() : Optional.of(new Warning.NotReset(nodes, Warning.NotReset.Cause.REMOTE_NODE));
     }
 
     private static Set<String> quorate(ClusterCondition before) {

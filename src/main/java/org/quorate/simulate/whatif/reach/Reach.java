@@ -105,9 +105,12 @@ public final class Reach {
     }
 
     private List<CachedRoute> build(User user, Node node) {
-        Stream<Flow> connection = user.remote.stream().map(remote -> facts.flows().remoteConnection(node, remote));
-        return Stream.concat(facts.flows().of(user.primitive, node).stream(), connection).map(flow -> new CachedRoute(facts, flow))
-                .toList();
+        List<Flow> flows = new ArrayList<>(facts.flows().of(user.primitive, node));
+        user.remote.ifPresent(remote -> {
+            flows.add(facts.flows().remoteConnection(node, remote));
+            flows.addAll(facts.flows().sbdOfRemote(remote.node()));
+        });
+        return flows.stream().map(flow -> new CachedRoute(facts, flow)).toList();
     }
 
     /// Returns the resources of this cluster that alone serve a volume or share of a primitive.

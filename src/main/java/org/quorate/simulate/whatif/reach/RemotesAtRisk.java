@@ -1,9 +1,9 @@
 package org.quorate.simulate.whatif.reach;
 
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,10 +40,12 @@ public final class RemotesAtRisk {
     private final Facts facts;
     private final Collection<List<Node>> holders;
     private final List<CablingGroup> remotes;
+    private final List<Node> diskReaders;
     private final Map<List<String>, Route> routes = new ConcurrentHashMap<>();
 
     private RemotesAtRisk(Facts facts) {
         this.facts = facts;
+        diskReaders = facts.nodes().of(Node.Kind.REMOTE).filter(node -> !facts.flows().sbdOfRemote(node).isEmpty()).toList();
         holders = alike(facts.nodes().clusterNodes().stream(), facts.endpoints()::of);
         remotes = alike(facts.remotes().stream().filter(remote -> remote.node().kind() == Node.Kind.REMOTE),
                 remote -> facts.endpoints().at(facts.endpoints().of(remote.node()), remote.writtenAddress().orElse(remote.node().name())))
@@ -60,13 +62,14 @@ public final class RemotesAtRisk {
         return new CablingGroup(members, parts, !parts.intersects(healthy.numbers()) && !isCut(members.getLast(), healthy));
     }
 
-    /// Returns the remote nodes that are down, or that some cluster node cannot reach.
+    /// Returns the remote nodes that are down, that lose their SBD disks, or that some cluster node cannot reach.
     public static List<Node> after(Facts facts, Outage outage) {
         if (facts.nodes().of(Node.Kind.REMOTE).findAny().isEmpty()) {
             return List.of();
         }
         RemotesAtRisk known = facts.keep(RemotesAtRisk.class, () -> new RemotesAtRisk(facts));
-        List<Node> found = new ArrayList<>();
+        Set<Node> found = new LinkedHashSet<>();
+        known.diskReaders.stream().filter(node -> !facts.fenceAvailability().keepsUp(node, outage)).forEach(found::add);
         for (CablingGroup cabled : known.remotes) {
             if (cabled.isSafeIn(outage)) {
                 continue;
@@ -84,7 +87,7 @@ public final class RemotesAtRisk {
                 group.stream().map(Remote::node).filter(outage::works).forEach(found::add);
             }
         }
-        return found;
+        return List.copyOf(found);
     }
 
     private boolean isCut(Remote remote, Outage outage) {

@@ -73,7 +73,7 @@ public sealed interface Warning {
 
         /// Why sbd does not reset them.
         public enum Cause {
-            LAST_OF_TWO, SLOW_QUORUM_DEVICE, PACEMAKER_IGNORED
+            LAST_OF_TWO, SLOW_QUORUM_DEVICE, PACEMAKER_IGNORED, REMOTE_NODE
         }
 
         public NotReset {
@@ -218,6 +218,7 @@ public sealed interface Warning {
                 case SLOW_QUORUM_DEVICE ->
                         "The quorum device may respond later than the watchdog timeout, so SBD does not reset %s in time. ";
                 case PACEMAKER_IGNORED -> "With SBD_PACEMAKER=no, SBD ignores quorum and does not reset %s. ";
+                case REMOTE_NODE -> "Diskless SBD cannot see the cluster from a remote node, so it does not reset %s. ";
             })
                     .formatted(String.join(", ", nodes)) + "The other nodes assume a reset anyway, so resources may run twice.";
             case Pretended(List<String> nodes, boolean up) ->

@@ -1,0 +1,81 @@
+package org.quorate.rules.fencing.sbd;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.FailureDomain;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Outage;
+import org.quorate.analysis.RemoteWatchdogs;
+import org.quorate.rules.Problem;
+import org.quorate.rules.Rule;
+import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.reach.RemotesAtRisk;
+import org.quorate.simulate.whatif.state.Warning;
+import org.quorate.text.Ranges;
+
+final class Fen66RemoteNodeIsReset implements Rule {
+    private static final String CONSEQUENCE =
+            "Diskless SBD does not reset a running remote node. Pacemaker assumes it fenced anyway, so its resources run twice.";
+
+    @Override
+    public String id() {
+        return "FEN-66";
+    }
+
+    @Override
+    public Stream<Problem> check(Facts facts) {
+        List<Problem> problems = new ArrayList<>();
+        Set<Node> withDevice = new HashSet<>();
+        Outage healthy = facts.faultTree().outage(List.of());
+        for (Node node : RemoteWatchdogs.of(facts)) {
+            if (isLeftRunning(facts, node, facts.nodes().clusterNodes(), healthy)) {
+                problems.add(Problem.of("If remote node %s becomes unreachable, only its watchdog fences it.".formatted(node.name()),
+                        node.element()).withCase("no-device").because(CONSEQUENCE));
+            } else {
+                withDevice.add(node);
+            }
+        }
+        if (!withDevice.isEmpty()) {
+            facts.failureDomains().withSiteLinks().forEach(domain -> afterFailure(facts, domain, withDevice).ifPresent(problems::add));
+        }
+        return problems.stream();
+    }
+
+    private static boolean isLeftRunning(Facts facts, Node node, List<Node> executors, Outage outage) {
+        return !executors.isEmpty()
+                && RemoteWatchdogs.leavesRunning(facts, node, facts.fenceAvailability().outlook(node, executors, outage).devices());
+    }
+
+    private static Optional<Problem> afterFailure(Facts facts, FailureDomain domain, Set<Node> remotes) {
+        Outage outage = facts.failureDomains().outage(domain);
+        List<Node> atRisk = RemotesAtRisk.after(facts, outage).stream().filter(outage::works).filter(remotes::contains).toList();
+        if (atRisk.stream().noneMatch(node -> mayLoseDevices(facts, node, outage))) {
+            return Optional.empty();
+        }
+        Set<String> notReset = new HashSet<>();
+        for (Warning warning : WhatIf.planAfter(facts, outage).warnings()) {
+            if (warning instanceof Warning.NotReset found) {
+                notReset.addAll(found.nodes());
+            }
+        }
+        List<Node> nodes = atRisk.stream().filter(node -> notReset.contains(node.name())).toList();
+        if (nodes.isEmpty()) {
+            return Optional.empty();
+        }
+        String text = "If %s fails, the cluster loses both the connection to %s and the fence devices, and relies on the watchdog."
+                .formatted(domain, Ranges.ifMany(nodes.stream().map(Node::name).toList()));
+        return Optional.of(Problem.of(text, Stream.concat(Stream.of(domain.element()), nodes.stream().map(Node::element)).toList())
+                .withCase("shared-failure").because(CONSEQUENCE));
+    }
+
+    /// Saves placing all resources if every partition reaches a fence device.
+    private static boolean mayLoseDevices(Facts facts, Node node, Outage outage) {
+        return facts.links().partitions(outage, facts.votes()).stream()
+                .anyMatch(partition -> isLeftRunning(facts, node, List.copyOf(partition), outage));
+    }
+}
