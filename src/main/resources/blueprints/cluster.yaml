@@ -45,7 +45,7 @@ newCluster:
       - for: node in $(remotes)
         primitive: $(node)
         agent: ocf:pacemaker:remote
-        parameters: {server: $(subnet+10+members.count+#node), reconnect_interval: 60s}
+        parameters: {server: $(subnet+10+members.count+#node), reconnect_interval: 300s}
         operations:
           - {name: start, timeout: 60s}
           - {name: stop, timeout: 60s}

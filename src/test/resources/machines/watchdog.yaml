@@ -23,7 +23,7 @@ cluster:
   resources:
     - primitive: remote1
       agent: ocf:pacemaker:remote
-      parameters: {server: 192.0.2.21, reconnect_interval: 60s}
+      parameters: {server: 192.0.2.21, reconnect_interval: 300s}
     - primitive: writer
       agent: systemd:writer
       operations: [{name: monitor, interval: 30s, timeout: 100s}, {name: start, timeout: 100s}, {name: stop, timeout: 100s}]

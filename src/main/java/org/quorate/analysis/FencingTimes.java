@@ -159,4 +159,18 @@ public final class FencingTimes {
     private Limit limit(Optional<FenceDevice> device) {
         return device.map(facts.fenceTimeouts()::ofPacemaker).orElseGet(facts.fenceTimeouts()::ofAll);
     }
+
+    /// The typical time, in ms, until the last of a node's levels or devices has fenced it, after all others have failed.
+    public long untilLastResort(Node node) {
+        List<FencingMatrix.Way> ways = facts.fencePaths().row(node).possible();
+        if (ways.isEmpty()) {
+            return 0;
+        }
+        long time = ways.getLast().devices().stream().mapToLong(this::typically).sum();
+        for (FencingMatrix.Way way : ways.subList(0, ways.size() - 1)) {
+            FenceFailure reason = FenceFailure.of(FenceFailure.Kind.DEVICE_FAILED, way.devices().getFirst());
+            time += failure(new Attempt(way.level(), way.devices(), reason)).typical();
+        }
+        return time;
+    }
 }

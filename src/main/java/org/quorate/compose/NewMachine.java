@@ -120,7 +120,7 @@ final class NewMachine {
     static Primitive connection(ElementId id, String name, ElementId machine, Optional<String> server) {
         List<Nv> parameters = new ArrayList<>();
         server.ifPresent(address -> parameters.add(Nv.of("server", address)));
-        parameters.add(Nv.of("reconnect_interval", "60s"));
+        parameters.add(Nv.of("reconnect_interval", "300s"));
         return new Primitive(id, name, AgentName.ocf("pacemaker", "remote"), Optional.empty(), List.of(NvSet.of(parameters)), List.of(), List.of(),
                 List.of(Operation.of("monitor", "30s", Map.of("timeout", "30s")), Operation.of("start", "0s", Map.of("timeout", "60s")),
                         Operation.of("stop", "0s", Map.of("timeout", "60s"))),

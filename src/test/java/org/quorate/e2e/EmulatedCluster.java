@@ -92,6 +92,8 @@ record EmulatedCluster(TestBed bed, Path design, List<String> machines) {
     /// Plugs in the cable of a fenced machine, which must then join without help.
     void reconnect(String machine) {
         bed.control("mend", machine);
+        TestBed.until(machine + " reaches the cluster", () -> bed.run(machine, "systemctl is-system-running --wait; crm_node --name"),
+                answer -> answer.exit() == 0);
         TestBed.until(machine + " is online", this::status, status -> ClusterStatus.online(status).contains(machine));
         bed.shell(FIRST_NODE, "crm_resource --wait --timeout=600s");
     }

@@ -18,6 +18,7 @@ public final class ConnectionRules {
                 new Rem15ConnectionHasANode(),
                 new Rem27RemotesAreNear(),
                 new Rem29NotARemoteInsideAVm(),
-                new Rem31ConnectionNotPinned());
+                new Rem31ConnectionNotPinned(),
+                new Rem33ReconnectAfterRecovery());
     }
 }

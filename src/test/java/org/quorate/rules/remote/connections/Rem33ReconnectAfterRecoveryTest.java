@@ -1,0 +1,33 @@
+package org.quorate.rules.remote.connections;
+
+import static org.quorate.analysis.CabledDesigns.design;
+import static org.quorate.rules.ExpectedProblem.on;
+
+import org.junit.jupiter.api.Test;
+import org.quorate.rules.RuleVerdict;
+
+class Rem33ReconnectAfterRecoveryTest {
+    private static final String PREFERENCE = "node: r1, score: 100";
+
+    /// The BMC fails after about 20 s, and the watchdog takes another 50 s.
+    private static RuleVerdict verdict(String interval, String location) {
+        return RuleVerdict.of("REM-33", design("remote-sbd", "timeout: 10s", "timeout: 50s", "server: 10.0.0.21",
+                "server: 10.0.0.21, reconnect_interval: " + interval, PREFERENCE, location));
+    }
+
+    @Test
+    void theIntervalEndsBeforeTheLastDeviceHasFenced() {
+        verdict("60s", PREFERENCE).finds(on("resource.r1").at("reconnect_interval")).everyFixRemoves();
+    }
+
+    @Test
+    void aLongIntervalOrNoneIsFine() {
+        verdict("300s", PREFERENCE).findsNothing();
+        verdict("0", PREFERENCE).findsNothing();
+    }
+
+    @Test
+    void nothingFailsOverFromTheNode() {
+        verdict("60s", "node: r1, score: -INFINITY").findsNothing();
+    }
+}
