@@ -41,6 +41,9 @@ class BundledAgentsMatchInstalledOnesTest {
             Map.entry("ocf:heartbeat:apache testregex", "the agent prints a remark instead"),
             Map.entry("ocf:heartbeat:nfsserver nfs_init_script", "the agent prints a remark instead"));
 
+    /// Its default is socat if that is installed.
+    private static final String BY_INSTALLED_PROGRAMS = "ocf:heartbeat:gcp-ilb cat";
+
     @TempDir
     private Path folder;
 
@@ -90,7 +93,7 @@ class BundledAgentsMatchInstalledOnesTest {
 
     /// Where programs and files lie is decided when an agent is packaged, so that one path is as good as another.
     private static boolean isSame(String what, Optional<String> ours, Optional<String> theirs) {
-        return ours.equals(theirs) || LEFT_OUT.containsKey(what) && ours.isEmpty()
+        return ours.equals(theirs) || LEFT_OUT.containsKey(what) && ours.isEmpty() || what.equals(BY_INSTALLED_PROGRAMS)
                 || ours.filter(path -> path.startsWith("/")).isPresent() && theirs.filter(path -> path.startsWith("/")).isPresent();
     }
 

@@ -89,11 +89,14 @@ record EmulatedCluster(TestBed bed, Path design, List<String> machines) {
         return bed.shell(FIRST_NODE, "crm_mon -1 --output-as=xml --fence-history=3");
     }
 
-    /// Plugs in the cable of a fenced machine, which must then join without help.
+    /// Plugs in the cable of a fenced machine, and waits until it has joined. The cleanup saves the wait for a remote node's next attempt.
     void reconnect(String machine) {
         bed.control("mend", machine);
-        TestBed.until(machine + " reaches the cluster", () -> bed.run(machine, "systemctl is-system-running --wait; crm_node --name"),
+        TestBed.until(machine + " has booted", () -> bed.run(machine, "systemctl is-system-running --wait || true"),
                 answer -> answer.exit() == 0);
+        if (machine.startsWith("remote")) {
+            bed.shell(FIRST_NODE, "crm_resource --cleanup --resource " + machine);
+        }
         TestBed.until(machine + " is online", this::status, status -> ClusterStatus.online(status).contains(machine));
         bed.shell(FIRST_NODE, "crm_resource --wait --timeout=600s");
     }
