@@ -138,13 +138,14 @@ class FenceDevicesOnMachinesTest {
     @Order(11)
     void aConnectedRemoteNodeIsResetWhenItLosesTheDisk() {
         int earlier = BED.events().size();
+        int fencings = IsolationTrial.fenced(CLUSTER.status()).size();
 
         BED.shell("remote1", "sync; basename $(realpath /sys/block/vdb/device) >/sys/bus/virtio/drivers/virtio_blk/unbind");
 
         TestBed.until("remote1 is reset", () -> BED.events().stream().skip(earlier).toList(),
                 events -> events.stream().anyMatch(event -> event.machine().equals("remote1") && event.kind().equals("RESET")));
         BED.control("cut", "remote1");
-        TestBed.until("node1 writes", () -> IsolationTrial.writers(BED).getLast(), "node1"::equals);
+        TestBed.until("remote1 is fenced", CLUSTER::status, status -> IsolationTrial.fenced(status).size() > fencings);
         CLUSTER.reconnect("remote1");
     }
 

@@ -112,7 +112,7 @@ record IsolationTrial(EmulatedCluster cluster, String victim, List<String> earli
         return event.kind().equals("WRITE");
     }
 
-    private static List<String> fenced(String status) {
+    static List<String> fenced(String status) {
         return FENCED.matcher(status).results().map(match -> match.group(1)).toList();
     }
 }
