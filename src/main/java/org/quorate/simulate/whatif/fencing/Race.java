@@ -6,6 +6,7 @@ import java.util.List;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAvailability;
 import org.quorate.analysis.FenceDelays;
+import org.quorate.analysis.FencingTimes;
 import org.quorate.analysis.Members;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
@@ -64,8 +65,9 @@ public final class Race {
                 if (outlook.possible() && !facts.fencing().isPretence(outlook.devices())) {
                     FenceDelays.Wait wait = facts.fenceDelays().until(outlook.devices(), target);
                     long priority = priorityDelay(target, shooters.size(), before.running());
-                    least = Math.min(least, wait.least() + priority);
-                    most = Math.min(most, wait.most() + priority);
+                    long failing = new FencingTimes(facts).failures(outlook.failed()).stream().mapToLong(FencingTimes.Failure::typical).sum();
+                    least = Math.min(least, failing + wait.least() + priority);
+                    most = Math.min(most, failing + wait.most() + priority);
                 }
             }
         }
