@@ -26,7 +26,7 @@
 #     Names: must resolve node1 (10.0.0.1) and node2 (10.0.0.2)
 #     Open ports: 2224/tcp (pcsd), 3121/tcp (pacemaker_remote)
 #     Running: pcsd
-#     Until it joins: systemctl disable --now pacemaker_remote
+#     Until it joins: systemctl disable --now pacemaker_remote (with --keys-in-place, copy the authkey and start it instead)
 #     Set up by the deployment: /etc/pacemaker/authkey
 #     Disabled if installed: sbd_remote
 #   guest1, guest node
@@ -37,14 +37,13 @@
 #     Names: must resolve node1 (10.0.0.1) and node2 (10.0.0.2)
 #     Open ports: 2224/tcp (pcsd), 3121/tcp (pacemaker_remote)
 #     Running: pcsd
-#     Until it joins: systemctl disable --now pacemaker_remote
+#     Until it joins: systemctl disable --now pacemaker_remote (with --keys-in-place, copy the authkey and start it instead)
 #     Set up by the deployment: /etc/pacemaker/authkey
 #     Disabled if installed: sbd_remote
 #   All of these machines
 #     Time: the clock is synchronised
 #     Addresses: configured as in the design
 #     Account: set the same password for hacluster
-# With --keys-in-place, copy the authkey to the remote and guest nodes and start pacemaker_remote there instead.
 # The script reads these secrets from the environment, or asks for them: SECRET_BMC.
 #
 # Errors in the design:

@@ -92,11 +92,12 @@ class WatchdogDeploymentTest {
     }
 
     @Test
-    void theReportAndTheHeaderAgree() {
+    void theReportAndTheHeaderAgree() throws IOException {
+        String accepted = designWith("waivers:", "waivers:\n    - {rule: FEN-66, reason: A report with errors has no checklist.}");
         String[] preparations = {"systemctl disable --now pacemaker_remote", "keys-in-place", "SBD_WATCHDOG_TIMEOUT=30", "hacluster"};
 
-        assertThat(output("export", DESIGN, "--format", "report").replaceAll("<[^>]*>", "")).contains(preparations)
-                .contains(ASSUMPTION, "enabled: pcsd, sbd_remote");
+        assertThat(output("export", accepted, "--format", "report").replaceAll("<[^>]*>", "")).contains(preparations)
+                .contains(ASSUMPTION, "sbd_remote enabled before pacemaker_remote starts");
         assertThat(output("export", DESIGN, "--format", "pcs").split("\n\n", 2)[0]).contains(preparations);
     }
 }

@@ -246,7 +246,7 @@ class CopyingTest {
         Design after = Copying.duplicate(design, List.of(id("rack-a")), Design.EMPTY).orElseThrow().edit().apply(design);
         assertThat(Room.facts(after).fencing().levels("node4")).extracting(FencingLevel::index).containsExactly("1", "2", "3");
         assertThat(new Checker(Rules.standard()).check(after).findings()).filteredOn(finding -> finding.severity() == Severity.ERROR)
-                .extracting(Finding::rule).containsOnly("FEN-15");
+                .extracting(Finding::rule).containsOnly("FEN-15", "FEN-66");
         assertThat(after.topology().all(PowerFeed.class)).hasSize(2);
     }
 

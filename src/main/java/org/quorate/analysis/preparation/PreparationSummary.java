@@ -126,7 +126,8 @@ public record PreparationSummary(String title, Map<String, String> topics) {
         return switch (state) {
             case RUNNING -> entry("Running", unit);
             case STARTED_BY_DEPLOYMENT -> entry(DEPLOYED, unit);
-            case STOPPED_UNTIL_JOINED -> entry("Until it joins", "systemctl disable --now " + unit);
+            case STOPPED_UNTIL_JOINED -> entry("Until it joins",
+                    "systemctl disable --now %s (with --keys-in-place, copy the authkey and start it instead)".formatted(unit));
             case MANAGED -> entry("Installed and disabled", unit);
             case REPLACED, UNUSED -> entry("Disabled if installed", unit);
         };

@@ -68,9 +68,6 @@ final class GuardedScript {
             text.comment("The configuration is one embedded CIB. pcs does not check parameters in this mode.");
         }
         text.needs(plan.needs());
-        if (hasNodesToJoin()) {
-            text.comment("With --keys-in-place, copy the authkey to the remote and guest nodes and start pacemaker_remote there instead.");
-        }
         if (!plan.secrets().names().isEmpty()) {
             text.comment("The script reads these secrets from the environment, or asks for them: "
                     + String.join(", ", plan.secrets().names()) + ".");
