@@ -53,7 +53,6 @@ public final class WatchdogNotice {
         return List.of(opening.formatted(names),
                 "Set up a watchdog and sbd there, with %s. Enable sbd_remote before pacemaker_remote starts."
                         .formatted(RemoteWatchdogs.timeoutSetting(facts)),
-                "Pacemaker assumes a lost node fenced even if sbd_remote is not running. Its resources can then run twice.",
-                RemoteWatchdogs.LIMIT);
+                "Resources can run twice if sbd_remote is not running, or if the node is only unreachable and no device fences it.");
     }
 }

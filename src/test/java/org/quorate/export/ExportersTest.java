@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.quorate.export.deployment.DeploymentExporter;
 import org.quorate.export.formats.Exporters;
 import org.quorate.model.Design;
 
@@ -19,6 +20,8 @@ class ExportersTest {
         Set<String> written = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
                 .importPackages("org.quorate.export").stream().filter(each -> each.isAssignableTo(Exporter.class) && !each.isInterface())
                 .filter(each -> !each.isEquivalentTo(ReplacingExporter.class))
+                // It saves a folder, and only the window offers it.
+                .filter(each -> !each.isEquivalentTo(DeploymentExporter.class))
                 .map(JavaClass::getName).collect(Collectors.toCollection(TreeSet::new));
 
         assertThat(Exporters.all()).extracting(each -> each instanceof ReplacingExporter wrapper ? wrapper.exporter() : each)
