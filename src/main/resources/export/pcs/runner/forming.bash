@@ -39,6 +39,7 @@ show_forming() {
     say 'These hosts are not a cluster yet. These commands would create it:'
     say "$(declare -f ${NEEDS_AUTH:+auth} form | sed -n 's/;$//; /^ /p')"
     say "pcs first removes any old cluster files from the hosts, and prints 'Destroying cluster'."
+    say 'Its advice to destroy or restart the cluster needs no action. Some steps are silent for minutes.'
     if [[ -e $COROSYNC_CONF ]]; then
         say "  ! Replacing Debian's default corosync.conf needs --force. pcs checks the options without it first."
     fi

@@ -31,7 +31,7 @@ class NeverWeakerLawTest {
     /// Sources of changes, each with the rules whose findings do not follow from a value that Quorate chose.
     private static final List<Map.Entry<String, String>> EXEMPT = List.of(
             // The user must still enter the fencing of a new node, and an unknown address or target.
-            Map.entry(NEW_NODE, "FEN-(03|04|06|15|22|46|53)"), Map.entry("FENCE_DEVICE", "FEN-1[35]"),
+            Map.entry(NEW_NODE, "FEN-(03|04|06|15|22|46|53|66)"), Map.entry("FENCE_DEVICE", "FEN-1[35]"),
             // The user must still specify the host of a remote node, with its watchdog.
             Map.entry("level WATCHDOG|suggestion", "FEN-46"),
             // Weaknesses of the hardware. A first switch also lets rules run that were skipped.

@@ -2,14 +2,12 @@ package org.quorate.simulate.whatif;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.analysis.CabledDesigns.design;
-import static org.quorate.rules.ExpectedProblem.on;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.model.Design;
-import org.quorate.rules.RuleVerdict;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.state.Warning;
 
@@ -31,7 +29,6 @@ class RemoteSbdTest {
     @Test
     void theWatchdogAloneLeavesAnUnreachableNodeRunning() {
         assertThat(Play.on(withoutBmc("2.1.8")).then("host:r1/port1").warnings()).contains(NOT_RESET);
-        RuleVerdict.of("FEN-66", withoutBmc("2.1.8")).finds(on("resource.r1").ofCase("no-device"));
     }
 
     @Test
@@ -42,20 +39,12 @@ class RemoteSbdTest {
     @Test
     void olderVersionsAreNotAffected() {
         assertThat(Play.on(withoutBmc("2.0.3")).then("host:r1/port1").warnings()).isEmpty();
-        RuleVerdict.of("FEN-66", withoutBmc("2.0.3")).findsNothing();
     }
 
     @Test
     void anIndependentDeviceLeavesOnlyADoubleFailure() {
-        RuleVerdict.of("FEN-66", design(DESIGN)).findsNothing();
         assertThat(Play.on(design(DESIGN)).then("host:r1/port1").warnings()).isEmpty();
         assertThat(Play.on(design(DESIGN)).then("host:r1/port1", "host:r1/bmc").warnings()).contains(NOT_RESET);
-    }
-
-    @Test
-    void oneSwitchForTheConnectionAndTheBmcIsAnError() {
-        RuleVerdict.of("FEN-66", design(DESIGN, "through: sw-bmc", "through: sw-remote"))
-                .finds(on("sw-remote", "resource.r1").ofCase("shared-failure"));
     }
 
     @ParameterizedTest

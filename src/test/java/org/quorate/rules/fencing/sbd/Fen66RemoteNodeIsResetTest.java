@@ -1,0 +1,34 @@
+package org.quorate.rules.fencing.sbd;
+
+import static org.quorate.analysis.CabledDesigns.design;
+import static org.quorate.rules.ExpectedProblem.on;
+
+import org.junit.jupiter.api.Test;
+import org.quorate.rules.RuleVerdict;
+
+class Fen66RemoteNodeIsResetTest {
+
+    private static RuleVerdict verdict(String... edits) {
+        return RuleVerdict.of("FEN-66", design("remote-sbd", edits));
+    }
+
+    @Test
+    void theWatchdogAloneIsAnError() {
+        verdict("pcmk_host_list: r1", "pcmk_host_list: other").finds(on("resource.r1").ofCase("no-device"));
+    }
+
+    @Test
+    void olderVersionsAreNotAffected() {
+        verdict("pcmk_host_list: r1", "pcmk_host_list: other", "2.1.8", "2.0.3").findsNothing();
+    }
+
+    @Test
+    void anIndependentDeviceIsEnough() {
+        verdict().findsNothing();
+    }
+
+    @Test
+    void oneSwitchForTheConnectionAndTheBmcIsAnError() {
+        verdict("through: sw-bmc", "through: sw-remote").finds(on("sw-remote", "resource.r1").ofCase("shared-failure"));
+    }
+}
