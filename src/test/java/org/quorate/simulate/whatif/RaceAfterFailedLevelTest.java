@@ -15,13 +15,14 @@ import org.quorate.simulate.whatif.state.Warning;
 class RaceAfterFailedLevelTest {
 
     @ParameterizedTest
-    @CsvSource({"5s, node2", "90s, node1"})
-    void aFailedLevelCountsLikeADelay(String delay, String winner) throws IOException, UnusableFileException {
+    @CsvSource({"5s, node2, false", "90s, node1, true"})
+    void aFailedLevelCanUseUpTheDelay(String delay, String winner, boolean isCertain) throws IOException, UnusableFileException {
         String text = Files.readString(Path.of("src/test/resources/machines/disk.yaml"))
                 .replace("pcmk_delay_base: 30s", "pcmk_delay_base: " + delay);
 
         Outcome outcome = Play.on(DesignText.parse("disk", text).design()).then("host:node1/port1");
 
-        assertThat(outcome.warnings()).contains(new Warning.OneFencesFirst(List.of(winner)));
+        assertThat(outcome.warnings())
+                .contains(isCertain ? new Warning.OneFencesFirst(List.of(winner)) : new Warning.FencingRace(List.of(winner)));
     }
 }

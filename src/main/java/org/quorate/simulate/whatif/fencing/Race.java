@@ -1,5 +1,6 @@
 package org.quorate.simulate.whatif.fencing;
 
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
@@ -29,14 +30,23 @@ public final class Race {
     /// @param partition by its place in the list
     /// @param least     the shortest wait before its first shot, in ms
     /// @param most      the longest
-    private record Shot(int partition, long least, long most) {
+    /// @param failing   the typical time that its failed levels take before that
+    private record Shot(int partition, long least, long most, long failing) {
+        long typical() {
+            return least + failing;
+        }
+
+        /// A level can also fail at once, so its typical time alone decides nothing.
+        boolean isCertainlyBefore(Shot other) {
+            return most < other.least && most + failing < other.typical();
+        }
     }
 
     /// Which of the partitions that go on survives; what is uncertain about it is added to the warnings.
     int winner(List<Integer> acting, List<BitSet> partitions, Members members, ClusterCondition before, Outage outage,
             List<Warning> warnings) {
         List<Shot> shots = acting.stream().map(i -> shot(i, acting, partitions, members, before, outage))
-                .sorted(Comparator.comparingLong(Shot::least).thenComparingLong(Shot::most).thenComparingInt(Shot::partition)).toList();
+                .sorted(Comparator.comparingLong(Shot::typical).thenComparingLong(Shot::most).thenComparingInt(Shot::partition)).toList();
         Shot first = shots.getFirst();
         Shot second = shots.get(1);
         List<String> winner = members.names(partitions.get(first.partition()));
@@ -44,7 +54,7 @@ public final class Race {
             warnings.add(new Warning.NobodyCanFence());
         } else if (second.least() == Long.MAX_VALUE) {
             warnings.add(new Warning.OnlyOneCanFence(winner));
-        } else if (first.most() < second.least()) {
+        } else if (first.isCertainlyBefore(second)) {
             warnings.add(new Warning.OneFencesFirst(winner));
         } else if (first.most() > first.least() || second.most() > second.least()) {
             warnings.add(new Warning.RandomRace(winner));
@@ -58,6 +68,7 @@ public final class Race {
         List<Node> shooters = members.nodes(partitions.get(self));
         long least = Long.MAX_VALUE;
         long most = Long.MAX_VALUE;
+        List<Long> failing = new ArrayList<>();
         for (int other : acting) {
             for (Node target : other == self ? List.<Node>of() : members.nodes(partitions.get(other))) {
                 FenceAvailability.Outlook outlook =
@@ -65,13 +76,13 @@ public final class Race {
                 if (outlook.possible() && !facts.fencing().isPretence(outlook.devices())) {
                     FenceDelays.Wait wait = facts.fenceDelays().until(outlook.devices(), target);
                     long priority = priorityDelay(target, shooters.size(), before.running());
-                    long failing = new FencingTimes(facts).failures(outlook.failed()).stream().mapToLong(FencingTimes.Failure::typical).sum();
-                    least = Math.min(least, failing + wait.least() + priority);
-                    most = Math.min(most, failing + wait.most() + priority);
+                    failing.add(new FencingTimes(facts).failures(outlook.failed()).stream().mapToLong(FencingTimes.Failure::typical).sum());
+                    least = Math.min(least, wait.least() + priority);
+                    most = Math.min(most, wait.most() + priority);
                 }
             }
         }
-        return new Shot(self, least, most);
+        return new Shot(self, least, most, failing.stream().min(Long::compare).orElse(0L));
     }
 
     /// It protects the node that runs what matters most, and only from a partition of at most half of the nodes.

@@ -205,7 +205,7 @@ public sealed interface Warning {
                     "Several partitions stay active. The partition of %s survives because no other partition can fence."
                             .formatted(String.join(", ", survivor));
             case OneFencesFirst(List<String> survivor) ->
-                    "Several partitions stay active. The partition of %s wins the fence race because fencing delays or failed levels slow the others."
+                    "Several partitions stay active. The partition of %s wins the fence race because of the fencing delays."
                             .formatted(String.join(", ", survivor));
             case FencingRace(List<String> survivor) ->
                     "Fence race: several partitions fence each other at the same time. Any of them, or none, may survive. "
