@@ -168,7 +168,7 @@ public final class FencingTimes {
         }
         long time = ways.getLast().devices().stream().mapToLong(this::typically).sum();
         for (FencingMatrix.Way way : ways.subList(0, ways.size() - 1)) {
-            FenceFailure reason = FenceFailure.of(FenceFailure.Kind.DEVICE_FAILED, way.devices().getFirst());
+            FenceFailure reason = FenceFailure.of(FenceFailure.Kind.DEVICE_FAILED, String.join(" + ", way.devices()));
             time += failure(new Attempt(way.level(), way.devices(), reason)).typical();
         }
         return time;

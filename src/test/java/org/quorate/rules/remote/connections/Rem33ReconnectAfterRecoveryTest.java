@@ -30,4 +30,12 @@ class Rem33ReconnectAfterRecoveryTest {
     void nothingFailsOverFromTheNode() {
         verdict("60s", "node: r1, score: -INFINITY").findsNothing();
     }
+
+    @Test
+    void aLevelMayHaveNoDevices() {
+        String levels = "fencingLevels: [{level: a, node: r1, index: 1, devices: []}, {level: b, node: r1, index: 2, devices: [bmc]}]";
+
+        RuleVerdict.of("REM-33", design("remote-sbd", "server: 10.0.0.21", "server: 10.0.0.21, reconnect_interval: 300s",
+                "constraints:", levels + "\n  constraints:")).findsNothing();
+    }
 }
