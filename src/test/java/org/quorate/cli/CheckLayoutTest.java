@@ -32,7 +32,7 @@ class CheckLayoutTest {
         assertThat(check("check", HEALTHY)).containsExactly(
                 "Check passed: 0 errors, 0 warnings. The verdict is unknown for 1 of 6 services.",
                 "", "GOAL-01: The verdict for db-3 is unknown (crash, host, rack, nodes). The database's recovery time is",
-                "unknown. Specify its typical start and promote times.");
+                "unknown. Specify its typical start and promote times.", "Not checked: 1 rule (no data). See --verbose.");
     }
 
     @Test

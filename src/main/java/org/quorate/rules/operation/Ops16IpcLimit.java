@@ -14,7 +14,7 @@ import org.quorate.rules.Rule;
 
 final class Ops16IpcLimit implements Rule {
 
-    private static final String PROPERTY = "cluster-ipc-limit";
+    static final String PROPERTY = "cluster-ipc-limit";
     private static final String OBSOLETE_SINCE = "3.0.2";
     private static final int DEFAULT = 500;
 
@@ -32,7 +32,8 @@ final class Ops16IpcLimit implements Rule {
     public Stream<Problem> check(Facts facts) {
         Optional<String> written = facts.topology().cluster().property(PROPERTY);
         if (facts.version().isAtLeast(OBSOLETE_SINCE)) {
-            return Stream.empty();
+            return written.stream().map(_ -> Problem.of("%s is deprecated since Pacemaker %s.".formatted(PROPERTY, OBSOLETE_SINCE))
+                    .withCase("deprecated").at(PROPERTY).as(Severity.INFO).fix(Remedy.removeProperty(PROPERTY)));
         }
         int limit = written.flatMap(Numbers::integer).orElse(DEFAULT);
         long entries = historyEntries(facts);

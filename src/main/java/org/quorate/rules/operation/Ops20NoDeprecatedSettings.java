@@ -30,12 +30,14 @@ import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
-/// OPS-02 and OPS-18 report the settings that a version does not read at all.
+/// OPS-02 and OPS-18 report the settings that a version does not read at all. OPS-16 reports its own property, because saved designs
+/// accept that finding by its rule.
 final class Ops20NoDeprecatedSettings implements Rule {
 
     private static final String MESSAGE = "%s in %s is deprecated since Pacemaker %s.";
     private static final String UNSUPPORTED = "A later version will not support it.";
     private static final String SCORE = "score";
+    private static final PacemakerVersion LATEST = new PacemakerVersion(List.of(Integer.MAX_VALUE));
 
     /// The settings of one kind that the cluster or a resource has.
     ///
@@ -56,11 +58,18 @@ final class Ops20NoDeprecatedSettings implements Rule {
     }
 
     @Override
+    public Optional<String> missing(Facts facts) {
+        boolean dependsOnVersion = !facts.version().isKnown() && problems(LATEST, facts).findAny().isPresent();
+        return dependsOnVersion ? Optional.of("The Pacemaker version is unknown, and some versions deprecate settings of this cluster.")
+                : Optional.empty();
+    }
+
+    @Override
     public Stream<Problem> check(Facts facts) {
-        PacemakerVersion version = facts.version();
-        if (!version.isKnown()) {
-            return Stream.empty();
-        }
+        return facts.version().isKnown() ? problems(facts.version(), facts) : Stream.empty();
+    }
+
+    private static Stream<Problem> problems(PacemakerVersion version, Facts facts) {
         Cluster cluster = facts.asWritten().cluster();
         List<Place> places = new ArrayList<>(ofCluster(cluster));
         for (Resource resource : facts.asWritten().all(Resource.class).toList()) {
@@ -137,6 +146,9 @@ final class Ops20NoDeprecatedSettings implements Rule {
         Map<String, Problem> byName = new LinkedHashMap<>();
         for (NvSet set : place.sets()) {
             for (Nv pair : set.pairs()) {
+                if (pair.name().equals(Ops16IpcLimit.PROPERTY)) {
+                    continue;
+                }
                 Deprecation.find(version, place.kind(), pair)
                         .ifPresent(found -> byName.computeIfAbsent(pair.name(), _ -> problem(version, place, pair, found)));
             }

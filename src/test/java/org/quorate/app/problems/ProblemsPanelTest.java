@@ -313,7 +313,7 @@ class ProblemsPanelTest {
     @Test
     void theFootSaysWhichRulesCouldNotJudgeAndLeadsToTheFields(TestWindow window) throws Exception {
         review(window);
-        assertThat(window.labels("#unjudged .label")).contains("10 rules skipped")
+        assertThat(window.labels("#unjudged .label")).contains("11 rules skipped")
                 .anyMatch(text -> text.contains(reason(window, "FEN-24")));
         window.fire("#tell");
         assertThat(window.labels(".telling .label")).contains(reason(window, "FEN-24"), "FEN-24, FEN-25");

@@ -41,6 +41,8 @@ class Ops16IpcLimitTest {
     @Test
     void aVersionWithoutTheLimit() {
         RuleVerdict.of(rule, cluster(70).property("dc-version", "3.0.2")).findsNothing();
+        RuleVerdict.of(rule, cluster(1).property("dc-version", "3.0.2").property("cluster-ipc-limit", "900"))
+                .finds(on().at("cluster-ipc-limit").ofCase("deprecated").as(Severity.INFO)).everyFixRemoves();
     }
 
     @ParameterizedTest

@@ -27,6 +27,7 @@ import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Fixer;
+import org.quorate.rules.MissingData;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RuleVerdict;
 import org.quorate.rules.Rules;
@@ -55,7 +56,7 @@ class Ops20NoDeprecatedSettingsTest {
             3.0    | stonith-timeout=90s concurrent-fencing=true                       | stonith-timeout=90s
             2.1.8  | concurrent-fencing=true no-quorum-policy=suicide                  | concurrent-fencing=true no-quorum-policy=suicide
             2.1.9  | no-quorum-policy=suicide                                          | no-quorum-policy=fence
-            3.0.3  | concurrent-fencing=false cluster-ipc-limit=900                    | concurrent-fencing=false
+            3.0.3  | concurrent-fencing=false cluster-ipc-limit=900                    | concurrent-fencing=false cluster-ipc-limit=900
             3.0.3  | stonith-timeout=90s fencing-timeout=120s                          | fencing-timeout=120s
             3.0.3  | stop-orphan-resources=false                                       | stop-removed-resources=false
             3.0.3  | stop-removed-resources=true stop-orphan-resources=false           | ''
@@ -64,6 +65,12 @@ class Ops20NoDeprecatedSettingsTest {
         Design result = new Fixer(new Checker(Rules.standard())).fix(design(version, written), List.of("OPS-20")).design();
 
         assertThat(properties(result)).isEqualTo(fixed);
+    }
+
+    @Test
+    void anUnknownVersionSkipsTheRuleIfItMatters() {
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).property("stonith-timeout", "90s")).lacks(MissingData.OTHER);
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).property("batch-limit", "1")).findsNothing();
     }
 
     @Test
