@@ -13,6 +13,8 @@ public record IpAddress(InetAddress value) {
     /// Excludes names, and short forms such as `10.1`, which Java would accept.
     private static final Pattern LITERAL = Pattern.compile("\\d+(\\.\\d+){3}|.*:.*");
 
+    /// Reads a [PaddedAddress] as decimal. Forms and tables refuse one, and a rule reports it in a design.
+    ///
     /// @return empty for a name, and for an address with a prefix length
     public static Optional<IpAddress> parse(String text) {
         try {

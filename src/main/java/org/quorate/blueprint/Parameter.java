@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.address.IpAddress;
+import org.quorate.address.PaddedAddress;
 import org.quorate.address.Subnet;
 import org.quorate.designfile.yaml.Node;
 import org.quorate.designfile.yaml.Node.Scalar;
@@ -79,6 +80,7 @@ public record Parameter(String name, String label, String section, Type type, No
                 "one of: " + String.join(", ", choices.keySet()));
         require(shape.isEmpty() || text.matches(shape.chars().mapToObj(Parameter::pattern).collect(Collectors.joining())), text,
                 "the form " + shape + " (A: capital letter, 9: digit, X: either)");
+        require((type != Type.ADDRESS && type != Type.SUBNET) || !PaddedAddress.occursIn(text), text, "an address without leading zeros");
         switch (type) {
             case NAME -> require(isName(text), text, "a name of letters, digits, '.', '_' and '-'");
             case NUMBER -> require(text.matches("\\d{1,9}") && Integer.parseInt(text) >= least && Integer.parseInt(text) <= most, text,

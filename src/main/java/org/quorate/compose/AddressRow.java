@@ -2,6 +2,7 @@ package org.quorate.compose;
 
 import java.util.Set;
 import org.quorate.address.IpAddress;
+import org.quorate.address.PaddedAddress;
 
 /// IPv4 addresses that count up from a first one, without those that something has.
 final class AddressRow {
@@ -25,6 +26,9 @@ final class AddressRow {
 
     /// @throws IllegalArgumentException when it is no address
     static IpAddress check(String address) {
+        if (PaddedAddress.occursIn(address)) {
+            throw new IllegalArgumentException(PaddedAddress.REFUSAL);
+        }
         return IpAddress.parseV4(address).orElseThrow(() -> new IllegalArgumentException(
                 (address.isEmpty() ? "" : address + " is not an IPv4 address. ") + "Enter an address such as 10.0.0.11."));
     }

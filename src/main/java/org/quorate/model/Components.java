@@ -4,6 +4,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
+import java.util.function.BiFunction;
 
 /// Copies of records with one component changed, for callers that know the component by name alone, or take any record.
 public final class Components {
@@ -33,6 +34,19 @@ public final class Components {
             throw new IllegalArgumentException(record.getClass().getSimpleName() + " has no " + component);
         }
         return construct(record, components, values);
+    }
+
+    /// Applies a function to the name and value of each component. Returns the same instance if no value changes.
+    public static <R extends Record> R map(R record, BiFunction<String, Object, Object> change) {
+        RecordComponent[] components = OF_TYPE.get(record.getClass());
+        Object[] values = new Object[components.length];
+        boolean changed = false;
+        for (int i = 0; i < components.length; i++) {
+            Object before = get(record, components[i]);
+            values[i] = change.apply(components[i].getName(), before);
+            changed |= !values[i].equals(before);
+        }
+        return changed ? construct(record, components, values) : record;
     }
 
     /// @throws IllegalArgumentException if the record has no such component

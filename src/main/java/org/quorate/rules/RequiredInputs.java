@@ -17,6 +17,8 @@ public final class RequiredInputs {
     private static final Set<ClusterPart> USUAL_PARTS = Stream.of(ClusterPart.values())
             .filter(part -> part.steers() && part != ClusterPart.OPERATIONS).collect(Collectors.toUnmodifiableSet());
 
+    /// For a rule about single values, which are wrong whatever else the cluster has.
+    public static final RequiredInputs NONE = new RequiredInputs(Set.of(), Set.of());
     /// For a rule that checks whichever file there is.
     public static final RequiredInputs ANY_FILE = new RequiredInputs(Set.of(Need.NODES), USUAL_PARTS);
     /// For a rule about resources, constraints, properties or fence devices. It also runs if the files name no node at all.

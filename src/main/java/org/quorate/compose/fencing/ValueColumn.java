@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.quorate.address.PaddedAddress;
 import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Node;
 import org.quorate.compose.fencing.NodeValues.Outlet;
@@ -146,7 +147,10 @@ record ValueColumn(Kind kind, int supply) {
 
     private void check(FencingSetup setup, Node node, String text) {
         switch (kind) {
-            case BMC, PDU_ADDRESS, HYPERVISOR -> PlannedLevel.require(Addresses.isHost(text), "Enter an IP address or a host name.");
+            case BMC, PDU_ADDRESS, HYPERVISOR -> {
+                PlannedLevel.require(!PaddedAddress.occursIn(text), PaddedAddress.REFUSAL);
+                PlannedLevel.require(Addresses.isHost(text), "Enter an IP address or a host name.");
+            }
             case PDU -> PlannedLevel.require(text.matches(NAME) || setup.existing().pdu(text).isPresent(),
                     "Enter the name of an existing or new PDU.");
             case OUTLET -> {

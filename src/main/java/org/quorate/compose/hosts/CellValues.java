@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.quorate.address.PaddedAddress;
 import org.quorate.analysis.Addresses;
 import org.quorate.text.MemorySize;
 
@@ -42,6 +43,7 @@ public final class CellValues {
     }
 
     static Optional<String> address(String text) {
+        require(!PaddedAddress.occursIn(text), PaddedAddress.REFUSAL);
         require(text.isEmpty() || Addresses.isHost(text), "Enter an IP address or a host name.");
         return text(text);
     }

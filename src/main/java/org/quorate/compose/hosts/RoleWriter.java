@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.quorate.address.PaddedAddress;
 import org.quorate.analysis.Addresses;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
@@ -62,6 +63,7 @@ final class RoleWriter {
         if (role == Role.QUORUM_DEVICE) {
             requireNoQuorumDevice();
         } else if (role != Role.NONE && role != Role.OPAQUE_VM) {
+            CellValues.require(!PaddedAddress.occursIn(name), PaddedAddress.REFUSAL);
             CellValues.require(Addresses.isHost(name) && (role == Role.CLUSTER_NODE || CIB_ID.matcher(name).matches()),
                     "A node name must start with a letter and contain only letters, digits, '.', '_' and '-'. Rename " + name + " first.");
             CellValues.require(NAME_HOLDERS.stream().<Element>flatMap(type -> inventory.named(type, name).stream())

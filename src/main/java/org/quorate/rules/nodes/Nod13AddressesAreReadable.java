@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.address.PaddedAddress;
 import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Asset;
 import org.quorate.analysis.Addresses;
@@ -45,7 +46,7 @@ final class Nod13AddressesAreReadable implements Rule {
                         .map(address -> new Use(each, address, !facts.agent(each).is(AgentTrait.STRICT_ADDRESS))));
         // the same slip shows on a machine and on the node that it runs
         return Stream.of(cluster, machines, services).flatMap(uses -> uses)
-                .filter(use -> !use.address().isEmpty())
+                .filter(use -> !use.address().isEmpty() && PaddedAddress.parse(use.address()).isEmpty())
                 .collect(Collectors.groupingBy(Use::address, LinkedHashMap::new, Collectors.toList())).values().stream()
                 .flatMap(same -> wrong(same).map(reason -> Problem.of(
                         "%s has the address %s%s.".formatted(same.getFirst().owner().name(), same.getFirst().address(), reason),

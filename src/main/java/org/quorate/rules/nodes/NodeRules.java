@@ -26,6 +26,7 @@ public final class NodeRules {
                 new Nod13AddressesAreReadable(),
                 new Nod14BothFilesAgree(),
                 new Nod15OneCorosyncConf(),
-                new Nod16ValidIds());
+                new Nod16ValidIds(),
+                new Nod17NoPaddedAddresses());
     }
 }
