@@ -3,14 +3,16 @@ package org.quorate.app;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.quorate.app.csv.CsvExport;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.files.DesignStore;
 import org.quorate.app.preview.PreviewPanel;
 import org.quorate.app.shell.Notices;
-import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.NewFolder;
+import org.quorate.designfile.OutputFiles;
 import org.quorate.export.deployment.Deployment;
+import org.quorate.profile.Places;
 import org.quorate.spreadsheet.CsvText;
 import org.quorate.text.Count;
 
@@ -24,14 +26,11 @@ record ExportSaving(DesignStore store, Dialogs dialogs, Notices notices) impleme
         dialogs.exportFile("Save export", text.name(), kinds, store.folder())
                 .ifPresent(file -> {
                     try {
-                        if (text.script()) {
-                            DesignFile.writeScript(file, text.text());
-                        } else if (isTable) {
-                            CsvExport.write(file, "Flows", CsvText.rows(text.text()));
-                        } else {
-                            DesignFile.writeText(file, text.text());
-                        }
-                        notices.say(file.getFileName() + " was saved." + errorCount(text.errors()));
+                        OutputFiles outputs = Places.ofUser().outputFiles();
+                        Optional<String> kept = text.script() ? outputs.writeScript(file, text.text())
+                                : isTable ? CsvExport.write(file, "Flows", CsvText.rows(text.text()))
+                                : outputs.writeText(file, text.text());
+                        notices.say(file.getFileName() + " was saved." + errorCount(text.errors()) + kept.map(" "::concat).orElse(""));
                     } catch (IOException failed) {
                         dialogs.tell(file.getFileName() + " could not be saved.", String.valueOf(failed.getMessage()));
                     }

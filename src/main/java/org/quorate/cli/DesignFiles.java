@@ -20,6 +20,7 @@ import org.quorate.cli.output.Streams;
 import org.quorate.cli.output.Terminal;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
+import org.quorate.designfile.OutputFiles;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.designfile.yaml.Place;
 import org.quorate.finding.FileProblem;
@@ -34,6 +35,7 @@ import org.quorate.importing.source.Source;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.platform.FileNames;
+import org.quorate.profile.Places;
 import org.quorate.rules.Checker;
 
 /// Designs by the names that are given to a command: a design file, a CIB, a CIB and its corosync.conf, a folder with both,
@@ -323,8 +325,12 @@ final class DesignFiles {
         }
         requireDesign(name);
         Path path = Path.of(name);
+        if (!isInput(path, design.files().stream().map(NamedText::name).toList())) {
+            writeText(name, DesignText.write(design.design(), design.comments()), false);
+            return;
+        }
         Path turn = path.resolveSibling("." + path.getFileName() + ".lock");
-        if (!Files.exists(path) || !Files.isWritable(path.toAbsolutePath().getParent())) {
+        if (!Files.isWritable(path.toAbsolutePath().getParent())) {
             DesignFile.write(path, design.design(), design.comments());
             return;
         }
@@ -336,6 +342,16 @@ final class DesignFiles {
         } finally {
             Files.deleteIfExists(turn);
         }
+    }
+
+    /// Whether an existing file is one of the inputs, however it is spelled.
+    static boolean isInput(Path file, List<String> inputs) throws IOException {
+        for (String input : inputs) {
+            if (Files.exists(file) && FileNames.isFile(input) && Files.isSameFile(file, Path.of(input))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// @throws Refusal if somebody else has changed the file since it was read
@@ -357,7 +373,7 @@ final class DesignFiles {
     /// @throws Refusal if a file is there that is no design
     void requireDesign(String name) throws Refusal, IOException {
         Path path = Path.of(name);
-        if (Files.isDirectory(path) || Files.exists(path) && Files.size(path) > 0 && !DesignText.looksLikeDesign(Files.readString(path))) {
+        if (Files.isDirectory(path) || Files.exists(path) && Files.size(path) > 0 && !DesignFile.isDesign(path)) {
             throw new Refusal(name + " is not a design file and was not overwritten. Specify an output file with -o DESIGN.");
         }
     }
@@ -377,17 +393,41 @@ final class DesignFiles {
         }
     }
 
-    /// Writes a text. A script gets the right to be run.
+    /// Writes the new text of a design to the file that it was read from.
+    void rewrite(String name, String text) throws IOException {
+        if (name.equals(STANDARD)) {
+            writeText(name, text, false);
+        } else {
+            DesignFile.writeText(Path.of(name), text);
+        }
+    }
+
+    /// Writes an export that is not text.
+    ///
+    /// @throws Refusal if a design is there
+    void export(String name, byte[] content) throws Refusal, IOException {
+        if (name.equals(STANDARD)) {
+            streams.out().write(content);
+            streams.out().flush();
+        } else {
+            requireNoDesign(name);
+            Places.ofUser().outputFiles().write(Path.of(name), content).ifPresent(this::warn);
+        }
+    }
+
+    /// Writes a text to an output file. A script gets the right to be run.
     void writeText(String name, String text, boolean executable) throws IOException {
         if (name.equals(STANDARD)) {
             streams.out().print(text);
             streams.out().flush();
             return;
         }
-        if (executable) {
-            DesignFile.writeScript(Path.of(name), text);
-        } else {
-            DesignFile.writeText(Path.of(name), text);
-        }
+        OutputFiles outputs = Places.ofUser().outputFiles();
+        Optional<String> kept = executable ? outputs.writeScript(Path.of(name), text) : outputs.writeText(Path.of(name), text);
+        kept.ifPresent(this::warn);
+    }
+
+    private void warn(String message) {
+        streams.err().println("warning: " + Terminal.line(message));
     }
 }

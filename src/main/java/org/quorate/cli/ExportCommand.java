@@ -15,7 +15,6 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Observed;
 import org.quorate.cli.output.Streams;
 import org.quorate.cli.output.Terminal;
-import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
 import org.quorate.drawing.Overlay;
 import org.quorate.drawing.Palette;
@@ -260,13 +259,7 @@ final class ExportCommand implements Callable<Integer> {
     }
 
     private void write(byte[] bytes) throws Refusal, IOException {
-        if (output == null || output.equals("-")) {
-            streams.out().write(bytes);
-            streams.out().flush();
-        } else {
-            files.requireNoDesign(output);
-            DesignFile.writeBytes(Path.of(output), bytes);
-        }
+        files.export(output == null ? DesignFiles.STANDARD : output, bytes);
     }
 
     /// The document that a review ends with.

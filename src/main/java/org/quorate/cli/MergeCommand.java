@@ -14,6 +14,7 @@ import org.quorate.cli.output.Terminal;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignMerge;
 import org.quorate.designfile.DesignText;
+import org.quorate.designfile.TextEncoding;
 import org.quorate.designfile.yaml.TreeMerge.Side;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
@@ -70,10 +71,14 @@ final class MergeCommand implements Callable<Integer> {
             write(marked(merge));
         } catch (UnusableFileException apart) {
             Commands.ended(apart, streams);
-            write(GitMerge.of(Files.readString(Path.of(base)), Files.readString(Path.of(ours)), Files.readString(Path.of(theirs)))
-                    .orElseThrow(MergeCommand::withoutGit));
+            write(GitMerge.of(text(base), text(ours), text(theirs)).orElseThrow(MergeCommand::withoutGit));
         }
         return ExitCode.FOUND;
+    }
+
+    /// Also reads a text that has conflict markers.
+    private static String text(String name) throws IOException, UnusableFileException {
+        return TextEncoding.decode(name, Files.readAllBytes(Path.of(name))).text();
     }
 
     /// Errors of which neither side has any: two new nodes with one id, or a name that one side has taken away and the other one uses.

@@ -5,11 +5,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import org.quorate.designfile.DesignFile;
 import org.quorate.export.pcs.Runner;
-import org.quorate.platform.FileNames;
 
 /// The file that `export --runner FILE` writes in addition to the script.
 final class RunnerFile {
@@ -37,10 +35,8 @@ final class RunnerFile {
     /// @param script the file that is written next, or `-`
     /// @param inputs the files that the design was read from
     void write(DesignFiles files, String script, List<String> inputs) throws Refusal, IOException {
-        for (String input : inputs) {
-            if (Files.exists(path) && FileNames.isFile(input) && Files.isSameFile(path, Path.of(input))) {
-                throw new Refusal(name + " is an input of this export. Choose another name for --runner.");
-            }
+        if (DesignFiles.isInput(path, inputs)) {
+            throw new Refusal(name + " is an input of this export. Choose another name for --runner.");
         }
         files.requireNoDesign(name);
         if (!script.equals(DesignFiles.STANDARD)) {
@@ -48,7 +44,7 @@ final class RunnerFile {
             requireOtherThan(Path.of(script));
             DesignFile.requireWritable(Path.of(script));
         }
-        if (!isUpToDate()) {
+        if (!DesignFile.holds(path, Runner.text().getBytes(StandardCharsets.UTF_8))) {
             files.writeText(name, Runner.text(), false);
         }
     }
@@ -62,11 +58,5 @@ final class RunnerFile {
         if (DesignFile.isSameTarget(path, script) || fileName().equals(String.valueOf(script.getFileName()))) {
             throw new Refusal("The script and its runner must be different files with different names. Change -o or --runner.");
         }
-    }
-
-    private boolean isUpToDate() throws IOException {
-        byte[] content = Runner.text().getBytes(StandardCharsets.UTF_8);
-        return Files.isRegularFile(path) && Files.isReadable(path) && Files.size(path) == content.length
-                && Arrays.equals(Files.readAllBytes(path), content);
     }
 }

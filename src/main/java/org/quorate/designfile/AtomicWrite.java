@@ -15,7 +15,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
-import java.util.function.UnaryOperator;
 
 /// Replaces a file's content in one step: temporary file in the same directory, flush to the disk, rename. Whatever
 /// happens meanwhile, the name leads to the whole old content or to the whole new one.
@@ -23,19 +22,23 @@ final class AtomicWrite {
 
     private static final int LINKS = 40;
 
+    /// Chooses the file that gets the old content of `target`. If it is `target` itself, no file does.
+    interface Backup {
+        Path of(Path target) throws IOException;
+    }
+
     private final Path target;
-    private final UnaryOperator<Path> backup;
+    private final Backup backup;
     private final Path directory;
 
-    private AtomicWrite(Path target, UnaryOperator<Path> backup) {
+    private AtomicWrite(Path target, Backup backup) {
         this.target = target;
         this.backup = backup;
         this.directory = target.toAbsolutePath().getParent();
     }
 
-    /// @param backup the file that gets the old content of a file; the file itself: none does
     /// @throws IOException with a sentence for users; the file is as it was, and no temporary file is left
-    static void write(Path file, byte[] content, UnaryOperator<Path> backup) throws IOException {
+    static void write(Path file, byte[] content, Backup backup) throws IOException {
         try {
             new AtomicWrite(followed(file.toAbsolutePath()), backup).write(content);
         } catch (IOException | ReadOnlyFileSystemException wrong) {
@@ -46,7 +49,7 @@ final class AtomicWrite {
     /// Tries the steps of [#write] that can be refused, and changes nothing.
     static void requireWritable(Path file) throws IOException {
         try {
-            AtomicWrite trial = new AtomicWrite(followed(file.toAbsolutePath()), UnaryOperator.identity());
+            AtomicWrite trial = new AtomicWrite(followed(file.toAbsolutePath()), target -> target);
             if (Files.exists(trial.target) && !Files.isWritable(trial.target)) {
                 throw new AccessDeniedException(trial.target.toString());
             }
@@ -78,6 +81,9 @@ final class AtomicWrite {
         }
         if (Files.isDirectory(at)) {
             throw new IOException("it is a directory");
+        }
+        if (Files.exists(at) && !Files.isRegularFile(at)) {
+            throw new IOException("it is not a regular file");
         }
         Path parent = at.toAbsolutePath().getParent();
         if (Files.exists(parent) && !Files.isDirectory(parent)) {
@@ -147,20 +153,21 @@ final class AtomicWrite {
 
     /// the old content, itself in one step
     private void keepBackup() throws IOException {
-        if (backup.apply(target).equals(target)) {
+        Path kept = backup.of(target);
+        if (kept.equals(target)) {
             return;
         }
         Path copy = hidden();
         try {
             Files.copy(target, copy, StandardCopyOption.COPY_ATTRIBUTES);
             flush(copy);
-            Files.move(copy, backup.apply(target), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            Files.move(copy, kept, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } finally {
             Files.deleteIfExists(copy);
         }
     }
 
-    private static void flush(Path file) throws IOException {
+    static void flush(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             channel.force(true);
         }

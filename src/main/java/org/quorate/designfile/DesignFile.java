@@ -1,6 +1,7 @@
 package org.quorate.designfile;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -61,12 +62,13 @@ public final class DesignFile {
         return bytes.length > 2 && bytes[0] == (byte) 0xef && bytes[1] == (byte) 0xbb && bytes[2] == (byte) 0xbf;
     }
 
-    /// Writes a picture the same way.
-    public static void writeBytes(Path file, byte[] content) throws IOException {
-        AtomicWrite.write(file, content, old -> old.resolveSibling(old.getFileName() + ".bak"));
+    /// Whether a file has exactly this content.
+    public static boolean holds(Path file, byte[] content) throws IOException {
+        return Files.isRegularFile(file) && Files.isReadable(file) && Files.size(file) == content.length
+                && Arrays.equals(Files.readAllBytes(file), content);
     }
 
-    /// Writes any text the same way.
+    /// Writes any text the same way. For a file that the user names as the output, use [OutputFiles].
     public static void writeText(Path file, String text) throws IOException {
         AtomicWrite.write(file, text.getBytes(StandardCharsets.UTF_8), old -> backup(old, text));
     }
@@ -86,9 +88,8 @@ public final class DesignFile {
         return AtomicWrite.isSameTarget(one, other);
     }
 
-    /// Writes a script, which its owner may run.
-    public static void writeScript(Path file, String text) throws IOException {
-        writeText(file, text);
+    /// Lets the owner of a file run it.
+    static void makeExecutable(Path file) throws IOException {
         if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             Set<PosixFilePermission> permissions = new HashSet<>(Files.getPosixFilePermissions(file));
             permissions.add(PosixFilePermission.OWNER_EXECUTE);
@@ -96,14 +97,14 @@ public final class DesignFile {
         }
     }
 
-    private static Path backup(Path file, String next) {
+    static Path backup(Path file, String next) {
         String version = olderVersion(file, next).map(number -> ".v" + number).orElse("");
         return file.resolveSibling(file.getFileName() + version + ".bak");
     }
 
     private static Optional<Integer> olderVersion(Path file, String next) {
         try {
-            return DesignText.versionOf(Files.readString(file)).filter(version -> version < DesignText.versionOf(next).orElse(0));
+            return DesignText.versionOf(leadingText(file)).filter(version -> version < DesignText.versionOf(next).orElse(0));
         } catch (IOException noText) {
             return Optional.empty();
         }
@@ -176,6 +177,13 @@ public final class DesignFile {
 
     /// Whether a design is there, which no export may replace.
     public static boolean isDesign(Path file) throws IOException {
-        return Files.isRegularFile(file) && DesignText.looksLikeDesign(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+        return Files.isRegularFile(file) && DesignText.looksLikeDesign(leadingText(file));
+    }
+
+    /// Returns as much of any file as a design can have, in a form that shows its version line.
+    private static String leadingText(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return TextEncoding.lenient(in.readNBytes((int) MAX_BYTES));
+        }
     }
 }

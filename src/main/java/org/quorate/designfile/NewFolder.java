@@ -32,10 +32,9 @@ public final class NewFolder {
     private static Path fillAndRename(Path temporary, List<Entry> entries, Path folder) throws IOException {
         try {
             for (Entry entry : entries) {
+                DesignFile.writeText(temporary.resolve(entry.name()), entry.text());
                 if (entry.isExecutable()) {
-                    DesignFile.writeScript(temporary.resolve(entry.name()), entry.text());
-                } else {
-                    DesignFile.writeText(temporary.resolve(entry.name()), entry.text());
+                    DesignFile.makeExecutable(temporary.resolve(entry.name()));
                 }
             }
             return Files.move(temporary, folder);

@@ -24,7 +24,7 @@ public final class TextEncoding {
 
     /// @param file the name for messages
     /// @throws UnusableFileException if it is no text in one of them
-    static Decoded decode(String file, byte[] bytes) throws UnusableFileException {
+    public static Decoded decode(String file, byte[] bytes) throws UnusableFileException {
         Optional<Charset> wide = wide(bytes);
         if (wide.isPresent()) {
             return new Decoded(withoutMark(new String(bytes, wide.get())), List.of());
@@ -44,6 +44,11 @@ public final class TextEncoding {
         }
         return new Decoded(new String(bytes, WINDOWS_1252), List.of(new FileProblem(Severity.INFO, line, 0,
                 "The text is not UTF-8, so it is read as Windows-1252. Check that accented letters are correct.")));
+    }
+
+    /// Decodes any bytes. Only the ASCII characters of the result are reliable.
+    static String lenient(byte[] bytes) {
+        return new String(bytes, wide(bytes).orElse(StandardCharsets.UTF_8));
     }
 
     private static String withoutMark(String text) {

@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import org.quorate.designfile.OutputFiles;
 import org.quorate.platform.FileNames;
 import org.quorate.platform.OperatingSystem;
 
@@ -72,6 +73,11 @@ public record Places(Path config, Path state) {
     /// Copies of the fonts that come with the program.
     public Path fonts() {
         return state.resolve("fonts");
+    }
+
+    /// Writes exports, and records them here.
+    public OutputFiles outputFiles() {
+        return new OutputFiles(state.resolve("output-checksums"));
     }
 
     public Path openFiles() {

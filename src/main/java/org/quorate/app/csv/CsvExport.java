@@ -3,13 +3,15 @@ package org.quorate.app.csv;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import javafx.scene.control.Button;
 import org.quorate.app.control.Buttons;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.files.DesignStore;
 import org.quorate.app.shell.Notices;
-import org.quorate.designfile.DesignFile;
+import org.quorate.designfile.OutputFiles;
+import org.quorate.profile.Places;
 import org.quorate.spreadsheet.CsvText;
 import org.quorate.spreadsheet.XlsxWriter;
 import org.quorate.spreadsheet.XlsxWriter.Page;
@@ -35,19 +37,15 @@ public record CsvExport(DesignStore store, Dialogs dialogs, Notices notices) {
         return button;
     }
 
-    /// The file's extension selects the format.
-    public static void write(Path file, String sheet, List<List<String>> rows) throws IOException {
-        write(file, rows, List.of(new Page(sheet, rows)));
+    /// The file's extension selects the format. Returns a message if a copy of the replaced file was kept.
+    public static Optional<String> write(Path file, String sheet, List<List<String>> rows) throws IOException {
+        return write(file, rows, List.of(new Page(sheet, rows)));
     }
 
-    /// @return the number of rows, without headers
-    private static long write(Path file, List<List<String>> rows, List<Page> pages) throws IOException {
-        if (XlsxWriter.isWorkbookName(file.toString())) {
-            DesignFile.writeBytes(file, XlsxWriter.of(pages));
-            return pages.stream().mapToLong(page -> page.rows().size() - 1L).sum();
-        }
-        DesignFile.writeText(file, CsvText.of(rows));
-        return rows.size() - 1L;
+    private static Optional<String> write(Path file, List<List<String>> rows, List<Page> pages) throws IOException {
+        OutputFiles outputs = Places.ofUser().outputFiles();
+        return XlsxWriter.isWorkbookName(file.toString()) ? outputs.write(file, XlsxWriter.of(pages))
+                : outputs.writeText(file, CsvText.of(rows));
     }
 
     private void save(String name, List<List<String>> rows, List<Page> pages) {
@@ -55,8 +53,10 @@ public record CsvExport(DesignStore store, Dialogs dialogs, Notices notices) {
         dialogs.exportFile("Export table as .csv or .xlsx", store.nameBeside("-" + name + extension), KINDS, store.folder())
                 .ifPresent(file -> {
                     try {
-                        long count = write(file, rows, pages);
-                        notices.say("%s was saved with %s.".formatted(file.getFileName(), Count.of(count, "row")));
+                        String kept = write(file, rows, pages).map(" "::concat).orElse("");
+                        long count = XlsxWriter.isWorkbookName(file.toString())
+                                ? pages.stream().mapToLong(page -> page.rows().size() - 1L).sum() : rows.size() - 1L;
+                        notices.say("%s was saved with %s.%s".formatted(file.getFileName(), Count.of(count, "row"), kept));
                     } catch (IOException failed) {
                         dialogs.tell(file.getFileName() + " could not be saved.", String.valueOf(failed.getMessage()));
                     }

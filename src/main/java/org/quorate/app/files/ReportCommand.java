@@ -21,9 +21,9 @@ import org.quorate.app.files.ReportChoice.Format;
 import org.quorate.app.files.ReportChoice.Since;
 import org.quorate.app.shell.Notices;
 import org.quorate.app.task.Tasks;
-import org.quorate.designfile.DesignFile;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
+import org.quorate.profile.Places;
 import org.quorate.report.ReportText;
 import org.quorate.report.Review;
 import org.quorate.rules.Checker;
@@ -119,8 +119,8 @@ public final class ReportCommand {
             Review review = review(reviewed, earlier.get(), start);
             byte[] report = ReportText.bytes(review, kind);
             LongWork.checkpoint();
-            DesignFile.writeBytes(file, report);
-            return Stream.of(Optional.of(file.getFileName() + " was saved."), review.uncompared(),
+            Optional<String> kept = Places.ofUser().outputFiles().write(file, report);
+            return Stream.of(Optional.of(file.getFileName() + " was saved."), kept, review.uncompared(),
                     Optional.of("Save the design too: the report's signatures refer to this version.")
                             .filter(_ -> isUnsaved && review.files().isEmpty()),
                     ReportText.missing(reviewed.design(), kind)).flatMap(Optional::stream).collect(Collectors.joining(" "));

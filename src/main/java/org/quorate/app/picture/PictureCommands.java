@@ -17,7 +17,6 @@ import org.quorate.app.document.Selection;
 import org.quorate.app.files.DesignStore;
 import org.quorate.app.shell.Notices;
 import org.quorate.app.task.Tasks;
-import org.quorate.designfile.DesignFile;
 import org.quorate.drawing.Overlay;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportOptions.Look;
@@ -26,6 +25,7 @@ import org.quorate.export.ViewPicture;
 import org.quorate.finding.Finding;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
+import org.quorate.profile.Places;
 
 /// Saves pictures of the design, and copies them.
 public final class PictureCommands {
@@ -78,10 +78,8 @@ public final class PictureCommands {
 
     private void write(Path file, PictureFormat format, ExportOptions options) {
         Design design = session.design();
-        tasks.run("Drawing the picture", _ -> {
-            DesignFile.writeBytes(file, format.bytes(design, options));
-            return file;
-        }, written -> notices.say(written.getFileName() + " was saved."),
+        tasks.run("Drawing the picture", _ -> Places.ofUser().outputFiles().write(file, format.bytes(design, options)),
+                kept -> notices.say(file.getFileName() + " was saved." + kept.map(" "::concat).orElse("")),
                 failed -> failed(file.getFileName() + " could not be saved.", failed));
     }
 

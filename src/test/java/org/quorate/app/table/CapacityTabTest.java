@@ -56,10 +56,12 @@ class CapacityTabTest {
         window.fire("#capacity-node-2");
         assertThat(window.lookup(".capacity-failed").queryAll()).as("the last node loses quorum and resets").hasSize(3);
 
-        Path file = window.home().resolve("capacity.csv");
+        Path file = Files.writeString(window.home().resolve("capacity.csv"), "mine");
         window.dialogs().willChoose(file);
         window.fire("#export-csv");
         assertThat(Files.readAllLines(file)).hasSize(1 + window.lookup(".capacity-row").queryAll().size());
+        assertThat(file.resolveSibling("capacity.csv.1.bak")).hasContent("mine");
+        assertThat(window.lookup(".note .label").queryLabeled().getText()).contains("capacity.csv.1.bak");
     }
 
     @Test

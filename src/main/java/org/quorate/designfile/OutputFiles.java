@@ -1,0 +1,89 @@
+package org.quorate.designfile;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Writes exports and other results without losing the user's files.
+///
+/// Quorate's own unchanged output becomes `NAME.bak`, which the next run replaces. Any other content, also in `NAME.bak`, is kept as
+/// `NAME.1.bak`, `NAME.2.bak` and so on, which no run replaces.
+public final class OutputFiles {
+
+    private final OutputChecksums checksums;
+
+    /// @param checksumFile records what Quorate wrote; without it, every replaced file gets a numbered copy
+    public OutputFiles(Path checksumFile) {
+        checksums = new OutputChecksums(checksumFile);
+    }
+
+    /// Returns a message for the user if a numbered copy was kept.
+    ///
+    /// @throws IOException with a sentence for users; the file is unchanged
+    public Optional<String> write(Path file, byte[] content) throws IOException {
+        List<String> messages = new ArrayList<>();
+        AtomicWrite.write(file, content, target -> backup(file, target, content, messages));
+        checksums.add(file, content);
+        return messages.stream().findFirst();
+    }
+
+    /// Writes a text in UTF-8.
+    public Optional<String> writeText(Path file, String text) throws IOException {
+        return write(file, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /// Writes a text that its owner may run.
+    public Optional<String> writeScript(Path file, String text) throws IOException {
+        Optional<String> message = writeText(file, text);
+        DesignFile.makeExecutable(file);
+        return message;
+    }
+
+    /// Returns the backup that `target` needs, or `target` itself if it needs none.
+    ///
+    /// @param target the existing file to which the name `file` leads
+    private Path backup(Path file, Path target, byte[] content, List<String> messages) throws IOException {
+        if (Files.size(target) == 0 || DesignFile.holds(target, content)) {
+            return target;
+        }
+        if (!checksums.contains(file, target)) {
+            messages.add(message(file, target, numberedCopy(target, target)));
+            return target;
+        }
+        Path backup = DesignFile.backup(target, new String(content, StandardCharsets.UTF_8));
+        if (Files.isRegularFile(backup) && Files.size(backup) > 0 && !checksums.contains(file, backup)) {
+            messages.add(message(file, backup, numberedCopy(backup, target)));
+        }
+        return backup;
+    }
+
+    /// Copies `source` to the first free numbered name beside `target`, unless an earlier copy has the same content.
+    private static Path numberedCopy(Path source, Path target) throws IOException {
+        for (int number = 1;; number++) {
+            Path copy = target.resolveSibling(target.getFileName() + "." + number + ".bak");
+            try {
+                Files.copy(source, copy, StandardCopyOption.COPY_ATTRIBUTES);
+                AtomicWrite.flush(copy);
+                return copy;
+            } catch (FileAlreadyExistsException taken) {
+                if (Files.isRegularFile(copy, LinkOption.NOFOLLOW_LINKS) && Files.isReadable(copy) && Files.mismatch(source, copy) < 0) {
+                    return copy;
+                }
+            }
+        }
+    }
+
+    private static String message(Path file, Path replaced, Path copy) {
+        // a link can lead to another folder
+        Path shownCopy = Files.isSymbolicLink(file) ? copy : copy.getFileName();
+        return "Replaced %s, which was edited or which Quorate did not write. A copy is kept as %s.".formatted(replaced.getFileName(),
+                shownCopy);
+    }
+}
