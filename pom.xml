@@ -29,7 +29,7 @@
     <!-- the largest designs, a real cluster, a real display: .ci/run and .ci/full ask for these -->
     <quorate.excludedGroups>full,realcluster,xvfb,corpus</quorate.excludedGroups>
     <quorate.forks>1</quorate.forks>
-    <test.options>${glass} -Xmx2g -XX:+UseSerialGC -Dquorate.tools=${quorate.tools} -Djqwik.database=target/jqwik-database-${surefire.forkNumber} -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.options>
+    <test.options>${glass} -Xms2g -Xmx2g -XX:+UseSerialGC -Dquorate.tools=${quorate.tools} -Djqwik.database=target/jqwik-database-${surefire.forkNumber} -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.options>
     <!-- "mvn test" runs the quick tier; "mvn verify" then runs all tests. See also the profiles. -->
     <quick.skipTools>true</quick.skipTools>
     <quick.excludedGroups>slow,${quorate.excludedGroups}</quick.excludedGroups>

@@ -18,6 +18,39 @@ step() {
     echo "== ${finished_steps[-1]} =="
 }
 
+background=target/background-jobs
+declare -A running=()
+
+# start JOB NICENESS COMMAND...: runs steps beside the following ones, with a lower priority and in a process group of their own
+start() {
+    mkdir -p "$background"
+    set -m
+    (renice -n "$2" -p $BASHPID > /dev/null; "${@:3}") < /dev/null > "$background/$1" 2>&1 &
+    running[$1]=$!
+    set +m
+}
+
+# finish JOB: waits for the job, prints its output, and fails if it has failed
+finish() {
+    local status=0
+    wait "${running[$1]}" || status=$?
+    unset "running[$1]"
+    cat "$background/$1"
+    [[ $status == 0 ]] || echo "the background job '$1' has failed" >&2
+    return $status
+}
+
+# Ends the jobs that a failed run has not waited for, and prints their output.
+stop_jobs() {
+    local job
+    for job in "${!running[@]}"; do
+        printf '\n== the background job %s, up to the end of the run ==\n' "$job"
+        kill -- "-${running[$job]}" 2> /dev/null || true
+        cat "$background/$job"
+    done
+    rm -rf "$background"
+}
+
 step_times() {
     printf '\n== the time of each step ==\n'
     printf '%s\n' "${finished_steps[@]}" "$SECONDS s in total"

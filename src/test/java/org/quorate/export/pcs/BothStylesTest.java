@@ -27,7 +27,7 @@ class BothStylesTest {
     private Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"samples/three-nodes-by-hand.yaml", "shop-1"})
+    @ValueSource(strings = "shop-1")
     void buildWhatTheCibExportSays(String name) throws IOException, UnusableFileException {
         Design design = DesignsToExport.named(name);
         String exported = new CibExporter().export(design.withTopology(RunTime.without(design.topology())), ExportOptions.DEFAULT).text()

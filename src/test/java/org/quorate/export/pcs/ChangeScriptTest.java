@@ -36,13 +36,13 @@ import org.quorate.model.Foreign;
 /// The configuration before a change, and the change script run on it with the real pcs, is the configuration after it.
 class ChangeScriptTest {
 
-    private static final int PAIRS = 40;
+    private static final int PAIRS = 43;
 
     @TempDir
     private Path folder;
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @ValueSource(longs = 1)
     void leadsFromOneToTheOther(long seed) throws IOException, UnusableFileException {
         changes(RandomShop.of(seed), RandomShop.of(seed + 1000));
     }
@@ -50,7 +50,7 @@ class ChangeScriptTest {
     @Test
     @Tag("full")
     void alwaysDoes() throws IOException, UnusableFileException {
-        int first = Integer.getInteger("quorate.seed", 5);
+        int first = Integer.getInteger("quorate.seed", 2);
         for (int seed = first; seed < first + PAIRS; seed++) {
             changes(RandomShop.of(seed), RandomShop.of(seed + 1000));
         }

@@ -37,17 +37,18 @@ class SamplesOfflineTest {
     Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"two-node-qdevice", "three-node-remotes-guests"})
+    @ValueSource(strings = "two-node-qdevice")
     void isBuiltAndPlacedAsDesigned(String sample) throws IOException, UnusableFileException {
         Design design = DesignFile.read(Path.of("samples", sample + ".yaml")).design();
         build(design);
         assertPlaced(design, simulated(design));
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"three-node-remotes-guests", "stretched-two-site"})
     @Tag("full")
-    void theStretchedClusterIsToo() throws IOException, UnusableFileException {
-        isBuiltAndPlacedAsDesigned("stretched-two-site");
+    void theLargerSamplesAreToo(String sample) throws IOException, UnusableFileException {
+        isBuiltAndPlacedAsDesigned(sample);
     }
 
     @Test

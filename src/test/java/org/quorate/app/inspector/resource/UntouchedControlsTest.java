@@ -45,10 +45,14 @@ class UntouchedControlsTest {
         assertThat(touched).isGreaterThan(100);
     }
 
+    /// `-Dquorate.corpus.inspected=N` takes only every Nth CIB.
     @Test
     @Tag("corpus")
     void inTheCorpus(TestWindow window) throws IOException {
-        CorpusDesigns.corpus().forEach(entry -> touch(window, entry.getKey(), entry.getValue()));
+        List<Map.Entry<String, Design>> designs = CorpusDesigns.corpus().toList();
+        for (int i = 0; i < designs.size(); i += Integer.getInteger("quorate.corpus.inspected", 1)) {
+            touch(window, designs.get(i).getKey(), designs.get(i).getValue());
+        }
 
         assertThat(touched).isPositive();
     }
