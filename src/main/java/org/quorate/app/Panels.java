@@ -2,6 +2,7 @@ package org.quorate.app;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 import java.util.stream.Stream;
@@ -16,19 +17,23 @@ import org.quorate.app.outline.OutlinePanel;
 import org.quorate.app.palette.PalettePanel;
 import org.quorate.app.palette.PaletteTarget;
 import org.quorate.app.preview.PreviewPanel;
+import org.quorate.app.problems.GuardedFix;
 import org.quorate.app.problems.ProblemsPanel;
 import org.quorate.app.quorum.QuorumPanel;
 import org.quorate.app.shell.Notices;
 import org.quorate.app.shell.Panel;
 import org.quorate.app.stack.StackPanel;
+import org.quorate.app.task.Newest;
 import org.quorate.drawing.PathTrace;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
 import org.quorate.model.ElementId;
+import org.quorate.model.edit.Edit;
 
 /// The panels of a window, by where they stand.
 record Panels(PalettePanel palette, OutlinePanel outline, InspectorPanel inspector, PreviewPanel preview, ProblemsPanel problems,
-              FencingPanel fencing, QuorumPanel quorum, StatusPanel status, StackPanel stack, HistoryPanel history) {
+              FencingPanel fencing, QuorumPanel quorum, StatusPanel status, StackPanel stack, HistoryPanel history,
+              GuardedFix guardedFix) {
 
     /// What panels ask of the window.
     ///
@@ -42,16 +47,20 @@ record Panels(PalettePanel palette, OutlinePanel outline, InspectorPanel inspect
     /// @param room   gives the panels below the canvas a height at least
     /// @param field  puts the cursor into a field of the inspector
     /// @param remedy applies a remedy that was not shown
+    /// @param preview shows an edit with some remarks, and commits it if the user agrees
     record Requests(Consumer<ElementId> go, Consumer<List<ElementId>> choose, Consumer<List<ElementId>> show, Consumer<List<ElementId>> seek,
                     Consumer<Finding> reveal, Consumer<Finding> why, PreviewPanel.Saving save,
-                    DoubleConsumer room, Consumer<String> field, Consumer<Fix> remedy, Consumer<List<PathTrace>> highlight) {
+                    DoubleConsumer room, Consumer<String> field, Consumer<Fix> remedy, Consumer<List<PathTrace>> highlight,
+                    BiConsumer<Edit, List<String>> preview) {
     }
 
     static Panels of(Workspace work, Dialogs dialogs, PaletteTarget target, Notices notices, Requests requests) {
         Runnable setUpFencing = () -> work.actions().run(Command.FENCE_ALL);
+        GuardedFix guardedFix =
+                new GuardedFix(work.session(), new Newest(work.tasks()), work.checker(), requests.remedy(), requests.preview());
         return new Panels(new PalettePanel(target),
                 new OutlinePanel(work.session(), work.selection(), work.check(), new OutlinePanel.Requests(requests.show(), requests.seek())),
-                new InspectorPanel(work.session(), work.selection(), work.check(), work.tasks(), requests.why(), requests.remedy(), requests.go(),
+                new InspectorPanel(work.session(), work.selection(), work.check(), work.tasks(), requests.why(), guardedFix, requests.go(),
                         work.actions(), requests.highlight()),
                 new PreviewPanel(work.session(), work.selection(), work.check(), work.goals(), work.store(), Formats.all(work.store()),
                         work.tasks(), work.actions(), dialogs, requests.save()),
@@ -61,7 +70,7 @@ record Panels(PalettePanel palette, OutlinePanel outline, InspectorPanel inspect
                 new QuorumPanel(work.session(), work.tasks(), requests.go()),
                 new StatusPanel(work.session(), work.selection(), work.tasks(), () -> Prediction.of(work.session()), requests.choose()),
                 new StackPanel(work.session(), work.selection(), work.tasks(), requests.choose()),
-                new HistoryPanel(work.session(), notices));
+                new HistoryPanel(work.session(), notices), guardedFix);
     }
 
     List<Panel> side() {
@@ -78,7 +87,8 @@ record Panels(PalettePanel palette, OutlinePanel outline, InspectorPanel inspect
 
     /// Whether something is being computed that will change what one of them shows.
     boolean isBusy() {
-        return inspector.isBusy() || problems.isBusy() || quorum.isBusy() || status.isBusy() || stack.isBusy() || preview.isBusy();
+        return inspector.isBusy() || problems.isBusy() || quorum.isBusy() || status.isBusy() || stack.isBusy() || preview.isBusy()
+                || guardedFix.work().isBusy();
     }
 
     Optional<Panel> find(String id) {

@@ -40,7 +40,8 @@ final class WindowModes {
         whatIf = new WhatIfMode(work.session(), work.selection(), work.tasks(), work.actions(), area.canvas(), area.views(), area.frame(),
                 dialogs,
                 meaning -> work.sight().isBlind() ? List.of()
-                        : Doubts.of(work.checker().apply(meaning.design()), program.rules(), meaning.design(), meaning.facts()));
+                        : Doubts.of(work.checker().apply(meaning.design()), program.rules(), meaning.design(), meaning.facts()),
+                work.checker());
         compare = new CompareMode(work.session(), work.store(), work.tasks(), work.actions(), new CompareMode.Window(area.frame(),
                 area.canvas(), dialogs, program.themes().themeProperty(), work.checker(), requests.exports()::save,
                 requests.reports()::since));

@@ -65,7 +65,7 @@ final class WorkArea {
         panels = Panels.of(work, dialogs, paletteTarget(), notices, new Panels.Requests(this::go, this::choose, views::reveal,
                 ids -> views.shown().seek(ids),
                 this::reveal, this::explain, exports, this::makeRoom, this::focusField, new UnseenRemedy(work.session(), notices),
-                canvas.model()::highlight));
+                canvas.model()::highlight, (edit, remarks) -> preview.accept(edit, remarks)));
         frame = new WindowFrame(views, panels.side(), panels.lower(), panels.right());
         // Each view remembers whether the side panels are folded; outside Hardware they are at first.
         Map<DesignView, Boolean> folded = new HashMap<>();
@@ -147,7 +147,7 @@ final class WorkArea {
         }
     }
 
-    /// Sets how the Goals view plays a failure and previews a change.
+    /// Sets how the Goals view plays a failure, and how a change is previewed.
     void connectModes(Consumer<Scenario> whatIf, BiConsumer<Edit, List<String>> comparison) {
         play = whatIf;
         preview = comparison;

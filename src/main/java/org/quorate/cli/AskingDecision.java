@@ -17,6 +17,7 @@ import org.quorate.model.Numbers;
 import org.quorate.model.Settings;
 import org.quorate.rules.Fixer;
 import org.quorate.rules.Waiving;
+import org.quorate.simulate.safety.Price;
 
 /// Asks on the terminal which remedy of a finding is to be applied. No number, or the end of the input, means none.
 final class AskingDecision implements Fixer.Decision {
@@ -31,10 +32,11 @@ final class AskingDecision implements Fixer.Decision {
     }
 
     @Override
-    public Optional<Fix> on(Finding finding) {
+    public Optional<Fix> on(Finding finding, Function<Fix, List<Price>> prices) {
         streams.err().println(Terminal.line(finding.rule() + " " + finding.message()));
         for (int i = 0; i < finding.fixes().size(); i++) {
             streams.err().printf("  %d  %s\n", i + 1, Terminal.line(finding.fixes().get(i).label()));
+            prices.apply(finding.fixes().get(i)).forEach(price -> streams.err().println("     " + Terminal.line(price.line())));
         }
         return choose(finding.fixes(), reason -> Waiving.waivers(finding, reason, "", Optional.empty()));
     }

@@ -34,6 +34,7 @@ import org.quorate.platform.OperatingSystem;
 import org.quorate.rules.Cause;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
+import org.quorate.rules.FixForecast;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.goal.GoalMatrix;
 import picocli.CommandLine.Command;
@@ -147,8 +148,11 @@ final class CheckCommand implements Callable<Integer> {
             Facts facts = Facts.of(said.topology());
             CheckResult ofRules = design.places().withLines(checker.check(said, facts));
             GoalMatrix goals = checker.goals(said, facts, ofRules);
-            CheckResult result = checker.withGoals(ofRules, said, facts, goals);
             boolean grouped = format == Format.text || format == Format.json;
+            if (grouped && FixForecast.applies(said, ofRules)) {
+                ofRules = FixForecast.marked(checker, said, design.hasStatus() ? design.factsWithStatus(said) : facts, ofRules);
+            }
+            CheckResult result = checker.withGoals(ofRules, said, facts, goals);
             boolean isBuilt = design.files().stream().anyMatch(file -> Form.builds(file.text()));
             // skipped lines show that there is more, and 'pcs config' omits node attributes even if there are some
             boolean mayBeAll = design.files().stream().map(NamedText::name).noneMatch(input.log()::mayLackChanges)

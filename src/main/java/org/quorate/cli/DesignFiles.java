@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.agents.RuntimeValues;
+import org.quorate.analysis.Facts;
 import org.quorate.cib.XmlElement;
 import org.quorate.cli.output.ImportedLines;
 import org.quorate.cli.output.Location;
@@ -37,6 +38,7 @@ import org.quorate.model.Design;
 import org.quorate.platform.FileNames;
 import org.quorate.profile.Places;
 import org.quorate.rules.Checker;
+import org.quorate.simulate.Status;
 
 /// Designs by the names that are given to a command: a design file, a CIB, a CIB and its corosync.conf, a folder with both,
 /// `-` for a standard stream. What has to be known about a file goes to standard error.
@@ -57,6 +59,11 @@ final class DesignFiles {
         /// How the cluster stands, if a CIB that it was read from says so.
         Optional<XmlElement> status() throws UnusableFileException {
             return Importer.status(files);
+        }
+
+        /// Returns the facts of this design, or of a completed one, with the cluster status if there is one.
+        Facts factsWithStatus(Design completed) throws UnusableFileException {
+            return Facts.of(completed.topology(), hasStatus() ? Status.of(status()) : Optional.empty());
         }
 
         /// Avoids parsing a large status only to mention it.

@@ -23,10 +23,12 @@ import org.quorate.rules.ActivatingFixes;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Correction;
+import org.quorate.rules.DesignCheck;
 import org.quorate.rules.Fixer;
 import org.quorate.rules.Rules;
 import org.quorate.rules.Waiving;
 import org.quorate.simulate.goal.GoalMiss;
+import org.quorate.simulate.safety.Price;
 import org.quorate.text.Count;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -96,19 +98,19 @@ final class FixCommand implements Callable<Integer> {
         }
         Fixer fixer = new Fixer(checker);
         AskingDecision asking = new AskingDecision(streams);
-        Fixer.Fixed fixed = ask ? fixer.fix(assumed, only, asking) : fixer.fix(assumed, only);
+        DesignCheck start = DesignCheck.of(checker, assumed, design.factsWithStatus(assumed));
+        Fixer.Fixed fixed = ask ? fixer.fix(start, only, asking) : fixer.fix(start, only);
         fixed.applied().forEach(this::tell);
         boolean asksForGoals = ask && (only.isEmpty() || only.stream().anyMatch(GoalMiss.RULE::equalsIgnoreCase));
         Design result = asksForGoals ? new GoalQuestions(streams, asking, checker).ask(fixed.design()) : fixed.design();
-        Facts facts = Facts.of(result.topology());
+        Facts facts = result.equals(fixed.design()) ? fixed.checked().facts() : Facts.of(result.topology());
         CheckResult left = checkWithGoals(checker, result, facts);
         if (fixed.applied().isEmpty() && result.equals(fixed.design())) {
             streams.notes().println(fixed.open().isEmpty() && !ask && (!only.isEmpty() || left.findings().stream()
                     .allMatch(finding -> finding.fixes().isEmpty())) ? "Nothing to fix: no finding has an automatic fix." : "Nothing was fixed.");
             explainSkippedRules(assumed);
         }
-        fixed.open().forEach(finding -> streams.notes().println(Terminal.line("%s needs your decision; use --ask. Choices: %s"
-                .formatted(finding.rule(), finding.fixes().stream().map(Fix::label).collect(Collectors.joining("; or: "))))));
+        fixed.open().forEach(finding -> tellOpen(finding, fixed.unsafe().getOrDefault(finding.id(), List.of())));
         ActivatingFixes.race(fixed.applied(), left.findings()).ifPresent(race -> streams.notes().println(
                 "Fencing is now enabled, and the nodes may fence each other after a split. Fix %s before you deploy these changes."
                         .formatted(race.rule())));
@@ -161,10 +163,18 @@ final class FixCommand implements Callable<Integer> {
         }
     }
 
+    private void tellOpen(Finding finding, List<Price> prices) {
+        if (prices.isEmpty()) {
+            streams.notes().println(Terminal.line("%s needs your decision; use --ask. Choices: %s"
+                    .formatted(finding.rule(), finding.fixes().stream().map(Fix::label).collect(Collectors.joining("; or: ")))));
+            return;
+        }
+        streams.notes().println(Terminal.line("The fix for %s was not applied; use --ask to apply it anyway: %s"
+                .formatted(finding.rule(), finding.fixes().getFirst().label())));
+        prices.forEach(price -> streams.notes().println("  " + Terminal.line(price.line())));
+    }
+
     private void tellWhatIsLeft(CheckResult result) {
-        result.findings().stream().filter(finding -> only.isEmpty() && !finding.fixes().isEmpty())
-                .forEach(finding -> ActivatingFixes.awaited(finding, result.findings()).ifPresent(other -> streams.notes().println(Terminal.line(
-                        "The fix for %s was not applied, because %s must be fixed first: %s".formatted(finding.rule(), other.rule(), finding.fixes().getFirst().label())))));
         long errors = result.count(Severity.ERROR);
         long warnings = result.count(Severity.WARNING);
         if (errors + warnings > 0) {
@@ -186,7 +196,7 @@ final class FixCommand implements Callable<Integer> {
         streams.notes().println(Terminal.line("%s %s".formatted(correction.finding().rule(), correction.fix().label())));
         Assumed.said(correction.fix().edit().assumed()).ifPresent(assumed -> streams.notes().println("  " + Terminal.line(assumed)));
         correction.settled().forEach(finding -> tell("also fixes", finding));
-        correction.shown().forEach(finding -> tell("reveals", finding));
+        correction.shown().forEach(finding -> tell(correction.caused().contains(finding) ? "causes" : "reveals", finding));
     }
 
     private void tell(String what, Finding finding) {

@@ -20,6 +20,7 @@ import org.quorate.model.Note;
 import org.quorate.rules.ActivatingFixes;
 import org.quorate.rules.Cause;
 import org.quorate.rules.CheckResult;
+import org.quorate.rules.FixForecast;
 import org.quorate.rules.Harm;
 import org.quorate.rules.RulePage;
 import org.quorate.simulate.StartState;
@@ -147,13 +148,14 @@ final class FrontPage {
                 page(finding).flatMap(RulePage::harm).map(harm -> danger(harm) + ":").stream(),
                 Stream.concat(Stream.of(finding.message()), finding.because().stream().limit(1))).collect(Collectors.joining(" ")))
                 .orElse("");
+        String bound = FixForecast.applies(review.design(), review.result()) ? "" : "up to ";
         return "%s %s. Quorate can apply %s automatically.".formatted(
                 worst,
                 fixes.size() == findings
                         ? Count.of(findings, "finding needs", "findings need") + " a fix"
                         : "%s %s all %d findings".formatted(Count.of(fixes.size(), "fix", "fixes"),
                                 Count.form(fixes.size(), "resolves", "resolve"), findings),
-                own == 0 ? "no fix" : Count.of(own, "fix", "fixes"));
+                own == 0 ? "no fix" : bound + Count.of(own, "fix", "fixes"));
     }
 
     private String right() {

@@ -27,6 +27,7 @@ import org.quorate.model.Primitive;
 import org.quorate.rules.Cause;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
+import org.quorate.rules.FixForecast;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.StartState;
@@ -60,7 +61,7 @@ public record Review(
         Design design,
         String hash,
         Facts facts,
-        Rules rules,
+        Checker checker,
         CheckResult result,
         List<Cause> causes,
         WhatIf whatIf,
@@ -83,14 +84,14 @@ public record Review(
     /// @param status of that CIB
     public static Review of(Design design, String text, Optional<Observed> status, Checker checker) {
         Facts facts = Facts.of(checker.described(design).topology(), status);
-        CheckResult result = checker.check(design, facts);
+        CheckResult result = FixForecast.marked(checker, design, facts, checker.check(design, facts));
         WhatIf fresh = checker.goalSearch(design, facts).whatIf();
         WhatIf whatIf = status.isEmpty() ? fresh : WhatIf.of(facts, Engine.BUILT_IN);
         return new Review(
                 design,
                 hash(text),
                 facts,
-                checker.rules(),
+                checker,
                 result,
                 Cause.of(checker, design, result),
                 whatIf,
@@ -121,7 +122,7 @@ public record Review(
         Comparison comparison = sources.isEmpty() ? Comparison.of(earlier, design, facts.observed(), checker)
                 : Comparison.of(RuntimeValues.deployed(earlier, alone), RuntimeValues.deployed(design, alone), facts.observed(), checker);
         Changes changed = Changes.of(comparison, alone, sources.isEmpty() ? checker : checker.forCluster(), sources, lacked);
-        return new Review(design, hash, facts, rules, result, causes, whatIf, goals, fresh, failures, quorum, Optional.of(changed),
+        return new Review(design, hash, facts, this.checker, result, causes, whatIf, goals, fresh, failures, quorum, Optional.of(changed),
                 facts.observed().isPresent() ? stayed
                         : changed.arePending() && said.cib() && !isRefused() ? after(earlier) : Optional.empty(),
                 files);
@@ -177,12 +178,16 @@ public record Review(
     ///
     /// @param names of the files
     public Review importedFrom(List<String> names) {
-        return new Review(design, hash, facts, rules, result, causes, whatIf, goals, fresh, failures, quorum, changes, stayed, names);
+        return new Review(design, hash, facts, checker, result, causes, whatIf, goals, fresh, failures, quorum, changes, stayed, names);
     }
 
     /// The SHA-256 of a design's text.
     public static String hash(String text) {
         return Hashing.sha256().hashString(text, StandardCharsets.UTF_8).toString();
+    }
+
+    public Rules rules() {
+        return checker.rules();
     }
 
     String title() {
@@ -224,7 +229,7 @@ public record Review(
     /// A sentence on the findings, accepted ones too, whose harm the predictions do not show.
     Optional<String> doubts() {
         return Wording.doubted(Stream.concat(result.findings().stream(), result.muted().stream().map(CheckResult.Muted::finding)).toList(),
-                rules, facts).map("The predictions may be wrong: they may not include the impact of %s."::formatted);
+                rules(), facts).map("The predictions may be wrong: they may not include the impact of %s."::formatted);
     }
 
     /// The nodes that have no way to be fenced although nothing has failed.

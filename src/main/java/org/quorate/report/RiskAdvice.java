@@ -6,6 +6,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.model.NvSet;
 import org.quorate.model.Topology;
 import org.quorate.model.Value;
+import org.quorate.rules.DesignCheck;
 import org.quorate.simulate.goal.CauseChain;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.prevention.Prevention;
@@ -29,9 +30,9 @@ record RiskAdvice(Review review) {
         if (review.isRefused() || !trial.preparation().isEmpty() || position >= EFFORT / review.design().topology().elements().size()) {
             return Optional.empty();
         }
-        return Prevention.of(review.design(), review.fresh().facts())
+        return Prevention.of(DesignCheck.of(review.checker(), review.design(), review.fresh().facts()))
                 .against(List.of(trial.failure().events()), List.of(trial.outcome(review.fresh())), () -> false).suggestions().stream()
-                .findFirst().map(suggestion -> suggestion.sentence() + suggestion.caveat().map(" "::concat).orElse(""));
+                .findFirst().map(suggestion -> suggestion.text() + suggestion.caveat().map(" "::concat).orElse(""));
     }
 
     private Optional<String> concurrentFencing(GoalTrial trial) {

@@ -4,7 +4,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.finding.Finding;
-import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 
 /// Identifies fixes that enable fencing or end maintenance. They are applied last, because the cluster then acts on every remaining error.
@@ -26,11 +25,5 @@ public final class ActivatingFixes {
     public static Optional<Finding> race(List<Correction> applied, List<Finding> left) {
         return applied.stream().noneMatch(correction -> correction.finding().has(Trait.ENABLES_FENCING)) ? Optional.empty()
                 : left.stream().filter(finding -> finding.has(Trait.FENCE_RACE)).findFirst();
-    }
-
-    /// The error that a remedy has to wait for: a fence device would switch off the wrong machine.
-    public static Optional<Finding> awaited(Finding finding, List<Finding> findings) {
-        return !is(finding) || !finding.subjects().isEmpty() ? Optional.empty()
-                : findings.stream().filter(other -> other.severity() == Severity.ERROR && other.has(Trait.WRONG_TARGET)).findFirst();
     }
 }

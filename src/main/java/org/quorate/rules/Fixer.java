@@ -3,16 +3,21 @@ package org.quorate.rules;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Finding;
 import org.quorate.finding.FindingId;
 import org.quorate.finding.Fix;
 import org.quorate.model.Design;
-import org.quorate.simulate.fencing.FencingLoss;
+import org.quorate.simulate.safety.ChangeGuard;
+import org.quorate.simulate.safety.CheckedDesign;
+import org.quorate.simulate.safety.Price;
 
 /// Applies remedies one after the other, each to the design that the one before it made: causes first, so that what follows from them needs
 /// no remedy of its own.
@@ -28,74 +33,114 @@ public final class Fixer {
     public interface Decision {
 
         /// @param finding with at least one remedy
+        /// @param prices  tells why one of its fixes is unsafe
         /// @return empty: the finding stays
-        Optional<Fix> on(Finding finding);
+        Optional<Fix> on(Finding finding, Function<Fix, List<Price>> prices);
     }
 
     /// Applies the best remedy of each finding, unless only a person knows which one is right. Who names a rule has chosen its
-    /// remedy, if there is just one. What would harm the fencing, as the remedies before it have left it, is for a person to decide, too.
+    /// remedy, if there is just one. An unsafe fix is never applied.
     ///
     /// @param only ids of the rules whose findings are to be fixed; empty: all
     public Fixed fix(Design design, List<String> only) {
-        return fix(design, only, finding -> Optional.of(finding.fixes().getFirst())
-                .filter(fix -> !fix.choice() || !only.isEmpty() && finding.fixes().size() == 1), false);
+        return fix(DesignCheck.of(checker, design), only);
     }
 
-    /// Ends when no finding offers a remedy, or only such as were decided on.
-    public Fixed fix(Design design, List<String> only, Decision decision) {
-        return fix(design, only, decision, true);
+    /// The same for a design that may have a cluster status.
+    public Fixed fix(CheckedDesign start, List<String> only) {
+        Decision best = (finding, _) -> Optional.of(finding.fixes().getFirst())
+                .filter(fix -> !fix.choice() || !only.isEmpty() && finding.fixes().size() == 1);
+        // Goals take longest, so they are simulated after each fix only if all fixes together break one.
+        Fixed fixed = new Run(start, only, best, Optional.of(ChangeGuard::ofFixWithoutGoals)).finish();
+        return fixed.applied().isEmpty() || ChangeGuard.keepsGoals(start, fixed.checked()) ? fixed
+                : new Run(start, only, best, Optional.of(ChangeGuard::ofFix)).finish();
     }
 
-    private Fixed fix(Design design, List<String> only, Decision decision, boolean asked) {
-        Design current = design;
-        Set<FindingId> withheld = new HashSet<>();
-        List<Correction> applied = new ArrayList<>();
-        Set<FindingId> decided = new HashSet<>();
-        List<Finding> findings = checker.check(design).findings();
-        for (List<Finding> round = round(current, findings, only, decided); !round.isEmpty(); round = round(current, findings, only, decided)) {
-            for (Finding planned : round) {
-                Optional<Finding> open = findings.stream().filter(each -> each.id().equals(planned.id())).findFirst();
-                if (open.isEmpty() || open.get().fixes().isEmpty() || !decided.add(planned.id())) {
-                    continue;
-                }
-                Optional<Fix> fix = decision.on(open.get());
-                Design changed = fix.isPresent() ? fix.get().edit().apply(current) : current;
-                if (!changed.equals(current)) {
-                    List<Finding> after = checker.check(changed).findings();
-                    Correction correction = Correction.of(checker.rules(), open.get(), fix.orElseThrow(), findings, after);
-                    if (!asked && (correction.harmsFencing(findings) || FencingLoss.isCaused(facts(current), facts(changed)))) {
-                        withheld.add(planned.id());
-                        continue;
-                    }
-                    applied.add(correction);
-                    findings = after;
-                    current = changed;
+    /// Applies what is decided, safe or not. Ends when no finding offers a remedy, or only such as were decided on.
+    public Fixed fix(CheckedDesign start, List<String> only, Decision decision) {
+        return new Run(start, only, decision, Optional.empty()).finish();
+    }
+
+    /// The state of one series of fixes.
+    private final class Run {
+
+        private final List<String> only;
+        private final Decision decision;
+        /// Empty if a person decides.
+        private final Optional<BiFunction<CheckedDesign, CheckedDesign, ChangeGuard>> guard;
+        private final List<Correction> applied = new ArrayList<>();
+        private final Set<FindingId> decided = new HashSet<>();
+        private final Map<FindingId, List<Price>> unsafe = new HashMap<>();
+        private CheckedDesign current;
+        /// Whether a fix was applied after another one was withheld, which may now be safe.
+        private boolean mayRetry;
+
+        Run(CheckedDesign start, List<String> only, Decision decision,
+                Optional<BiFunction<CheckedDesign, CheckedDesign, ChangeGuard>> guard) {
+            current = start;
+            this.only = only;
+            this.decision = decision;
+            this.guard = guard;
+        }
+
+        Fixed finish() {
+            for (List<Finding> round = round(); !round.isEmpty(); round = round()) {
+                for (Finding planned : round) {
+                    current.findings().stream().filter(each -> each.id().equals(planned.id())).findFirst()
+                            .filter(open -> !open.fixes().isEmpty() && decided.add(open.id())).ifPresent(this::decide);
                 }
             }
+            return new Fixed(current, applied, current.findings().stream().filter(finding -> isMeant(finding, only))
+                    .filter(finding -> isChoice(finding) || unsafe.containsKey(finding.id())).toList(), unsafe);
         }
-        return new Fixed(current, applied, findings.stream().filter(finding -> isMeant(finding, only))
-                .filter(finding -> isChoice(finding) || withheld.contains(finding.id())).toList());
-    }
 
-    /// those that offer remedies, the one whose remedy settles most first; see [ActivatingFixes] for those that wait unless their rule is named
-    private List<Finding> round(Design design, List<Finding> findings, List<String> only, Set<FindingId> decided) {
-        List<Finding> open = findings.stream().filter(finding -> !finding.fixes().isEmpty() && isMeant(finding, only))
-                .filter(finding -> !decided.contains(finding.id()))
-                .filter(finding -> !only.isEmpty() || ActivatingFixes.awaited(finding, findings).isEmpty()).toList();
-        if (open.size() < 2) {
-            return open;
+        private void decide(Finding finding) {
+            Map<Fix, CheckedDesign> tried = new IdentityHashMap<>();
+            Function<Fix, CheckedDesign> result = fix -> tried.computeIfAbsent(fix, _ -> current.after(fix.edit().apply(current.design())));
+            Optional<Fix> chosen = decision.on(finding, fix -> ChangeGuard.ofFix(current, result.apply(fix)).prices());
+            Optional<CheckedDesign> changed = chosen.map(result).filter(after -> !after.design().equals(current.design()));
+            if (changed.isEmpty()) {
+                return;
+            }
+            List<Price> prices = guard.map(each -> each.apply(current, changed.get()).prices()).orElse(List.of());
+            if (prices.isEmpty()) {
+                applied.add(Correction.of(checker.rules(), finding, chosen.orElseThrow(), current, changed.get()));
+                current = changed.get();
+                mayRetry = !unsafe.isEmpty();
+            } else {
+                unsafe.put(finding.id(), prices);
+            }
         }
-        Map<FindingId, Integer> left = new HashMap<>();
-        open.forEach(finding -> left.put(finding.id(), left(design, finding)));
-        return open.stream().sorted(ActivatingFixes.LAST.thenComparingInt(finding -> left.get(finding.id()))).toList();
-    }
 
-    private Facts facts(Design design) {
-        return Facts.of(checker.described(design).topology());
+        /// those that offer remedies, the one whose remedy settles most first; see [ActivatingFixes] for those that come last
+        private List<Finding> round() {
+            List<Finding> open = undecided();
+            if (open.isEmpty() && mayRetry) {
+                mayRetry = false;
+                decided.removeAll(unsafe.keySet());
+                unsafe.clear();
+                open = undecided();
+            }
+            if (open.size() < 2) {
+                return open;
+            }
+            Map<FindingId, Integer> left = new HashMap<>();
+            open.forEach(finding -> left.put(finding.id(), left(current.design(), finding)));
+            return open.stream().sorted(ActivatingFixes.LAST.thenComparingInt(finding -> left.get(finding.id()))).toList();
+        }
+
+        private List<Finding> undecided() {
+            return current.findings().stream().filter(finding -> !finding.fixes().isEmpty() && isMeant(finding, only))
+                    .filter(finding -> !decided.contains(finding.id())).toList();
+        }
     }
 
     private int left(Design design, Finding finding) {
-        return isChoice(finding) ? Integer.MAX_VALUE : checker.check(finding.fixes().getFirst().edit().apply(design)).findings().size();
+        if (isChoice(finding)) {
+            return Integer.MAX_VALUE;
+        }
+        Design changed = finding.fixes().getFirst().edit().apply(design);
+        return checker.check(changed, Facts.withoutFixes(changed.topology(), Optional.empty())).findings().size();
     }
 
     private static boolean isMeant(Finding finding, List<String> only) {
@@ -107,12 +152,18 @@ public final class Fixer {
     }
 
     /// @param applied in order
-    /// @param open    findings that are left because only a person knows which remedy is right
-    public record Fixed(Design design, List<Correction> applied, List<Finding> open) {
+    /// @param open    findings that are left because only a person knows which remedy is right, or because it is unsafe
+    /// @param unsafe  the prices of the fixes that were withheld
+    public record Fixed(CheckedDesign checked, List<Correction> applied, List<Finding> open, Map<FindingId, List<Price>> unsafe) {
 
         public Fixed {
             applied = List.copyOf(applied);
             open = List.copyOf(open);
+            unsafe = Map.copyOf(unsafe);
+        }
+
+        public Design design() {
+            return checked.design();
         }
     }
 }

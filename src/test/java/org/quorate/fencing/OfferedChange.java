@@ -28,6 +28,7 @@ import org.quorate.model.Pdu;
 import org.quorate.model.Rack;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
+import org.quorate.rules.DesignCheck;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.prevention.Prevention;
 import org.quorate.simulate.sweep.Sweep;
@@ -72,7 +73,8 @@ record OfferedChange(String source, String label, List<ElementId> subjects, Edit
         for (Part part : Sweep.of(facts, whatIf, false).candidates().reversed()) {
             if (design.topology().find(part.element()).filter(element -> kinds.add(element.getClass())).isPresent()) {
                 List<List<Event>> events = List.of(List.of(new Event.Fail(part)));
-                Prevention.of(design, facts).against(events, whatIf.play(events), () -> false).suggestions()
+                Prevention.of(DesignCheck.of(CHECKER, design, facts))
+                        .against(events, whatIf.play(events), () -> false).suggestions()
                         .forEach(suggestion -> changes.add(of("suggestion", suggestion.edit())));
             }
         }

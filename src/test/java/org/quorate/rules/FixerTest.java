@@ -42,7 +42,8 @@ class FixerTest {
                 .param("ipmi", "pcmk_host_list", "node1 node02").design();
         List<String> only = List.of("FEN-09");
 
-        Fixer.Fixed asked = fixer.fix(design, only, finding -> Optional.of(finding.fixes().getFirst()));
+        Fixer.Fixed asked = fixer.fix(DesignCheck.of(new Checker(Rules.standard()), design), only,
+                (finding, _) -> Optional.of(finding.fixes().getFirst()));
         assertThat(asked.applied().getFirst().fix().choice()).isFalse();
         assertThat(asked.applied().getFirst().shown()).extracting(Finding::rule).contains("FEN-10");
 

@@ -23,7 +23,6 @@ import org.quorate.model.FailureKind;
 import org.quorate.model.Host;
 import org.quorate.model.ServiceGoal;
 import org.quorate.model.SharedStorage;
-import org.quorate.model.edit.Changes;
 import org.quorate.simulate.goal.GoalCause;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalMatrix;
@@ -131,16 +130,6 @@ class GoalFixesTest {
         Design design = requiring(FixedDesigns.named("three-node-remotes-guests").withScenarios(List.of()), FailureKind.STORAGE);
 
         assertThat(found(design, "web-1", FailureKind.STORAGE).changes()).singleElement().asString().startsWith("Mirror san-1");
-    }
-
-    @Test
-    void anErrorCountsOnlyIfTheChangeAddsIt() {
-        Design sound = read("base");
-        Design unfenced = Changes.property(sound, "stonith-enabled", Optional.of("false"));
-        Facts facts = Facts.of(unfenced.topology());
-
-        assertThat(new GoalFixes(CHECKER, sound, Facts.of(sound.topology())).addedError(unfenced, facts)).isPresent();
-        assertThat(new GoalFixes(CHECKER, unfenced, facts).addedError(unfenced, facts)).isEmpty();
     }
 
     @Test

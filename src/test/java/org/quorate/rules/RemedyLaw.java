@@ -21,6 +21,7 @@ import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
+import org.quorate.simulate.safety.ChangeGuard;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.schedule.CrmSimulate;
@@ -57,6 +58,7 @@ final class RemedyLaw {
 
         private final Design design;
         private final Facts facts;
+        private final DesignCheck checked;
         private final List<Finding> findings;
         private final Map<ElementId, FencingMatrix.Row> ways = new HashMap<>();
         private final Map<Part, SweepResult.Failure> failures = new HashMap<>();
@@ -67,7 +69,8 @@ final class RemedyLaw {
         Standing(Design design) {
             this.design = design;
             facts = Facts.of(design.topology());
-            findings = CHECKER.check(design, facts).findings();
+            checked = DesignCheck.of(CHECKER, design, facts);
+            findings = checked.findings();
             facts.fencingMatrix().rows().forEach(row -> ways.put(row.node().element(), row));
             Sweep.of(facts, WhatIf.of(facts, Engine.BUILT_IN), false).run(1, (_, _) -> {}, () -> false)
                     .failures().forEach(failure -> failures.put(failure.failed().getFirst(), failure));
@@ -117,6 +120,10 @@ final class RemedyLaw {
                 }
                 Standing after = new Standing(changed);
                 broken(finding, before, after, tool).forEach(sentence -> broken.add(remedy + sentence));
+                if (!fix.choice()) {
+                    ChangeGuard.ofFixWithoutGoals(before.checked, after.checked).prices()
+                            .forEach(price -> broken.add(remedy + price.line()));
+                }
             }
         }
         return broken;

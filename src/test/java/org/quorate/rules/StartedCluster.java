@@ -24,8 +24,13 @@ record StartedCluster(Set<String> running, boolean lacksDevice) {
 
     /// @return empty if crm_simulate refuses the configuration
     static Optional<StartedCluster> of(Path folder, String cib) {
+        return fromStatus(folder, OnlineCib.of(cib));
+    }
+
+    /// The same, beginning with the status in the CIB.
+    static Optional<StartedCluster> fromStatus(Path folder, String cib) {
         RealTool simulate = RealTool.require("crm_simulate");
-        write(folder.resolve("now.xml"), OnlineCib.of(cib));
+        write(folder.resolve("now.xml"), cib);
         RealTool.Outcome plan;
         int plans = 0;
         do {

@@ -107,7 +107,7 @@ public final class InspectorPanel implements Panel {
 
     /// @param tasks where agents of this machine are read
     /// @param why   leads to the reason of a finding
-    /// @param remedy applies a remedy
+    /// @param remedy applies a remedy if it is safe
     /// @param go    leads to an element
     public InspectorPanel(DesignSession session, Selection selection, Derived<?, CheckResult> check, Tasks tasks, Consumer<Finding> why,
                           Consumer<Fix> remedy, Consumer<ElementId> go, Actions actions, Consumer<List<PathTrace>> highlight) {
@@ -121,7 +121,7 @@ public final class InspectorPanel implements Panel {
         context = new FormContext(() -> session.design().topology(), go, agents::catalogue,
                 () -> NewFeed.of(session.design(), session.facts(), List.copyOf(selection.ids())).ifPresent(session::commit), session::facts,
                 Set.of());
-        resources = new ResourceControls(new ResourceContext(session, selection, context));
+        resources = new ResourceControls(new ResourceContext(session, selection, context, remedy));
         explanation = new WhySection(tasks, go);
         fencing = new FencingSummary(() -> actions.run(Command.FENCE_ALL));
         nodeSections = new NodeSections(session, tasks, actions, go);

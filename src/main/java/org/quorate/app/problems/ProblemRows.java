@@ -17,6 +17,7 @@ import javafx.scene.input.KeyEvent;
 import org.jspecify.annotations.Nullable;
 import org.quorate.app.action.Command;
 import org.quorate.app.document.DesignSession;
+import org.quorate.app.document.Meaning;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
 import org.quorate.finding.Finding;
@@ -134,8 +135,9 @@ final class ProblemRows {
             if (finding.fixes().isEmpty() || finding.fixes().getFirst().choice()) {
                 offer(row);
             } else {
-                applying.run(() -> Trial.of(now, finding).getFirst(), trial -> {
-                    if (trial.isPlain()) {
+                Meaning present = session.meaning();
+                applying.run(() -> Trial.of(now, present, finding).getFirst(), trial -> {
+                    if (trial.isPlain() && present.equals(session.meaning())) {
                         requests.unseen().accept(trial.fix());
                         view.requestFocus();
                     } else {
@@ -190,7 +192,8 @@ final class ProblemRows {
                         this::accept));
         accept.offer(now.result().findings().stream().filter(other -> other.rule().equals(finding.rule())).toList());
         opened = Optional.of(new OpenedFinding(finding, new ReasonPart(now, finding, requests.go()), remedy, accept, view::requestFocus));
-        trying.run(() -> Trial.of(now, finding), trials -> {
+        Meaning present = session.meaning();
+        trying.run(() -> Trial.of(now, present, finding), trials -> {
             remedy.show(trials);
             reveal();
         });

@@ -135,6 +135,7 @@ final class RemedyPart extends VBox {
         chosen = trial;
         effects.getChildren().forEach(each -> each.setVisible(each.getUserData() == trial.orElse(null)));
         button.setDisable(trial.isEmpty());
+        button.setText(trial.filter(each -> !each.prices().isEmpty()).isPresent() ? "Apply anyway" : "Apply");
         button.getStyleClass().remove("accent");
         trial.filter(Trial::isHarmless).ifPresent(_ -> button.getStyleClass().add("accent"));
     }
@@ -149,13 +150,16 @@ final class RemedyPart extends VBox {
         if (trial.lines().size() > LINES) {
             lines.getChildren().add(Labels.of("and %s".formatted(Count.of(trial.lines().size() - LINES, "more line")), "muted"));
         }
+        trial.prices().forEach(price -> effects.getChildren().add(sign(Severities.icon(Severity.ERROR, 15), price.line())));
         effects.getChildren().addAll(lines,
                 sign(Icons.of("mdi2c-check-circle", "ok-icon"), trial.losses() + (trial.isHarmless() ? " No new findings." : "")));
-        if (!trial.isHarmless()) {
+        if (!trial.come().isEmpty()) {
             effects.getChildren()
                     .add(sign(Severities.icon(trial.come().stream().map(Finding::severity).min(Severity::compareTo).orElseThrow(), 15),
                             trial.gains()));
-            trial.come().stream().limit(2).forEach(finding -> effects.getChildren().add(Labels.wrapped(finding.message(), "muted")));
+            List<Finding> priced = trial.prices().stream().flatMap(price -> price.finding().stream()).toList();
+            trial.come().stream().filter(finding -> !priced.contains(finding)).limit(2)
+                    .forEach(finding -> effects.getChildren().add(Labels.wrapped(finding.message(), "muted")));
         }
         return effects;
     }

@@ -1,38 +1,49 @@
 package org.quorate.app.problems;
 
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.app.document.Meaning;
 import org.quorate.finding.Finding;
+import org.quorate.finding.FindingId;
 import org.quorate.finding.Fix;
 import org.quorate.finding.Severity;
 import org.quorate.rules.Cause;
 import org.quorate.rules.Correction;
+import org.quorate.rules.DesignCheck;
+import org.quorate.simulate.safety.ChangeGuard;
+import org.quorate.simulate.safety.CheckedDesign;
+import org.quorate.simulate.safety.Price;
 
 /// A remedy that was tried on a copy.
 ///
 /// @param lines what it changes
 /// @param gone  findings that go with it, the one that it is for first
 /// @param come  findings that nobody could have before
-record Trial(Fix fix, List<ChangedLines.Line> lines, List<Finding> gone, List<Finding> come) {
+/// @param prices why it is unsafe
+record Trial(Fix fix, List<ChangedLines.Line> lines, List<Finding> gone, List<Finding> come, List<Price> prices) {
 
-    /// Tries all remedies of a finding, those that bring nothing new first.
-    static List<Trial> of(Judged judged, Finding finding) {
-        List<Trial> all = finding.fixes().stream().map(fix -> of(judged, finding, fix)).toList();
-        List<Trial> sorted = new ArrayList<>(all.stream().filter(Trial::isHarmless).toList());
-        all.stream().filter(trial -> !trial.isHarmless()).forEach(sorted::add);
-        return sorted;
+    /// Tries all remedies of a finding, those that bring nothing new first, and unsafe ones last.
+    ///
+    /// @param present the design of the session, which may be newer than the judged one
+    static List<Trial> of(Judged judged, Meaning present, Finding finding) {
+        CheckedDesign before = DesignCheck.of(judged.checker(), present.design(), present.facts());
+        return finding.fixes().stream().map(fix -> of(judged, before, finding, fix))
+                .sorted(Comparator.comparing((Trial trial) -> !trial.prices.isEmpty()).thenComparing(trial -> !trial.isHarmless()))
+                .toList();
     }
 
-    private static Trial of(Judged judged, Finding finding, Fix fix) {
-        // A trial does not simulate goals, so it cannot claim to resolve one.
-        List<Finding> checked = judged.result().findings().stream().filter(each -> each.counterexample().isEmpty()).toList();
-        Correction correction = Correction.tried(judged.checker(), judged.design(), checked, finding, fix);
-        return new Trial(fix, ChangedLines.between(judged.design(), fix.edit().apply(judged.design())),
-                Stream.concat(Stream.of(finding), without(correction.settled(), correction.shown())).toList(),
-                without(correction.shown(), judged.result().findings()).toList());
+    private static Trial of(Judged judged, CheckedDesign before, Finding finding, Fix fix) {
+        CheckedDesign after = before.after(fix.edit().apply(before.design()));
+        Correction correction = Correction.of(judged.checker().rules(), finding, fix, before, after);
+        // A lesson can hide findings.
+        Set<FindingId> visible = judged.result().findings().stream().map(Finding::id).collect(Collectors.toSet());
+        List<Finding> settled = correction.settled().stream().filter(each -> visible.contains(each.id())).toList();
+        return new Trial(fix, ChangedLines.between(before.design(), after.design()),
+                Stream.concat(Stream.of(finding), without(settled, correction.shown())).toList(),
+                without(correction.shown(), judged.result().findings()).toList(), ChangeGuard.ofFix(before, after).prices());
     }
 
     /// A finding that is only worded anew, since it counts one less, neither goes nor comes.
@@ -41,9 +52,9 @@ record Trial(Fix fix, List<ChangedLines.Line> lines, List<Finding> gone, List<Fi
         return findings.stream().filter(finding -> !known.contains(Cause.about(finding)));
     }
 
-    /// Whether nothing new is found with it.
+    /// Whether it is safe, and nothing new is found with it.
     boolean isHarmless() {
-        return come.isEmpty();
+        return come.isEmpty() && prices.isEmpty();
     }
 
     /// Whether it can be applied without another question.

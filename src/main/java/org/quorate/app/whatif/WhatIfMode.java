@@ -54,6 +54,7 @@ import org.quorate.layout.Rect;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Scenario;
+import org.quorate.rules.Checker;
 import org.quorate.rules.Doubts;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.playback.MomentStatus;
@@ -99,7 +100,7 @@ public final class WhatIfMode implements Mode {
 
     /// @param doubting finds what puts the predictions in doubt, in the background
     public WhatIfMode(DesignSession session, Selection selection, Tasks tasks, Actions actions, CanvasView canvas, Views views, WindowFrame frame, Dialogs dialogs,
-                      Function<Meaning, List<Finding>> doubting) {
+                      Function<Meaning, List<Finding>> doubting, Function<Design, Checker> checkers) {
         sought = new Derived<>(session, _ -> session.meaning(), doubting, tasks.background(), tasks.foreground(), Duration.ofMillis(10), seeks);
         sought.listen(() -> doubts.set(sought.value().orElse(List.of())));
         this.session = session;
@@ -118,7 +119,7 @@ public final class WhatIfMode implements Mode {
         saving = new ScenarioEdits(session, playthrough, dialogs);
         scenarios = new ScenariosPanel(session, tasks, playthrough, saving, dialogs);
         opinion = new SecondOpinion(tasks, playthrough);
-        advisor = new Advisor(session, tasks, playthrough);
+        advisor = new Advisor(session, tasks, playthrough, checkers);
         consequences = new ConsequencesPanel(playthrough, opinion, advisor, this::inspect, saving::ask, session::commit,
                 new DoubtNote(doubtsOfOutcomes));
         doubts.subscribe(this::narrowDoubts);

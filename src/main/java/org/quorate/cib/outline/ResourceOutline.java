@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.cib.CibIds;
 import org.quorate.cib.XmlElement;
@@ -83,7 +84,7 @@ final class ResourceOutline {
                 new ArrayList<>(sets.instanceAndMeta(primitive.name(), primitive.instanceAttributes(), primitive.metaAttributes()));
         operations(primitive.name(), primitive.operationSet()).ifPresent(usual::add);
         usual.addAll(utilization(primitive.name(), primitive.utilization()));
-        return new XmlElement("primitive", attributes.map(), building.children(usual, primitive.foreign()));
+        return new XmlElement("primitive", attributes.map(), withOneOperationList(building.children(usual, primitive.foreign())));
     }
 
     private XmlElement template(Template template) {
@@ -93,7 +94,15 @@ final class ResourceOutline {
                 new ArrayList<>(sets.instanceAndMeta(template.name(), template.instanceAttributes(), template.metaAttributes()));
         operations(template.name(), template.operationSet()).ifPresent(usual::add);
         usual.addAll(utilization(template.name(), template.utilization()));
-        return new XmlElement("template", attributes.map(), building.children(usual, template.foreign()));
+        return new XmlElement("template", attributes.map(), withOneOperationList(building.children(usual, template.foreign())));
+    }
+
+    /// An imported `<operations/>` is preserved only until the resource gets an operation, because the schema allows one list.
+    private static List<XmlElement> withOneOperationList(List<XmlElement> children) {
+        Predicate<XmlElement> isList = child -> child.name().equals("operations");
+        Predicate<XmlElement> isEmpty = child -> child.attributes().isEmpty() && child.children().isEmpty();
+        return children.stream().anyMatch(isList.and(isEmpty.negate())) ? children.stream().filter(isList.and(isEmpty).negate()).toList()
+                : children;
     }
 
     private static Building.Attributes agent(Building.Attributes attributes, AgentName agent) {

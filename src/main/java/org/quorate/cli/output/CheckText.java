@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterPart;
 import org.quorate.rules.Cause;
+import org.quorate.rules.FixForecast;
 import org.quorate.rules.GoalSummary;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.Requirement;
@@ -141,7 +142,8 @@ public final class CheckText {
         if (automatic == 0 || fixCommand.isEmpty()) {
             out.line(counts);
         } else {
-            out.unwrapped("%s Apply %s: ".formatted(counts, Count.of(automatic, "automatic fix", "automatic fixes")), Style.BOLD,
+            String bound = FixForecast.applies(design.design(), design.result()) ? "" : "up to ";
+            out.unwrapped("%s Apply %s%s: ".formatted(counts, bound, Count.of(automatic, "automatic fix", "automatic fixes")), Style.BOLD,
                     fixCommand.get(), "");
         }
     }

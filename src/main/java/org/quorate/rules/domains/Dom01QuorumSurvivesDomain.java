@@ -5,12 +5,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Votes;
 import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
 import org.quorate.model.ElementId;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Coverage;
@@ -40,6 +42,12 @@ final class Dom01QuorumSurvivesDomain implements Rule {
     @Override
     public Coverage coverage() {
         return Coverage.QUORUM;
+    }
+
+    /// Without quorum, nothing is fenced or recovered after the failure of the domain.
+    @Override
+    public Set<Trait> suppresses() {
+        return Set.of(Trait.FENCING_METHOD, Trait.NO_FAILOVER_NODE);
     }
 
     @Override

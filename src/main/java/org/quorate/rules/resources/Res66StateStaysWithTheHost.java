@@ -10,6 +10,7 @@ import org.quorate.model.Bundle;
 import org.quorate.model.CibRule;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
+import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.Rule;
@@ -48,7 +49,10 @@ final class Res66StateStaysWithTheHost implements Rule {
                 .formatted(primitive.name(), bundle.name()), primitive.id(), bundle.id()).at(TARGET)
                 .because("If a container moves to another host, its attributes describe the wrong data, so old data can be promoted.");
         if (facts.agent(primitive).is(AgentTrait.NODE_STATE)) {
-            return Optional.of(problem.withCase("state").fix(Remedy.setMeta(primitive, TARGET, HOST)));
+            // A running cluster loses the promotion scores, and demotes the resource until the agent writes them to the hosts.
+            Edit toHost = Remedy.setMeta(primitive, TARGET, HOST);
+            Problem ofState = problem.withCase("state");
+            return Optional.of(bundle.isPromotable() ? ofState.choice(toHost) : ofState.fix(toHost));
         }
         // No automatic fix: an agent that names its own node would write scores that Pacemaker no longer reads.
         boolean scoresItsData = bundle.isPromotable() && !facts.agent(primitive).is(AgentTrait.SELF_CONTAINED);

@@ -12,6 +12,8 @@ import org.quorate.model.edit.Edit;
 import org.quorate.simulate.goal.GoalSearch;
 import org.quorate.simulate.goal.ReplayedMiss;
 import org.quorate.simulate.prevention.Candidate.Effort;
+import org.quorate.simulate.safety.ChangeGuard;
+import org.quorate.simulate.safety.Price;
 import org.quorate.simulate.whatif.WhatIf;
 
 /// A design after some countermeasures.
@@ -53,7 +55,8 @@ record ChangedDesign(List<List<Candidate>> changes, Design design, Facts facts, 
     private Optional<ChangedDesign> applying(Candidate next, List<List<Candidate>> earlier, List<Candidate> last) {
         Design changed = next.edit().apply(design);
         Facts after = Facts.withoutFixes(changed.topology(), Optional.empty());
-        return addresses(changed) > addresses(design) || isUndoneIn(changed) || !Legality.holds(facts, after) ? Optional.empty()
+        return addresses(changed) > addresses(design) || isUndoneIn(changed) || !ChangeGuard.passesScreening(facts, after)
+                ? Optional.empty()
                 : Optional.of(new ChangedDesign(Stream.concat(earlier.stream(), Stream.of(last)).toList(), changed, after, hasRelocated));
     }
 
@@ -79,11 +82,11 @@ record ChangedDesign(List<List<Candidate>> changes, Design design, Facts facts, 
         return edits().stream().reduce(Edit::and).orElseThrow();
     }
 
-    GoalAdvice.Found advice(Design unchanged, String result) {
+    GoalAdvice.Found advice(Design unchanged, String result, List<Price> prices) {
         Edit edit = edit();
         Stream<String> caveats = candidates().flatMap(each -> each.caveat().stream()).distinct();
         return new GoalAdvice.Found(edits().stream().map(Edit::label).toList(),
-                NeededHardware.between(unchanged.topology(), design.topology()), result,
+                NeededHardware.between(unchanged.topology(), design.topology()), result, prices,
                 Stream.concat(caveats, Assumed.said(edit.assumed()).stream()).toList(), edit);
     }
 

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
-import org.quorate.analysis.RemoteWatchdogs;
 import org.quorate.simulate.fencing.FencingBuilder;
 import org.quorate.simulate.fencing.SbdSetup;
 import org.quorate.simulate.prevention.Candidate.Effort;
@@ -32,8 +31,7 @@ final class FenceByWatchdog implements Countermeasure {
         }
         Candidate candidate = Candidate.of(label(nodes, facts), nodes.getFirst().machine().or(() -> Optional.of(nodes.getFirst().element())), Effort.EQUIPMENT,
                 design -> new FencingBuilder(design).addWatchdog(nodes).build());
-        return List.of(nodes.stream().allMatch(Node::isClusterNode) ? candidate
-                : candidate.withCaveat("Remote nodes need a watchdog and sbd; otherwise, resources can run twice. " + RemoteWatchdogs.LIMIT));
+        return List.of(candidate);
     }
 
     private static String label(List<Node> nodes, Facts facts) {

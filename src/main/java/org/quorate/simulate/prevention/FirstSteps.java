@@ -6,10 +6,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.quorate.model.Design;
 import org.quorate.simulate.goal.GoalCause;
-import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.ReplayedMiss;
+import org.quorate.simulate.safety.ChangeGuard;
+import org.quorate.simulate.safety.CheckedDesign;
 
 /// Chooses the closest attempt at a goal that the search does not meet. Each of its changes removes a cause, and nothing gets worse.
 final class FirstSteps {
@@ -40,13 +40,15 @@ final class FirstSteps {
         }
     }
 
-    Optional<GoalAdvice.Found> best(Design unchanged, GoalTarget target, GoalJudge judge) {
+    Optional<GoalAdvice.Found> best(CheckedDesign unchanged, GoalTarget target) {
         for (Attempt attempt : attempts) {
             ChangedDesign changed = attempt.design();
-            GoalMatrix after = judge.goals(changed.design(), changed.facts());
-            if (target.isNoWorse(after) && judge.addedError(changed.design(), changed.facts()).isEmpty()) {
-                return GoalCause.of(changed.facts(), target.missesIn(after)).stream().findFirst().map(left -> changed.advice(unchanged,
-                        "The goal is then still missed. %s. %s".formatted(left.title(), left.chain().summary())));
+            CheckedDesign checked = unchanged.after(changed.design(), changed.facts());
+            ChangeGuard guard = ChangeGuard.ofFirstStep(unchanged, checked);
+            if (guard.objection().isEmpty() && target.objection(checked.simulatedGoals()).isEmpty()) {
+                return GoalCause.of(changed.facts(), target.missesIn(checked.simulatedGoals())).stream().findFirst()
+                        .map(left -> "The goal is then still missed. %s. %s".formatted(left.title(), left.chain().summary()))
+                        .map(result -> changed.advice(unchanged.design(), result, guard.prices()));
             }
         }
         return Optional.empty();

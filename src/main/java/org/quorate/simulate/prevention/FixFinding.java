@@ -1,11 +1,14 @@
 package org.quorate.simulate.prevention;
 
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.finding.Fix;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -13,9 +16,10 @@ import org.quorate.model.PhysicalElement;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Resource;
 import org.quorate.simulate.goal.CauseChain;
+import org.quorate.simulate.safety.CheckedDesign;
 
 /// Tries the fixes of the design's findings that change only the configuration.
-record FixFinding(GoalJudge judge) implements GoalCountermeasure {
+record FixFinding(CheckedDesign unchanged) implements GoalCountermeasure {
 
     private static final int MOST_FIXES = 8;
 
@@ -31,7 +35,10 @@ record FixFinding(GoalJudge judge) implements GoalCountermeasure {
 
     @Override
     public List<Candidate> against(Trouble trouble, CauseChain cause) {
-        return judge.fixes(involved(trouble.facts(), cause)).filter(fix -> onlyConfigures(trouble.design(), fix.apply(trouble.design())))
+        Set<ElementId> involved = involved(trouble.facts(), cause);
+        return unchanged.findings().stream().sorted(Comparator.comparing(finding -> Collections.disjoint(finding.subjects(), involved)))
+                .flatMap(finding -> finding.fixes().stream()).map(Fix::edit)
+                .filter(fix -> onlyConfigures(trouble.design(), fix.apply(trouble.design())))
                 .limit(MOST_FIXES).map(fix -> new Candidate(fix, Optional.empty(), Candidate.Effort.CONFIGURATION)).toList();
     }
 

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.model.edit.Edit;
+import org.quorate.simulate.safety.Price;
 import org.quorate.text.Names;
 
 /// Tells how to meet a missed goal.
@@ -18,9 +19,11 @@ public sealed interface GoalAdvice {
     /// @param changes  one to three imperatives
     /// @param hardware phrases such as `1 switch`
     /// @param result   a sentence that names the services which then meet the goal
+    /// @param prices   the reasons why they are unsafe anyway
     /// @param caveats  sentences about what the changes need outside the design
     /// @param edit     all changes as one step
-    record Found(List<String> changes, List<String> hardware, String result, List<String> caveats, Edit edit) implements GoalAdvice {
+    record Found(List<String> changes, List<String> hardware, String result, List<Price> prices, List<String> caveats, Edit edit)
+            implements GoalAdvice {
 
         /// Returns the changes, with numbers if there are several.
         public List<String> numbered() {
@@ -35,7 +38,7 @@ public sealed interface GoalAdvice {
 
         @Override
         public List<String> details() {
-            return Stream.concat(Stream.of(summary()), caveats.stream()).toList();
+            return Stream.of(prices.stream().map(Price::line), Stream.of(summary()), caveats.stream()).flatMap(lines -> lines).toList();
         }
     }
 

@@ -15,6 +15,9 @@ import org.quorate.model.edit.Edit;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.ReplayedMiss;
+import org.quorate.simulate.safety.ChangeGuard;
+import org.quorate.simulate.safety.CheckedDesign;
+import org.quorate.simulate.safety.Price;
 
 /// Combines countermeasures, the cheapest first, until a goal is met.
 ///
@@ -35,7 +38,7 @@ final class GoalCombinations {
     private final ChangedDesign start;
     private final List<Countermeasure> measures;
     private final GoalTarget target;
-    private final GoalJudge judge;
+    private final CheckedDesign unchanged;
     private final ManualChanges manual;
     private final FirstSteps firstSteps = new FirstSteps();
     private final Queue<Step> queue = new PriorityQueue<>(Comparator
@@ -49,11 +52,11 @@ final class GoalCombinations {
     private int fixTrials;
     private int confirmations;
 
-    GoalCombinations(ChangedDesign start, List<Countermeasure> measures, GoalTarget target, GoalJudge judge) {
+    GoalCombinations(ChangedDesign start, List<Countermeasure> measures, GoalTarget target, CheckedDesign unchanged) {
         this.start = start;
         this.measures = measures;
         this.target = target;
-        this.judge = judge;
+        this.unchanged = unchanged;
         manual = new ManualChanges(start.whatIf());
     }
 
@@ -70,7 +73,7 @@ final class GoalCombinations {
         if (!queue.isEmpty()) {
             details.add("The search stopped after %d simulated changes.".formatted(trials + fixTrials));
         }
-        return new GoalAdvice.NotFound(List.copyOf(details), firstSteps.best(start.design(), target, judge));
+        return new GoalAdvice.NotFound(List.copyOf(details), firstSteps.best(unchanged, target));
     }
 
     /// Queues the candidates against the first counterexample that still holds, and returns whether there is one.
@@ -156,7 +159,8 @@ final class GoalCombinations {
 
     private Optional<GoalAdvice> confirm(ChangedDesign changed) {
         confirmations++;
-        GoalMatrix after = judge.goals(changed.design(), changed.facts());
+        CheckedDesign checked = unchanged.after(changed.design(), changed.facts());
+        GoalMatrix after = checked.simulatedGoals();
         List<GoalMiss> misses = target.missesIn(after);
         if (!misses.isEmpty()) {
             learned.add(misses.getFirst());
@@ -164,12 +168,12 @@ final class GoalCombinations {
             return Optional.empty();
         }
         Edit edit = changed.edit();
-        Optional<String> objection = target.objection(after)
-                .or(() -> judge.addedError(changed.design(), changed.facts()).map("This would add an error: "::concat));
+        ChangeGuard guard = ChangeGuard.ofGoalFix(unchanged, checked);
+        Optional<String> objection = target.objection(after).or(() -> guard.objection().map(Price::text));
         if (objection.isPresent()) {
             closest = closest.or(() -> Optional.of("Closest attempt: %s. %s".formatted(edit.label(), objection.get())));
             return Optional.empty();
         }
-        return Optional.of(changed.advice(start.design(), target.result(after)));
+        return Optional.of(changed.advice(start.design(), target.result(after), guard.prices()));
     }
 }

@@ -16,6 +16,7 @@ import org.quorate.model.QuorumDevice;
 import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.prevention.Harm.Hurt;
+import org.quorate.simulate.safety.ChangeGuard;
 
 /// The countermeasures for those who know the harm without playing the failure: rules, and what plans a cluster.
 public final class Precautions {
@@ -111,8 +112,8 @@ public final class Precautions {
         return kinds.flatMap(candidates -> candidates.stream().filter(candidate -> {
             Facts changed = after(trouble, candidate);
             return helps.test(changed)
-                    && trouble.facts().keep(Boolean.class, List.of(Legality.class, changed),
-                            () -> Legality.holds(trouble.facts(), changed));
+                    && trouble.facts().keep(Boolean.class, List.of(ChangeGuard.class, changed),
+                            () -> ChangeGuard.passesScreening(trouble.facts(), changed));
         }).limit(1)).map(Candidate::edit).toList();
     }
 

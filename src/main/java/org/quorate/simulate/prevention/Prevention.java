@@ -7,6 +7,8 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
 import org.quorate.simulate.goal.GoalCell;
+import org.quorate.simulate.safety.ChangeGuard;
+import org.quorate.simulate.safety.CheckedDesign;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
@@ -14,11 +16,10 @@ import org.quorate.simulate.whatif.event.Event;
 /// Finds changes of a design that take away the harm that some events do.
 ///
 /// Each change is tried out: the same events are played on the changed design by the built-in engine. It is suggested only if harm is
-/// less and none is added, neither by these events nor by any single failure. Two changes together are tried when no single one
-/// helps.
+/// less, none is added, and [ChangeGuard] has no objection. Two changes together are tried when no single one helps.
 ///
 /// ```java
-/// Advice advice = Prevention.of(design, facts).against(instants, outcomes, () -> cancelled);
+/// Advice advice = Prevention.of(checked).against(instants, outcomes, () -> cancelled);
 /// if (advice.isWorthTelling()) {
 ///     // each suggestion's sentence, or advice.nothing() when there is none
 /// }
@@ -32,19 +33,20 @@ public final class Prevention {
     private static final int MOST_SUGGESTIONS = 5;
     private static final int STEPS = 3;
 
+    private final CheckedDesign unchanged;
     private final Design design;
     private final Facts facts;
     private final List<Countermeasure> remedies;
 
-    private Prevention(Design design, Facts facts, List<Countermeasure> remedies) {
-        this.design = design;
-        this.facts = facts;
+    private Prevention(CheckedDesign unchanged, List<Countermeasure> remedies) {
+        this.unchanged = unchanged;
+        facts = unchanged.facts();
+        design = unchanged.design().withTopology(unchanged.design().topology().withOwnAgents(facts.topology().ownAgents()));
         this.remedies = remedies;
     }
 
-    /// @param facts of the design
-    public static Prevention of(Design design, Facts facts) {
-        return new Prevention(design, facts, Countermeasures.ALL);
+    public static Prevention of(CheckedDesign unchanged) {
+        return new Prevention(unchanged, Countermeasures.ALL);
     }
 
     /// What would prevent the harm.
@@ -58,21 +60,20 @@ public final class Prevention {
             return new Advice(trouble.harm(), List.of(), List.of());
         }
         List<Trial> trials = trials(trouble, "", MOST_TRIALS, cancelled);
-        SideEffects effects = new SideEffects(trouble, cancelled);
-        List<Suggestion> suggestions = best(trials, trouble.harm(), effects, cancelled);
+        List<Suggestion> suggestions = best(trials, trouble.harm(), cancelled);
         if (suggestions.isEmpty()) {
-            suggestions = best(pairs(trouble, trials, cancelled), trouble.harm(), effects, cancelled);
+            suggestions = best(pairs(trouble, trials, cancelled), trouble.harm(), cancelled);
         }
         return new Advice(trouble.harm(), suggestions, trials.stream().map(Trial::kind).distinct().toList());
     }
 
     /// Finds the smallest combination of up to three changes that meets a goal. `LongWork` cancels the search.
     ///
-    /// @param missed cells of one kind in the judge's matrix of this design
-    public GoalAdvice meeting(List<GoalCell> missed, GoalJudge judge) {
-        GoalTarget target = new GoalTarget(judge.goals(design, facts), missed);
-        List<Countermeasure> measures = Stream.concat(remedies.stream(), Stream.of(new FixFinding(judge))).toList();
-        return new GoalCombinations(new ChangedDesign(List.of(), design, facts, false), measures, target, judge).search();
+    /// @param missed cells of one kind in the simulated goals of this design
+    public GoalAdvice meeting(List<GoalCell> missed) {
+        GoalTarget target = new GoalTarget(unchanged.simulatedGoals(), missed);
+        List<Countermeasure> measures = Stream.concat(remedies.stream(), Stream.of(new FixFinding(unchanged))).toList();
+        return new GoalCombinations(new ChangedDesign(List.of(), design, facts, false), measures, target, unchanged).search();
     }
 
     private List<Trial> trials(Trouble trouble, String without, int most, BooleanSupplier cancelled) {
@@ -100,15 +101,21 @@ public final class Prevention {
     }
 
     /// one of each kind, unless another one takes other harm away
-    private static List<Suggestion> best(List<Trial> trials, Harm before, SideEffects effects, BooleanSupplier cancelled) {
+    private List<Suggestion> best(List<Trial> trials, Harm before, BooleanSupplier cancelled) {
         List<Trial> chosen = new ArrayList<>();
+        List<Suggestion> suggestions = new ArrayList<>();
         for (Trial trial : trials.stream().filter(each -> each.helps(before)).sorted(Trial.BEST_FIRST).toList()) {
             boolean known = chosen.stream().anyMatch(each -> each.kind().equals(trial.kind()) && each.left().harm().isWithin(trial.left().harm()));
-            if (chosen.size() < MOST_SUGGESTIONS && !known && !cancelled.getAsBoolean() && effects.isHarmlessElsewhere(trial.left().facts(), trial.whatIf())) {
-                chosen.add(trial);
+            if (chosen.size() < MOST_SUGGESTIONS && !known && !cancelled.getAsBoolean()) {
+                CheckedDesign changed = unchanged.after(trial.left().design(), trial.left().facts());
+                ChangeGuard guard = ChangeGuard.ofSuggestion(unchanged, changed, cancelled);
+                if (guard.objection().isEmpty()) {
+                    chosen.add(trial);
+                    suggestions.add(trial.suggestion(before, guard.prices()));
+                }
             }
         }
         // a change of which no gain can be named is no advice
-        return chosen.stream().map(trial -> trial.suggestion(before)).filter(suggestion -> !suggestion.prevents().isEmpty()).toList();
+        return suggestions.stream().filter(suggestion -> !suggestion.prevents().isEmpty()).toList();
     }
 }

@@ -2,8 +2,10 @@ package org.quorate.simulate.prevention;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.quorate.model.ElementId;
 import org.quorate.model.edit.Edit;
+import org.quorate.simulate.safety.Price;
 
 /// A change of a design that was tried out and takes harm away.
 ///
@@ -12,11 +14,18 @@ import org.quorate.model.edit.Edit;
 /// @param prevents what it takes away, the gravest first: `quorum would be kept: 2 votes would be left, and 2 are needed`
 /// @param complete whether nothing of the harm that counts is left
 /// @param edit     the change as it was tried
+/// @param prices   the reasons why the change is unsafe anyway
 /// @param caveat   a sentence on what the change needs outside the design
 public record Suggestion(String sentence, Optional<ElementId> element, List<String> prevents, boolean complete, Edit edit,
-        Optional<String> caveat) {
+        List<Price> prices, Optional<String> caveat) {
 
     public Suggestion {
         prevents = List.copyOf(prevents);
+        prices = List.copyOf(prices);
+    }
+
+    /// Returns the sentence, followed by the prices.
+    public String text() {
+        return sentence + prices.stream().map(price -> " " + price.line()).collect(Collectors.joining());
     }
 }

@@ -7,6 +7,8 @@ import java.util.Optional;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
 import org.quorate.simulate.Status;
+import org.quorate.simulate.safety.ChangeGuard;
+import org.quorate.simulate.safety.Price;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.placement.Engine;
 
@@ -24,7 +26,7 @@ record Trial(String kind, Candidate candidate, WhatIf whatIf, Trouble left) {
     static Optional<Trial> of(Trouble trouble, String kind, Candidate candidate) {
         Design changed = candidate.edit().apply(trouble.design());
         Facts facts = Facts.of(changed.topology(), Status.ifHealthy(trouble.facts().observed()));
-        if (!Legality.holds(trouble.facts(), facts)) {
+        if (!ChangeGuard.passesScreening(trouble.facts(), facts)) {
             return Optional.empty();
         }
         WhatIf whatIf = WhatIf.of(facts, Engine.BUILT_IN);
@@ -45,10 +47,10 @@ record Trial(String kind, Candidate candidate, WhatIf whatIf, Trouble left) {
         return before.isGrave() ? harm.graveCounts() : harm.counts();
     }
 
-    Suggestion suggestion(Harm before) {
+    Suggestion suggestion(Harm before, List<Price> prices) {
         List<String> gains = Gains.of(before, left.harm(), left.outcomes());
         String sentence = candidate.edit().label() + (gains.isEmpty() ? "" : ": " + String.join(", and ", gains.subList(0, Math.min(2, gains.size())))) + ".";
         return new Suggestion(sentence, candidate.element(), gains, before.isGrave() ? !left.harm().isGrave() : left.harm().isEmpty(), candidate.edit(),
-                candidate.caveat());
+                prices, candidate.caveat());
     }
 }

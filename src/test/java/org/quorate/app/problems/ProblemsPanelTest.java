@@ -38,7 +38,9 @@ import org.quorate.model.Corosync;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
+import org.quorate.model.OrderConstraint;
 import org.quorate.model.Primitive;
+import org.quorate.model.Topology;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
@@ -216,6 +218,34 @@ class ProblemsPanelTest {
         window.fire("#apply-remedy");
         window.settle();
         assertThat(rows(window)).extracting(row -> row.finding().rule()).doesNotContain("FEN-09", "FEN-03", "FEN-06");
+    }
+
+    @Test
+    void anUnsafeFixShowsItsPriceBeforeItIsApplied(TestWindow window) throws Exception {
+        List<NamedText> files = new ArrayList<>();
+        for (String name : List.of("ordered-apart.crm", "three.conf")) {
+            files.add(new NamedText(name, Files.readString(Path.of("src/test/resources/safety", name))));
+        }
+        window.open(Importer.read(files, false).design());
+        Frames.until(() -> window.finds("RES-11"));
+        window.settle();
+        Topology unchanged = window.design().topology();
+
+        select(window, "RES-11");
+        window.run(Command.APPLY_FIX);
+        window.settle();
+        assertThat(window.design().topology()).isEqualTo(unchanged);
+        assertThat(window.labels(".opened-finding .label")).contains("Unsafe: archive would stay stopped.");
+
+        window.select(unchanged.named(OrderConstraint.class, "index-first").orElseThrow().id());
+        window.settle();
+        window.fire("#inspector-findings-line");
+        window.fire("#fix-RES-11");
+        window.settle();
+        assertThat(window.design().topology()).isEqualTo(unchanged);
+        assertThat(window.labels(".label")).anyMatch(text -> text.startsWith("Colocate") && text.contains("archive would stay stopped"));
+        window.fire("#compare-apply");
+        assertThat(window.design().topology()).isNotEqualTo(unchanged);
     }
 
     @Test

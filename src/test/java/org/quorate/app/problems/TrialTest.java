@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.analysis.Facts;
+import org.quorate.app.document.Meaning;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
 import org.quorate.model.Design;
@@ -30,7 +32,7 @@ class TrialTest {
                 List.of(harmful, harmless));
         findings.set(findings.indexOf(found), finding);
         Judged judged = Judged.of(design, checker, new CheckResult(findings, List.of(), List.of()));
-        List<Trial> trials = Trial.of(judged, finding);
+        List<Trial> trials = Trial.of(judged, new Meaning(design, Facts.of(design.topology())), finding);
         assertThat(trials).extracting(Trial::fix).containsExactly(harmless, harmful);
         assertThat(trials.getFirst().isPlain()).isTrue();
         assertThat(trials.getFirst().losses()).isEqualTo("Resolves 1 error: QUO-22.");

@@ -23,6 +23,9 @@ import org.quorate.model.Pdu;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.PowerSupply;
 import org.quorate.model.Switch;
+import org.quorate.rules.Checker;
+import org.quorate.rules.DesignCheck;
+import org.quorate.rules.Rules;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.UnclearEventException;
@@ -227,7 +230,8 @@ class PreventionTest {
             }
             instants.add(events);
         }
-        return Prevention.of(design, facts).against(instants, whatIf.play(instants), () -> false);
+        return Prevention.of(DesignCheck.of(new Checker(Rules.standard()), design, facts))
+                .against(instants, whatIf.play(instants), () -> false);
     }
 
     @Test

@@ -31,6 +31,7 @@ import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
+import org.quorate.rules.DesignCheck;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.sweep.Sweep;
 import org.quorate.simulate.whatif.Outcome;
@@ -104,7 +105,8 @@ class SuggestionLawTest {
     }
 
     private static Advice advice(Design design, List<List<Event>> instants) {
-        return Prevention.of(design, Facts.of(design.topology())).against(instants, play(design, instants), () -> false);
+        return Prevention.of(DesignCheck.of(CHECKER, design))
+                .against(instants, play(design, instants), () -> false);
     }
 
     private static List<Outcome> play(Design design, List<List<Event>> instants) {

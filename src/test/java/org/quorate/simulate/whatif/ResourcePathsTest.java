@@ -15,6 +15,9 @@ import org.quorate.analysis.Flow.Purpose;
 import org.quorate.analysis.Gap;
 import org.quorate.model.Clone;
 import org.quorate.model.Design;
+import org.quorate.rules.Checker;
+import org.quorate.rules.DesignCheck;
+import org.quorate.rules.Rules;
 import org.quorate.simulate.prevention.Prevention;
 import org.quorate.simulate.prevention.Suggestion;
 import org.quorate.simulate.schedule.CrmSimulate;
@@ -275,7 +278,8 @@ class ResourcePathsTest {
         for (Design design : List.of(san(), design("client-switch"), design("gateway", "- {location: connected", "# "))) {
             Outcome outcome = Play.on(design).then("n1/port3");
             Suggestion first =
-                    Prevention.of(design, Facts.of(design.topology())).against(List.of(outcome.events()), List.of(outcome), () -> false)
+                    Prevention.of(DesignCheck.of(new Checker(Rules.standard()), design))
+                            .against(List.of(outcome.events()), List.of(outcome), () -> false)
                             .suggestions().getFirst();
             Design fixed = first.edit().apply(design);
             assertThat(impact(fixed, "n1/port3").isRecovered()).isTrue();

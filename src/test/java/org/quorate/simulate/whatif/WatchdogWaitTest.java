@@ -16,8 +16,11 @@ import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.Value;
 import org.quorate.model.edit.Changes;
+import org.quorate.rules.Checker;
+import org.quorate.rules.DesignCheck;
 import org.quorate.rules.ExpectedProblem;
 import org.quorate.rules.RuleVerdict;
+import org.quorate.rules.Rules;
 import org.quorate.simulate.prevention.Advice;
 import org.quorate.simulate.prevention.Prevention;
 import org.quorate.simulate.whatif.timeline.Downtime;
@@ -48,7 +51,8 @@ class WatchdogWaitTest {
         assertThat(Downtime.toSeconds(outcome.settled())).isEqualTo(104);
 
         Advice advice =
-                Prevention.of(design, Facts.of(design.topology())).against(List.of(outcome.events()), List.of(outcome), () -> false);
+                Prevention.of(DesignCheck.of(new Checker(Rules.standard()), design))
+                        .against(List.of(outcome.events()), List.of(outcome), () -> false);
         assertThat(advice.suggestions().getFirst().edit().apply(design)).isEqualTo(design("120s", "2.1.5"));
     }
 

@@ -139,6 +139,7 @@ public final class RemedyPane extends VBox {
     private void addPreview(GoalAdvice.Found found) {
         Button open = button("goal-fix-preview", "Preview…", () -> preview(found));
         open.getStyleClass().add("accent");
+        found.prices().forEach(price -> card.getChildren().add(Labels.wrapped(price.line(), "strong")));
         card.getChildren().add(open);
     }
 

@@ -2,6 +2,7 @@ package org.quorate.app.inspector.resource;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -21,9 +22,12 @@ import org.quorate.app.inspector.editor.RowButtons;
 import org.quorate.app.kind.Kinds;
 import org.quorate.compose.Advice;
 import org.quorate.compose.Setting;
+import org.quorate.finding.Fix;
 
 /// The parts of the window that the resource controls use.
-public record ResourceContext(DesignSession session, Selection selection, FormContext forms) {
+///
+/// @param fixes applies a fix if it is safe
+public record ResourceContext(DesignSession session, Selection selection, FormContext forms, Consumer<Fix> fixes) {
 
     /// A text field for the setting that a supplier returns at the time of the edit.
     Editor<String> field(String prompt, Supplier<Setting> setting) {
@@ -50,7 +54,8 @@ public record ResourceContext(DesignSession session, Selection selection, FormCo
         text.setGraphic(Icons.of("mdi2a-alert", "warning-icon"));
         VBox card = new VBox(text);
         card.getStyleClass().add("advice");
-        advice.fix().ifPresent(fix -> card.getChildren().add(RowButtons.of(fix.label(), "mdi2p-plus", () -> session.commit(fix))));
+        advice.fix().map(edit -> new Fix(edit.label(), edit, false))
+                .ifPresent(fix -> card.getChildren().add(RowButtons.of(fix.label(), "mdi2p-plus", () -> fixes.accept(fix))));
         return card;
     }
 

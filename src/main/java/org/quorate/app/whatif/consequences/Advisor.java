@@ -3,6 +3,7 @@ package org.quorate.app.whatif.consequences;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.Facts;
 import org.quorate.app.document.DesignSession;
@@ -11,6 +12,8 @@ import org.quorate.app.task.Tasks;
 import org.quorate.app.whatif.consequences.Row.Prevention.Hint;
 import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.model.Design;
+import org.quorate.rules.Checker;
+import org.quorate.rules.DesignCheck;
 import org.quorate.simulate.prevention.Advice;
 import org.quorate.simulate.prevention.Prevention;
 import org.quorate.simulate.whatif.Outcome;
@@ -22,13 +25,15 @@ public final class Advisor {
     private final DesignSession session;
     private final Tasks tasks;
     private final Playthrough playthrough;
+    private final Function<Design, Checker> checkers;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private List<List<Event>> asked = List.of();
     private Optional<Row.Prevention> advice = Optional.empty();
     private @Nullable RunningTask task;
     private boolean silent;
 
-    public Advisor(DesignSession session, Tasks tasks, Playthrough playthrough) {
+    public Advisor(DesignSession session, Tasks tasks, Playthrough playthrough, Function<Design, Checker> checkers) {
+        this.checkers = checkers;
         this.session = session;
         this.tasks = tasks;
         this.playthrough = playthrough;
@@ -66,9 +71,11 @@ public final class Advisor {
         advice = Optional.empty();
         List<Outcome> outcomes = playthrough.outcomes();
         if (!outcomes.isEmpty() && !silent && !playthrough.startsDegraded()) {
-            Design design = session.design().withTopology(session.design().topology().withOwnAgents(session.meaning().ownAgents()));
+            Design design = session.design();
             Facts facts = session.facts();
-            task = tasks.run("Searching for design improvements", progress -> Prevention.of(design, facts).against(instants, outcomes, progress::isCancelled),
+            task = tasks.run("Searching for design improvements",
+                    progress -> Prevention.of(DesignCheck.of(checkers.apply(design), design, facts))
+                            .against(instants, outcomes, progress::isCancelled),
                     found -> tell(hints(found)), failed -> tell(List.of(new Hint(String.valueOf(failed.getMessage()), Optional.empty()))));
         }
     }
@@ -83,6 +90,6 @@ public final class Advisor {
             return List.of();
         }
         return advice.suggestions().isEmpty() ? List.of(new Hint(advice.nothing(), Optional.empty()))
-                : advice.suggestions().stream().map(suggestion -> new Hint(suggestion.sentence(), suggestion.element())).toList();
+                : advice.suggestions().stream().map(suggestion -> new Hint(suggestion.text(), suggestion.element())).toList();
     }
 }

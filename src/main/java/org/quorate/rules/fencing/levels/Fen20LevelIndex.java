@@ -11,7 +11,7 @@ import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
-import org.quorate.simulate.fencing.FencingLoss;
+import org.quorate.simulate.safety.ChangeGuard;
 
 final class Fen20LevelIndex implements Rule {
 
@@ -49,7 +49,7 @@ final class Fen20LevelIndex implements Rule {
                 .map(free -> Remedy.change("Set the index of " + level.name() + " to " + free, level.id(), FencingLevel.class,
                         each -> each.withIndex(Integer.toString(free))))
                 // A node's first valid level puts its other devices out of use.
-                .filter(edit -> !FencingLoss.isCaused(facts, Facts.of(edit.apply(Design.of(facts.topology())).topology())))
+                .filter(edit -> ChangeGuard.keepsFencing(facts, Facts.of(edit.apply(Design.of(facts.topology())).topology())))
                 .map(problem::fix).orElse(problem);
     }
 }

@@ -11,6 +11,8 @@ import org.quorate.FixedDesigns;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.whatif.play.Playthrough;
+import org.quorate.rules.Checker;
+import org.quorate.rules.Rules;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.UnclearEventException;
 
@@ -20,7 +22,7 @@ class AdvisorTest {
     private final DesignSession session = new DesignSession(FixedDesigns.named("three-node-remotes-guests"), InstantSource.system());
     private final Tasks tasks = new Tasks(background::add, Runnable::run);
     private final Playthrough playthrough = new Playthrough(session, tasks);
-    private final Advisor advisor = new Advisor(session, tasks, playthrough);
+    private final Advisor advisor = new Advisor(session, tasks, playthrough, _ -> new Checker(Rules.standard()));
 
     private void play(String... events) throws UnclearEventException {
         List<Event> all = new java.util.ArrayList<>();

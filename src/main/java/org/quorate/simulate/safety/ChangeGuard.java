@@ -1,0 +1,106 @@
+package org.quorate.simulate.safety;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Lazy;
+import org.quorate.finding.Finding;
+import org.quorate.simulate.quorum.VoteRules;
+import org.quorate.simulate.safety.Price.Kind;
+
+/// Decides whether a fix, a suggestion or a goal fix is safe, by comparing the designs before and after it.
+///
+/// A change is safe if it has no [Price]. The comparisons run on demand, the cheapest first. They can take seconds, so the window asks
+/// in the background.
+public final class ChangeGuard {
+
+    private final List<Lazy<List<Price>>> comparisons = new ArrayList<>();
+    /// The prices with which advice is still offered.
+    private final Set<Kind> tolerated;
+
+    private ChangeGuard(Set<Kind> tolerated) {
+        this.tolerated = tolerated;
+    }
+
+    /// Judges the fix of a finding.
+    public static ChangeGuard ofFix(CheckedDesign before, CheckedDesign after) {
+        return ofFixWithoutGoals(before, after).comparing(() -> GoalChanges.broken(before, after));
+    }
+
+    /// The same for one of several fixes, if [#keepsGoals] is then asked once for all of them.
+    public static ChangeGuard ofFixWithoutGoals(CheckedDesign before, CheckedDesign after) {
+        return common(before, after, Set.of());
+    }
+
+    public static boolean keepsGoals(CheckedDesign before, CheckedDesign after) {
+        return GoalChanges.broken(before, after).isEmpty();
+    }
+
+    /// Judges a suggestion, which must also make no single failure worse. A saved scenario may expect the outage that it prevents.
+    public static ChangeGuard ofSuggestion(CheckedDesign before, CheckedDesign after, BooleanSupplier cancelled) {
+        return common(before, after, Set.of(Kind.REMOTE_WATCHDOG, Kind.SCENARIO))
+                .comparing(() -> SingleFailures.worsened(before.facts(), after.facts(), cancelled))
+                .comparing(() -> GoalChanges.broken(before, after));
+    }
+
+    /// Judges a change that meets a goal. It must not make a missed goal graver either.
+    public static ChangeGuard ofGoalFix(CheckedDesign before, CheckedDesign after) {
+        return common(before, after, Set.of(Kind.REMOTE_WATCHDOG)).comparing(() -> GoalChanges.worsened(before, after));
+    }
+
+    /// Judges a step towards a goal. No goal may be missed after another failure, or by more than before.
+    public static ChangeGuard ofFirstStep(CheckedDesign before, CheckedDesign after) {
+        return ofGoalFix(before, after).comparing(() -> GoalChanges.widened(before, after));
+    }
+
+    /// Rejects a candidate for advice without rules or simulations: Corosync must start, and each fencing method must work.
+    public static boolean passesScreening(Facts before, Facts after) {
+        boolean starts = VoteRules.of(after).refusal().isEmpty() || VoteRules.of(before).refusal().isPresent();
+        return starts && !FencingLoss.addsFailingMethod(before, after) && keepsFencing(before, after);
+    }
+
+    /// The comparison of fencing methods alone, for a rule that chooses its fix.
+    public static boolean keepsFencing(Facts before, Facts after) {
+        return FencingLoss.lostMethods(before, after).isEmpty();
+    }
+
+    /// Returns the new findings that make a change unsafe.
+    public static List<Finding> causedFindings(CheckedDesign before, CheckedDesign after) {
+        return CausedFindings.between(before, after).stream().flatMap(price -> price.finding().stream()).toList();
+    }
+
+    private static ChangeGuard common(CheckedDesign before, CheckedDesign after, Set<Kind> tolerated) {
+        return new ChangeGuard(tolerated).comparing(() -> FencingLoss.lostMethods(before.facts(), after.facts()))
+                .comparing(() -> FencingLoss.newRemoteWatchdogs(before.facts(), after.facts()))
+                .comparing(() -> StoppedServices.between(before, after)).comparing(() -> CausedFindings.between(before, after));
+    }
+
+    private ChangeGuard comparing(Supplier<List<Price>> comparison) {
+        comparisons.add(new Lazy<>(comparison));
+        return this;
+    }
+
+    public boolean isSafe() {
+        return comparisons.stream().allMatch(comparison -> comparison.get().isEmpty());
+    }
+
+    /// Runs all comparisons.
+    public List<Price> prices() {
+        return comparisons.stream().flatMap(comparison -> comparison.get().stream()).toList();
+    }
+
+    /// Returns the first price that rules out advice. Advice with only other prices is offered, and must state them.
+    public Optional<Price> objection() {
+        for (Lazy<List<Price>> comparison : comparisons) {
+            Optional<Price> grave = comparison.get().stream().filter(price -> !tolerated.contains(price.kind())).findFirst();
+            if (grave.isPresent()) {
+                return grave;
+            }
+        }
+        return Optional.empty();
+    }
+}

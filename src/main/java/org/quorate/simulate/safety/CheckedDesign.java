@@ -1,0 +1,39 @@
+package org.quorate.simulate.safety;
+
+import java.util.List;
+import org.quorate.analysis.Facts;
+import org.quorate.finding.Finding;
+import org.quorate.model.Design;
+import org.quorate.simulate.goal.GoalMatrix;
+
+/// A design with its findings and verdicts, each computed once on demand. The rules implement it, because simulations cannot use them.
+public interface CheckedDesign {
+
+    Design design();
+
+    /// They include the user's own agents, and the cluster status if there is one.
+    Facts facts();
+
+    /// Returns the open findings, without those about goals.
+    List<Finding> findings();
+
+    /// The same with the findings that are accepted or disabled.
+    List<Finding> allFindings();
+
+    /// Returns the required verdicts as `check` shows them: unknown where a finding casts doubt on the simulation.
+    GoalMatrix goals();
+
+    /// The same without the effect of findings.
+    GoalMatrix simulatedGoals();
+
+    /// Whether a finding of a changed design could not be reported for this one, even if its cause was already present.
+    boolean masks(Finding later);
+
+    /// Returns another design, checked by the same rules.
+    CheckedDesign after(Design changed, Facts itsFacts);
+
+    /// The same with this design's agents and cluster status.
+    default CheckedDesign after(Design changed) {
+        return after(changed, Facts.of(changed.topology().withOwnAgents(facts().topology().ownAgents()), facts().observed()));
+    }
+}
