@@ -47,7 +47,7 @@ final class Badge {
         return switch (placed.kind()) {
             case NETWORK, GROUP, SERVICE, PDU, FENCE_DEVICE -> true;
             case VM -> placed.compact();
-            case ROOT, SITE, RACK, HOST, STORAGE, QUORUM_DEVICE, FENCE_STRIP, TRAY, NOTE -> false;
+            case ROOT, SWITCH, SITE_LINK, SITE, RACK, HOST, STORAGE, QUORUM_DEVICE, FENCE_STRIP, TRAY, NOTE -> false;
         };
     }
 

@@ -3,9 +3,11 @@ package org.quorate.drawing;
 import java.util.Optional;
 import org.quorate.layout.Box;
 import org.quorate.layout.BoxId;
+import org.quorate.layout.NetworkBoxes;
 import org.quorate.layout.Placed;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.Switch;
 import org.quorate.model.Term;
 
 /// What things are called for a reader who does not see them.
@@ -25,6 +27,9 @@ final class Captions {
         return switch (placed.kind()) {
             case ROOT -> "design";
             case NETWORK -> Term.NETWORK.one() + " " + name(id);
+            case SWITCH -> scene.topology().find(id, Switch.class).isPresent() ? Term.SWITCH.one() + " " + name(id)
+                    : Term.NETWORK.one() + " " + name(id) + ", " + NetworkBoxes.NO_SWITCHES;
+            case SITE_LINK -> "site link " + name(id);
             case SITE -> Term.SITE.one() + " " + name(id);
             case RACK -> Term.RACK.one() + " " + name(id);
             case HOST, VM -> id.map(machine -> directory.role(machine).term()).orElse("") + " " + name(id);
@@ -52,7 +57,7 @@ final class Captions {
     static Group.Layer layer(Box.Kind kind) {
         return switch (kind) {
             case ROOT, SITE, RACK -> Group.Layer.GROUND;
-            case NETWORK, HOST, VM, GROUP, SERVICE, STORAGE, QUORUM_DEVICE, PDU, FENCE_STRIP, FENCE_DEVICE, TRAY, NOTE -> Group.Layer.ELEMENTS;
+            case SWITCH, SITE_LINK, NETWORK, HOST, VM, GROUP, SERVICE, STORAGE, QUORUM_DEVICE, PDU, FENCE_STRIP, FENCE_DEVICE, TRAY, NOTE -> Group.Layer.ELEMENTS;
         };
     }
 }

@@ -47,7 +47,7 @@ final class ContainerLook implements Look {
         boolean folded = placed.box().folded();
         pen.icon(6, 6, 16, folded ? Icon.FOLDED : Icon.UNFOLDED, Token.MUTED);
         pen.icon(24, 6, 16, icon(placed), Token.MUTED);
-        double right = pen.width() - 10;
+        double right = Math.min(pen.width() - 10, Sizes.TITLE);
         if (folded) {
             right = votes(placed.box(), pen);
             pen.parts(12, Sizes.HEADER + 13, tally(placed.box()), Font.text(11, Weight.REGULAR), Token.MUTED, pen.width() - 8);
@@ -68,12 +68,13 @@ final class ContainerLook implements Look {
     private void tile(Placed placed, String name, Pen pen) {
         double unit = pen.view().unit();
         List<Placed> inside = scene.seen(pen.view()).children(placed);
-        double free = inside.stream().mapToDouble(child -> child.bounds().y() - placed.bounds().y()).min().orElse(placed.bounds().height()) / unit;
+        double free = inside.stream().filter(child -> child.bounds().x() < placed.bounds().x() + Sizes.TITLE)
+                .mapToDouble(child -> child.bounds().y() - placed.bounds().y()).min().orElse(placed.bounds().height()) / unit;
         if (free < 11) {
             return;
         }
         double baseline = Math.min(free, 21) / 2 + 3.8;
-        double right = pen.right() - 6;
+        double right = pen.view().level().compareTo(Level.NAMES) < 0 || placed.isClosed() ? pen.right() - 6 : Math.min(pen.right() - 6, Sizes.TITLE / unit);
         Font font = Font.text(free < 15 || pen.view().level() == Level.MAP ? 10 : 11.5, Weight.SEMI_BOLD);
         // The gutter of a rack stays free for the lines of networks.
         double gutter = placed.kind() == Kind.RACK && !inside.isEmpty() && pen.view().level() != Level.MAP ? Sizes.GUTTER / unit : 0;

@@ -45,11 +45,7 @@ final class Detours {
     /// The same links, those that pass behind a box on another way.
     List<Link> round(List<Link> links) {
         List<Link> all = new ArrayList<>(links);
-        int[] loose = IntStream.range(0, all.size()).filter(i -> switch (all.get(i).kind()) {
-            case RING_0, RING_1, SITES -> false;
-            default -> true;
-        }).toArray();
-        IntStream.of(loose).filter(i -> loose.length <= MOST_LINKS || !links.get(i).faint()).limit(MOST_LINKS)
+        IntStream.range(0, links.size()).filter(i -> links.size() <= MOST_LINKS || !links.get(i).faint()).limit(MOST_LINKS)
                 .forEach(i -> round(all.get(i), all).ifPresent(route -> all.set(i, all.get(i).withRoute(route))));
         return all;
     }
@@ -65,9 +61,9 @@ final class Detours {
         boolean inward = LinkLook.isInward(link.kind());
         boolean crossesAnEnd = inward && parts(route)
                 .anyMatch(part -> Stream.of(from, to).anyMatch(end -> end.kind() == Kind.SERVICE && end.bounds().grown(-2).overlaps(part)));
-        // a bar passes over what only crosses it, and racks and sites hide nothing
+        // racks and sites hide nothing
         if (!crossesAnEnd
-                && parts(route).noneMatch(part -> seen.in(part).stream().anyMatch(box -> isWall(box, around) && box.kind() != Kind.NETWORK
+                && parts(route).noneMatch(part -> seen.in(part).stream().anyMatch(box -> isWall(box, around)
                         && Captions.layer(box.kind()) == Group.Layer.ELEMENTS
                         && !box.equals(from) && !box.equals(to) && box.bounds().overlaps(part)))) {
             return Optional.empty();

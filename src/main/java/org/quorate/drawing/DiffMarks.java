@@ -41,8 +41,7 @@ record DiffMarks(Map<BoxId, Difference> signs, Optional<Drawing> earlier, Map<Bo
     }
 
     private Box now(Box box) {
-        return new Box(box.id(), box.kind(), box.children().stream().filter(child -> !gone.containsKey(child.id())).map(this::now).toList(),
-                box.rows(), box.folded());
+        return box.withChildren(box.children().stream().filter(child -> !gone.containsKey(child.id())).map(this::now).toList());
     }
 
     /// A box that is no longer there.

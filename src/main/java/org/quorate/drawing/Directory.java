@@ -8,8 +8,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
-import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.MachineRole;
 import org.quorate.analysis.Node;
@@ -36,6 +34,7 @@ final class Directory {
     private final Map<ElementId, Node> nodes = new HashMap<>();
     private final Map<ElementId, Primitive> makers = new HashMap<>();
     private final List<ElementId> rings;
+    private final NetworkColours colours;
     private final Set<String> pinned = new HashSet<>();
     private final Set<String> confined = new HashSet<>();
     private final Map<String, Set<String>> tickets = new HashMap<>();
@@ -53,6 +52,11 @@ final class Directory {
                 .forEach(resource -> tickets.computeIfAbsent(resource, _ -> new LinkedHashSet<>()).add(constraint.ticket())));
         topology.all(Tag.class).forEach(tag -> tag.references().forEach(name -> tags.computeIfAbsent(name, _ -> new LinkedHashSet<>()).add(tag.name())));
         rings = rings(topology);
+        colours = new NetworkColours(topology);
+    }
+
+    NetworkColours colours() {
+        return colours;
     }
 
     private void note(LocationConstraint constraint) {
@@ -127,43 +131,9 @@ final class Directory {
         };
     }
 
-    /// The rings that a machine is connected to, by number.
-    List<Integer> rings(ElementId machineOrNode) {
-        Stream<Integer> numbers = topology.find(machineOrNode, Machine.class)
-                .map(machine -> networks(machine).map(rings::indexOf))
-                .orElseGet(Stream::empty);
-        return numbers.filter(ring -> ring >= 0).distinct().sorted().toList();
-    }
-
-    /// A machine of which no port is known is in the networks in which corosync has its addresses.
-    private Stream<ElementId> networks(Machine machine) {
-        if (!machine.ports().isEmpty()) {
-            return machine.ports().stream().map(Port::network);
-        }
-        List<String> addresses = node(machine.id()).flatMap(node -> topology.find(node.element(), ClusterNode.class))
-                .map(ClusterNode::addresses).orElse(List.of());
-        return rings.stream().filter(ring -> topology.find(ring, Network.class).flatMap(Network::subnet)
-                .filter(subnet -> addresses.stream().anyMatch(address -> Addresses.isIn(address, subnet).orElse(false))).isPresent());
-    }
-
     /// The number of a network among corosync's rings.
     Optional<Integer> ring(ElementId network) {
         return Optional.of(rings.indexOf(network)).filter(ring -> ring >= 0);
-    }
-
-    /// The kind of the lines of a network.
-    LinkKind kind(ElementId network) {
-        return switch (ring(network).isPresent() ? Network.Purpose.CLUSTER
-                : topology.find(network, Network.class).map(Network::purpose).orElse(Network.Purpose.SERVICE)) {
-            case CLUSTER -> rings.indexOf(network) == 0 ? LinkKind.RING_0 : LinkKind.RING_1;
-            case MANAGEMENT -> LinkKind.MANAGEMENT;
-            case STORAGE -> LinkKind.STORAGE;
-            case SERVICE -> LinkKind.SERVICE_NETWORK;
-        };
-    }
-
-    ElementId ringNetwork(int ring) {
-        return rings.get(ring);
     }
 
     /// The element whose box shows a node.

@@ -31,7 +31,9 @@ public final class Drawing {
     private final MachineLook machines;
     private final ServiceLook services;
     private final ContainerLook containers;
-    private final BarLook bars;
+    private final PduLook pdus;
+    private final NetworkLook networks;
+    private final CardPorts ports;
     private final EquipmentLook equipment;
     private final StripLook strips;
     private final NoteLook notes;
@@ -70,7 +72,9 @@ public final class Drawing {
         machines = new MachineLook(scene, directory, names, crowns);
         services = new ServiceLook(scene, directory, names, crowns);
         containers = new ContainerLook(scene, directory, names);
-        bars = new BarLook(scene, directory);
+        pdus = new PduLook(scene, directory);
+        networks = new NetworkLook(scene, directory.colours(), names);
+        ports = new CardPorts(directory.colours());
         equipment = new EquipmentLook(scene, names);
         strips = new StripLook(scene);
         notes = new NoteLook(scene);
@@ -104,7 +108,7 @@ public final class Drawing {
 
     /// The boxes of what has a vote.
     public Set<BoxId> voters() {
-        return scene.arrangement().boxes().stream().filter(placed -> placed.kind() == Box.Kind.QUORUM_DEVICE || placed.kind() == Box.Kind.NETWORK
+        return scene.arrangement().boxes().stream().filter(placed -> placed.kind() == Box.Kind.QUORUM_DEVICE || placed.kind() == Box.Kind.SWITCH || placed.kind() == Box.Kind.SITE_LINK
                 || placed.id().element().flatMap(directory::node).filter(node -> directory.votes(node) > 0).isPresent()).map(Placed::id).collect(Collectors.toSet());
     }
 
@@ -155,6 +159,7 @@ public final class Drawing {
         Pen pen = Badge.isCell(placed, view) ? new Pen(view, measure, placed.bounds(), signs, found)
                 : new Pen(view, measure, placed.bounds(), 0, Math.max(found, signs));
         look(placed.kind()).ifPresent(look -> look.draw(traces.now(placed), pen));
+        ports.draw(placed, pen);
         Group group = new Group(placed.id(), captions.of(placed), Captions.layer(placed.kind()), placed.bounds().grown(OUTREACH), pen.shapes());
         return lights.on(traces.framed(placed, prospect.isUndisturbed() ? group : standing.of(placed, group, view), view), placed.bounds());
     }
@@ -184,7 +189,8 @@ public final class Drawing {
             case HOST -> Optional.of(hosts);
             case VM -> Optional.of(machines);
             case GROUP, SERVICE -> Optional.of(services);
-            case NETWORK, PDU -> Optional.of(bars);
+            case SWITCH, SITE_LINK, NETWORK -> Optional.of(networks);
+            case PDU -> Optional.of(pdus);
             case STORAGE, QUORUM_DEVICE, FENCE_DEVICE -> Optional.of(equipment);
             case FENCE_STRIP, TRAY -> Optional.of(strips);
             case NOTE -> Optional.of(notes);
@@ -219,7 +225,7 @@ public final class Drawing {
         return placed.kind() == Box.Kind.RACK && !view.isFull() || strips.isOne(placed, view) ? scene.worstInside(placed.box()) : scene.worst(placed.id());
     }
 
-    /// The links of a view: drops of the cluster network always, others as asked for.
+    /// The links of a view: network cables always, others as asked for.
     public List<Link> lines(View view, LinkSet wanted) {
         ZoomedArrangement seen = scene.seen(view);
         return new MoveLinks(seen, view, !prospect.isUndisturbed())
@@ -239,13 +245,12 @@ public final class Drawing {
 
     private Stream<Group> paths(View view, LinkSet wanted, List<Link> lines) {
         List<PathTrace> traces = Stream.concat(wanted.paths().stream(), prospect.now().cuts().stream()).toList();
-        return traces.isEmpty() ? Stream.empty() : new PathLook(scene, bars, view, lines).draw(traces, measure).stream();
+        return traces.isEmpty() ? Stream.empty() : new PathLook(scene, view, lines).draw(traces, measure).stream();
     }
 
     /// The boxes on some paths, with their contents.
     public Set<BoxId> along(List<PathTrace> paths) {
-        NetworkBars boxes = new NetworkBars(scene.arrangement());
-        return paths.stream().flatMap(path -> path.stops().stream()).distinct().flatMap(stop -> boxes.of(stop).stream())
+        return paths.stream().flatMap(path -> path.stops().stream()).distinct().flatMap(stop -> scene.arrangement().show(stop.element()).stream())
                 .flatMap(placed -> placed.box().all()).map(Box::id).collect(Collectors.toSet());
     }
 }

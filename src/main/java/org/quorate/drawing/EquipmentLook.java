@@ -82,30 +82,31 @@ final class EquipmentLook implements Look {
     }
 
     private void storage(Placed placed, SharedStorage storage, Pen pen) {
-        if (!heading(Token.HOST, Token.STORAGE_K, Icon.STORAGE, 10, placed, pen.width() - 8, pen)) {
+        double width = pen.width() - placed.box().cabling().width();
+        if (!heading(Token.HOST, Token.STORAGE_K, Icon.STORAGE, 10, placed, width - 8, pen)) {
             second(role(storage), pen);
             return;
         }
         pen.parts(42, 35, Stream.concat(Stream.of(role(storage)), storage.protocol().stream()).toList(), Font.text(10.5, Weight.REGULAR), Token.MUTED,
-                pen.width() - 8);
+                width - 8);
         if (!storage.luns().isEmpty()) {
-            pen.rule(4, pen.width(), Sizes.STORAGE_HEADER - 4, Token.LINE);
+            pen.rule(4, width, Sizes.STORAGE_HEADER - 4, Token.LINE);
         }
         double y = Sizes.STORAGE_HEADER + 16;
         for (Lun lun : storage.luns()) {
-            lun(lun, y, pen);
+            lun(lun, y, width, pen);
             y += Sizes.LUN_ROW;
         }
     }
 
-    private void lun(Lun lun, double y, Pen pen) {
+    private void lun(Lun lun, double y, double width, Pen pen) {
         double left = pen.textWidth(lun.name(), Font.text(11.5, Weight.MEDIUM)) + 14;
         String size = lun.size().map(EquipmentLook::size).orElse("");
         String full = List.of(size, isSbd(lun) ? "SBD" : "", lun.mirrors().isEmpty() ? "" : "mirrored", users(lun)).stream()
                 .filter(text -> !text.isEmpty()).collect(Collectors.joining(" · "));
-        double start = pen.textEnd(pen.width() - 10, y, full, Font.text(10.5, Weight.REGULAR), Token.MUTED, left + 10);
-        if (start == pen.width() - 10) {
-            start = pen.textEnd(pen.width() - 10, y, size, Font.text(10.5, Weight.REGULAR), Token.MUTED, left + 10);
+        double start = pen.textEnd(width - 10, y, full, Font.text(10.5, Weight.REGULAR), Token.MUTED, left + 10);
+        if (start == width - 10) {
+            start = pen.textEnd(width - 10, y, size, Font.text(10.5, Weight.REGULAR), Token.MUTED, left + 10);
         }
         pen.text(14, y, lun.name(), Font.text(11.5, Weight.MEDIUM), Token.INK, start - 8);
     }
@@ -128,6 +129,10 @@ final class EquipmentLook implements Look {
     }
 
     private void quorumDevice(Placed placed, QuorumDevice device, Pen pen) {
+        if (pen.view().isFull() && pen.height() <= Sizes.SERVICE) {
+            inMachine(placed, pen);
+            return;
+        }
         double right = pen.width() - 30;
         if (!heading(Token.SERVICE, Token.QDEVICE, Icon.QUORUM_DEVICE, 12, placed, right - 4, pen)) {
             second("quorum device", pen);
@@ -136,6 +141,16 @@ final class EquipmentLook implements Look {
         pen.block(right, 9, 18, 18, Token.QDEVICE, Integer.toString(scene.facts().votes().device()), 11, Token.HOST);
         pen.parts(42, 35, Stream.concat(Stream.of("quorum device"), device.host().filter(host -> !host.equals(device.name())).stream()).toList(), Font.text(10.5, Weight.REGULAR), Token.MUTED, pen.width() - 6);
         device.algorithm().ifPresent(algorithm -> pen.text(42, 52, algorithm, Font.mono(10.5), Token.INK, pen.width() - 6));
+    }
+
+    /// A quorum device as one row of the host or VM in which it runs.
+    private void inMachine(Placed placed, Pen pen) {
+        pen.ground(Token.SERVICE, Token.QDEVICE);
+        pen.icon(8, 5, 16, Icon.QUORUM_DEVICE, Token.QDEVICE);
+        double right = pen.right() - 24;
+        pen.block(right, 4, 18, 18, Token.QDEVICE, Integer.toString(scene.facts().votes().device()), 11, Token.HOST);
+        double end = names.write(placed, 30, 17.5, Font.text(11.5, Weight.MEDIUM), right - 4, pen);
+        pen.textEnd(right - 6, 17.5, "quorum device", Font.text(10.5, Weight.REGULAR), Token.MUTED, end + 6);
     }
 
     private void fenceDevice(Placed placed, Primitive device, Pen pen) {

@@ -60,27 +60,27 @@ final class HostLook implements Look {
         boolean remote = kind == Token.REMOTE;
         pen.bar(4, kind);
         pen.icon(13, 9, 22, remote ? Icon.REMOTE_HOST : Icon.HOST, kind);
-        double right = votes(node, pen) - 6;
+        double width = pen.width() - placed.box().cabling().width();
+        double right = votes(node, width, pen) - 6;
         right = tag(node, right, pen);
         names.write(placed, 43, 20, Font.text(13.5, Weight.SEMI_BOLD), right, pen);
         // below the marks, also where it is larger to be read
         double second = 34 + Math.max(0, pen.view().text(10.5) - 10.5) / 2;
-        pen.parts(43, second, second(id), Font.text(10.5, Weight.REGULAR), Token.MUTED, pen.width() - 6);
+        pen.parts(43, second, second(id), Font.text(10.5, Weight.REGULAR), Token.MUTED, width - 6);
         if (placed.box().folded()) {
             return;
         }
-        pen.rule(4, pen.width(), Sizes.HOST_HEADER, Token.LINE);
+        pen.rule(4, width, Sizes.HOST_HEADER, Token.LINE);
         portRow.draw(placed, pen);
-        directory.rings(id).forEach(ring -> port(ring, pen));
     }
 
     /// Vote block, or the 0 of a remote node.
     ///
     /// @return where they begin
-    private double votes(Optional<Node> node, Pen pen) {
-        double right = pen.width() - 30;
+    private double votes(Optional<Node> node, double width, Pen pen) {
+        double right = width - 30;
         if (node.isEmpty()) {
-            return pen.width() - 4;
+            return width - 4;
         }
         if (!node.get().isClusterNode()) {
             pen.outlined(right + 2, 7, 16, 16, Token.DIM, "0", 10.5, Token.MUTED);
@@ -117,9 +117,5 @@ final class HostLook implements Look {
             case OPAQUE, OUTSIDE -> hypervisor.map(kind -> List.of("hypervisor", kind, "not in the cluster")).orElse(List.of("not in the cluster"));
         };
         return directory.node(id).isEmpty() ? role : Stream.concat(role.stream(), directory.address(id).stream()).toList();
-    }
-
-    private static void port(int ring, Pen pen) {
-        pen.fill(Ports.ringX(pen.width(), ring) - 4, -3, 8, 6, Token.CLUSTER_NET);
     }
 }

@@ -17,23 +17,16 @@ import org.quorate.layout.Rect;
 record Inside(Placed parent, List<Placed> children, View view) {
 
     private static final int MOST_SQUARES = 12;
-    /// of their height, which machines keep
-    private static final double LEAST_SHARE = 0.95;
-
-    /// The share of its height that a site gives to the names of its networks, if hosts show only squares.
-    private static final double MOST_SQUEEZED = 0.12;
-
-    /// In pixels.
-    private static final double WIDEST_LABEL = 230;
 
     List<Placed> boxes() {
         return switch (parent.kind()) {
-            case ROOT, SITE -> withNamedPdus(place(Kind.NETWORK));
-            case RACK -> place(Kind.PDU);
+            case ROOT -> children;
+            case SITE, RACK -> view.level().compareTo(Level.NAMES) >= 0 ? children
+                    : aboveSums(below(children, parent.bounds().y() + px(Pixels.PLACE_HEADER)));
             case HOST -> guests();
             case VM, GROUP -> services();
             case FENCE_STRIP, TRAY -> new Cells(parent, children, view).boxes();
-            case NETWORK, SERVICE, STORAGE, QUORUM_DEVICE, PDU, FENCE_DEVICE, NOTE -> List.of();
+            case SWITCH, SITE_LINK, NETWORK, SERVICE, STORAGE, QUORUM_DEVICE, PDU, FENCE_DEVICE, NOTE -> List.of();
         };
     }
 
@@ -49,75 +42,6 @@ record Inside(Placed parent, List<Placed> children, View view) {
         return new Placed(placed.box(), bounds, placed.parent(), placed.compact());
     }
 
-    /// Below its name the networks, then racks and machines; the power distribution units at its foot.
-    private List<Placed> place(Kind barKind) {
-        List<Placed> bars = children.stream().filter(child -> child.kind() == barKind).toList();
-        List<Placed> others = children.stream().filter(child -> child.kind() != barKind).toList();
-        Rect place = parent.bounds();
-        double header = parent.kind() == Kind.ROOT ? 0 : px(Pixels.PLACE_HEADER);
-        if (barKind == Kind.PDU || bars.isEmpty()) {
-            List<Placed> all = new ArrayList<>(aboveBars(aboveSums(below(others, place.y() + header)), bars));
-            if (!bars.isEmpty()) {
-                Rect room = around(bars);
-                double top = Math.max(namesBars() ? Math.min(room.y() - px(4), barsTop()) : room.y() - px(4),
-                        all.stream().mapToDouble(other -> other.bounds().bottom()).max().orElse(room.y()) + px(3));
-                all.addAll(bars(bars, new Rect(room.x(), top, room.width(), place.bottom() - px(3) - top), namesBars()));
-            }
-            return all;
-        }
-        Rect room = around(bars);
-        double top = parent.kind() == Kind.ROOT ? room.y() : place.y() + header;
-        double buses = bars.size() > 1 ? px(NetworkBuses.PITCH * bars.size()) : 0;
-        double labels = px(Pixels.LINE + 4) + buses;
-        boolean labelled = namesBars()
-                || view.level() == Level.SQUARES && top + labels - around(children).y() - room.height() < place.height() * MOST_SQUEEZED;
-        double least = labelled ? labels : view.level() == Level.SQUARES ? px(3 * bars.size() + 1) : 0;
-        List<Placed> lower = below(others, top + least);
-        double bottom = lower.stream().mapToDouble(other -> other.bounds().y()).min().orElse(room.bottom() + px(3));
-        Rect free = new Rect(room.x(), top, room.width(), bottom - px(3) - top);
-        boolean inRow = labelled && free.height() < bars.size() * px(Pixels.LINE + 1) && free.height() - buses >= px(Pixels.LINE);
-        List<Placed> all = new ArrayList<>(
-                inRow ? labels(bars, free, buses) : bars(bars, free, labelled && free.height() >= bars.size() * px(Pixels.LINE + 1)));
-        all.addAll(lower);
-        return all;
-    }
-
-    /// A power distribution unit in no rack is as high as its name, where it has the room.
-    private List<Placed> withNamedPdus(List<Placed> boxes) {
-        return boxes.stream().map(box -> {
-            Rect at = box.bounds();
-            double more = px(Pixels.LINE) - at.height();
-            if (box.kind() != Kind.PDU || !namesBars() || more <= 0) {
-                return box;
-            }
-            Rect high = new Rect(at.x(), at.y() - more / 2, at.width(), at.height() + more);
-            boolean free = boxes.stream().filter(other -> other != box).noneMatch(other -> high.overlaps(other.kind() == Kind.PDU
-                    ? new Rect(other.bounds().x(), other.bounds().centerY() - high.height() / 2, other.bounds().width(), high.height())
-                    : other.bounds()));
-            return free ? at(box, high) : box;
-        }).toList();
-    }
-
-    private boolean namesBars() {
-        return view.level() != Level.SQUARES && view.level() != Level.MAP;
-    }
-
-    /// Where a row with names begins at the foot of a rack.
-    private double barsTop() {
-        return parent.bounds().bottom() - px(Pixels.LINE + 3.01);
-    }
-
-    /// As long as machines have names, they leave room for the power distribution units: for their names, or for thin lines.
-    private List<Placed> aboveBars(List<Placed> boxes, List<Placed> bars) {
-        if (boxes.isEmpty() || bars.isEmpty() || view.level() == Level.MAP) {
-            return boxes;
-        }
-        Rect room = around(boxes);
-        double height = (namesBars() ? barsTop() : parent.bounds().bottom() - px(3.01 + 3 * bars.size())) - px(3) - room.y();
-        return height >= room.height() || height < room.height() * LEAST_SHARE ? boxes
-                : scaled(boxes, new Rect(room.x(), room.y(), room.width(), height));
-    }
-
     /// The lowest level says at the foot of a rack what is in it.
     private List<Placed> aboveSums(List<Placed> boxes) {
         Rect rack = parent.bounds();
@@ -131,42 +55,12 @@ record Inside(Placed parent, List<Placed> children, View view) {
         return scaled(boxes, new Rect(room.x(), room.y(), room.width(), foot - room.y()));
     }
 
-    /// The names of networks side by side, above the room for their [NetworkBuses].
-    private List<Placed> labels(List<Placed> bars, Rect room, double buses) {
-        double width = bars.size() == 1 ? room.width() : Math.min(room.width(), bars.size() * px(WIDEST_LABEL));
-        return columns(bars, new Rect(room.x(), room.y(), width, Math.min(room.height() - buses, px(16))));
-    }
-
-    /// Below each other where each is high enough for its name, else side by side, else as thin lines, else not at all.
-    private List<Placed> bars(List<Placed> bars, Rect room, boolean named) {
-        int count = bars.size();
-        double pitch = room.height() / count;
-        if (named) {
-            if (pitch >= px(Pixels.LINE + 1)) {
-                return rows(bars, room, Math.min(pitch, px(20)), px(2));
-            }
-            if (room.height() >= px(Pixels.LINE)) {
-                return columns(bars, new Rect(room.x(), room.y(), room.width(), Math.min(room.height(), px(16))));
-            }
-        }
-        return view.level() != Level.MAP && pitch >= px(3) ? rows(bars, room, px(4), px(2)) : List.of();
-    }
-
     private List<Placed> rows(List<Placed> boxes, Rect room, double pitch, double gap) {
         List<Placed> rows = new ArrayList<>();
         for (Placed box : boxes) {
             rows.add(at(box, new Rect(room.x(), room.y() + rows.size() * pitch, room.width(), pitch - gap)));
         }
         return rows;
-    }
-
-    private List<Placed> columns(List<Placed> boxes, Rect room) {
-        double pitch = (room.width() + px(Pixels.GAP)) / boxes.size();
-        List<Placed> columns = new ArrayList<>();
-        for (Placed box : boxes) {
-            columns.add(at(box, new Rect(room.x() + columns.size() * pitch, room.y(), pitch - px(Pixels.GAP), room.height())));
-        }
-        return columns;
     }
 
     /// Moved together where there is no room for the name above.

@@ -89,11 +89,10 @@ public record Legend(String title, String remark, List<Entry> entries) {
     }
 
     public static Legend network() {
-        return new Legend("Network", "network connections", List.of(line(LinkKind.RING_0, false, "first Corosync link"),
-                line(LinkKind.RING_1, false, "other Corosync links"), line(LinkKind.MANAGEMENT, false, "BMC network"),
-                line(LinkKind.STORAGE, false, "storage"), line(LinkKind.SERVICE_NETWORK, false, "service network"),
-                line(LinkKind.QUORUM_DEVICE, false, "quorum device"), line(LinkKind.SITES, false, "between sites"),
-                line(LinkKind.RING_0, true, "not selected")));
+        return new Legend("Network", "network connections", List.of(arrow(LinkKind.CABLE, Link.End.JOINT, "cable, joined to the trunk of its switch"),
+                arrow(LinkKind.OPEN_PORT, Link.End.QUESTION, "switch not stated"), arrow(LinkKind.UPLINK, Link.End.TRIANGLE, "uplink"),
+                line(LinkKind.STORAGE, false, "use of storage"), line(LinkKind.QUORUM_DEVICE, false, "quorum device"),
+                line(LinkKind.CABLE, true, "not selected")));
     }
 
     public static Legend fencing() {
@@ -148,14 +147,14 @@ public record Legend(String title, String remark, List<Entry> entries) {
     }
 
     private static Entry line(LinkKind kind, boolean faint, String text) {
-        Ink ink = faint ? LinkLook.faint(kind) : kind.token();
+        Ink ink = faint ? LinkLook.faint(kind.token()) : kind.token();
         return entry(pen -> pen.shapes().add(new Shape.Line(0, HEIGHT / 2, WIDTH, HEIGHT / 2, ink, kind.px(), kind.dash(), 0)), text);
     }
 
     private static Entry arrow(LinkKind kind, Link.End end, String text) {
         return entry(pen -> {
             pen.shapes().add(Shape.Line.solid(0, HEIGHT / 2, WIDTH - 4, HEIGHT / 2, kind.token(), kind.px()));
-            LinkLook.end(end, new Point(0, HEIGHT / 2), new Point(WIDTH, HEIGHT / 2), kind.token(), 1, pen.shapes());
+            LinkLook.end(end, new Point(0, HEIGHT / 2), new Point(end == Link.End.QUESTION ? WIDTH - 16 : end == Link.End.JOINT ? WIDTH - 4 : WIDTH, HEIGHT / 2), kind.token(), 1, pen.shapes());
         }, text);
     }
 

@@ -5,12 +5,16 @@ import org.quorate.drawing.Shape.Dash;
 /// The kinds of links, each told apart by its colour and its line.
 public enum LinkKind {
 
-    RING_0(Token.CLUSTER_NET, 2, Dash.SOLID),
-    /// every further ring
-    RING_1(Token.CLUSTER_NET, 2, new Dash(7, 3)),
-    MANAGEMENT(Token.MGMT, 2, Dash.SOLID),
-    STORAGE(Token.STORAGE, 2, Dash.SOLID),
-    SERVICE_NETWORK(Token.LOCATION, 2, Dash.SOLID),
+    /// a cable of a network that carries Corosync; each cable has the colour of its network
+    RING(Token.TRUNK, 2, Dash.SOLID),
+    CABLE(Token.TRUNK, 2, Dash.SOLID),
+    /// from a port whose switch is not stated
+    OPEN_PORT(Token.TRUNK, 2, new Dash(2, 2)),
+    /// the whole route of a selected cable
+    CABLE_ROUTE(Token.TRUNK, 3, Dash.SOLID),
+    TRUNK(Token.TRUNK, 2, Dash.SOLID),
+    UPLINK(Token.TRUNK, 3, Dash.SOLID),
+    STORAGE(Token.STORAGE, 2, new Dash(6, 3)),
     QUORUM_DEVICE(Token.QDEVICE, 2, new Dash(2, 2)),
     POWER_A(Token.POWER_A, 3, Dash.SOLID),
     /// every feed but A
@@ -20,8 +24,7 @@ public enum LinkKind {
     COLOCATION(Token.COLOC, 2, Dash.SOLID),
     APART(Token.COLOC, 2, new Dash(4, 4)),
     LOCATION(Token.LOCATION, 1, new Dash(2, 3)),
-    /// between sites; dotted, unlike their borders
-    SITES(Token.MUTED, 3, new Dash(3, 3)),
+    SITES(Token.TRUNK, 3, Dash.SOLID),
     /// from where something ran to where it is started again
     MOVE(Token.RECOVER, 2, Dash.SOLID);
 

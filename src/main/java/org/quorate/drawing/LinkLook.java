@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.drawing.Font.Weight;
 import org.quorate.drawing.Shape.Anchor;
-import org.quorate.layout.Box;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.model.Diagram.Point;
@@ -24,6 +23,13 @@ final class LinkLook {
     /// what ends at a box inside of a machine
     private static final Set<LinkKind> INWARD = EnumSet.of(LinkKind.ORDER, LinkKind.COLOCATION, LinkKind.APART, LinkKind.LOCATION, LinkKind.MOVE);
 
+    private static final Set<LinkKind> THIN = EnumSet.of(LinkKind.RING, LinkKind.CABLE, LinkKind.OPEN_PORT, LinkKind.TRUNK);
+    private static final Set<Link.End> ALWAYS_MARKED = EnumSet.of(Link.End.JOINT, Link.End.QUESTION);
+    /// the least size of a joint on the screen, as a share of its size at 100 %
+    private static final double SMALLEST_MARK = 0.55;
+    /// half the gap at a crossing, in world units
+    private static final double GAP = 4;
+
     private final TextMeasure measure;
 
     LinkLook(TextMeasure measure) {
@@ -33,7 +39,7 @@ final class LinkLook {
     /// The line, and where it has one its label: apart, so that no line strikes a label through.
     Stream<Group> draw(Link link, View view, ZoomedArrangement seen) {
         Optional<Group> label = view.isFull() && !link.faint() && !link.label().isBlank() ? Optional.of(label(link, view)) : Optional.empty();
-        Group line = line(link, view, seen);
+        Group line = line(link, view);
         return Stream.concat(INWARD.contains(link.kind()) ? Stream.of(line, inner(link, line, view, seen)) : Stream.of(line), label.stream());
     }
 
@@ -81,46 +87,46 @@ final class LinkLook {
     }
 
     private static Ink ink(Link link) {
-        return link.faint() ? faint(link.kind()) : link.kind().token();
+        return link.faint() ? faint(link.ink()) : link.ink();
     }
 
-    private static Group line(Link link, View view, ZoomedArrangement seen) {
+    private static Group line(Link link, View view) {
         List<Shape> shapes = new ArrayList<>();
         Ink ink = ink(link);
         // Bundles run through gaps of a few pixels.
-        double px = view.isFull() || link.kind() == LinkKind.SITES ? link.kind().px() : Math.min(2, link.kind().px());
+        double px = view.isFull() ? link.kind().px() : THIN.contains(link.kind()) ? link.kind().px() - 1 : Math.min(2, link.kind().px());
         double phase = 0;
+        int gap = 0;
         List<Point> route = link.route();
         for (int i = 1; i < route.size(); i++) {
             Point from = route.get(i - 1);
             Point to = route.get(i);
-            if (i == 1 && link.start() == Link.End.JOINT && !view.isFull()) {
-                from = behindHeading(link, from, to, seen, shapes);
+            for (; gap < link.gaps().size() && isOn(link.gaps().get(gap), from, to); gap++) {
+                double down = Math.signum(to.y() - from.y());
+                double y = link.gaps().get(gap).y();
+                if ((y - from.y()) * down > GAP) {
+                    shapes.add(Shape.Line.solid(from.x(), from.y(), from.x(), y - down * GAP, ink, px));
+                }
+                from = new Point(from.x(), y + down * Math.min(GAP, Math.abs(to.y() - y)));
             }
             shapes.add(new Shape.Line(from.x(), from.y(), to.x(), to.y(), ink, px, link.kind().dash(), phase));
             phase += Link.length(from, to) * view.zoom();
         }
-        if (!INWARD.contains(link.kind()) && (view.isFull() || link.start() == Link.End.JOINT)) {
-            end(link.start(), route.get(1), route.getFirst(), ink, view.unit(), shapes);
-            end(link.end(), route.get(route.size() - 2), route.getLast(), ink, view.unit(), shapes);
+        if (!INWARD.contains(link.kind()) && (view.isFull() || ALWAYS_MARKED.contains(link.end()) || link.kind() == LinkKind.UPLINK)) {
+            double size = view.isFull() ? 1 : Math.max(1, SMALLEST_MARK * view.unit());
+            end(link.start(), route.get(1), route.getFirst(), ink, size, shapes);
+            end(link.end(), route.get(route.size() - 2), route.getLast(), ink, size, shapes);
         }
-        Rect bounds = route.stream().map(point -> new Rect(point.x(), point.y(), 0, 0)).reduce(Rect::union).orElseThrow().grown(12);
+        Rect bounds = route.stream().map(point -> new Rect(point.x(), point.y(), 0, 0)).reduce(Rect::union).orElseThrow().grown(18);
         return new Group(link.id(), link.caption(), Group.Layer.LINKS, bounds, shapes);
     }
 
-    /// A line from a network above a site passes behind the site's heading. Draws the part above it, and returns where the rest begins.
-    private static Point behindHeading(Link link, Point from, Point to, ZoomedArrangement seen, List<Shape> shapes) {
-        Placed site = seen.at(to.x(), to.y()).stream().filter(box -> box.kind() == Box.Kind.SITE && box.bounds().y() > from.y()).findFirst()
-                .orElse(null);
-        if (site == null || from.x() != to.x()) {
-            return from;
-        }
-        shapes.add(new Shape.Line(from.x(), from.y(), from.x(), site.bounds().y(), ink(link), link.kind().px(), link.kind().dash(), 0));
-        return new Point(from.x(), seen.children(site).stream().mapToDouble(child -> child.bounds().y()).reduce(to.y(), Math::min));
+    private static boolean isOn(Point gap, Point from, Point to) {
+        return from.x() == to.x() && gap.x() == to.x() && (gap.y() - from.y()) * (to.y() - gap.y()) >= 0;
     }
 
-    static Ink faint(LinkKind kind) {
-        return Ink.faded(kind.token(), Token.SITE, FAINT);
+    static Ink faint(Token colour) {
+        return Ink.faded(colour, Token.SITE, FAINT);
     }
 
     /// @param before where the last segment comes from
@@ -135,7 +141,8 @@ final class LinkLook {
         return switch (end) {
             case NONE -> Optional.empty();
             case SQUARE -> Optional.of(new Shape.Fill(new Rect(-3, -3, 6, 6), ink));
-            case JOINT -> Optional.of(new Shape.Fill(new Rect(-2, -2, 4, 4), ink));
+            case JOINT -> Optional.of(new Shape.Card(new Rect(-4, -4, 8, 8), 4, ink, ink, 0));
+            case QUESTION -> Optional.of(new Shape.Glyph(-1, -8.5, 17, Icon.UNKNOWN, Token.WARNING));
             case HOLLOW -> Optional.of(new Shape.Frame(new Rect(-3, -3, 6, 6), ink, 1));
             case TRIANGLE -> Optional.of(new Shape.Polygon(List.of(tip, new Point(-9 * dx - 4 * dy, -9 * dy - 4 * dx),
                     new Point(-9 * dx + 4 * dy, -9 * dy + 4 * dx)), ink));

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.quorate.model.ElementId;
 
-/// Which links are drawn beside the drops of the cluster network, which always are.
+/// Which links are drawn beside the network cables, which always are.
 ///
 /// @param of    elements of which all links are drawn (the selection)
 /// @param kinds kinds of which the links of all elements are drawn

@@ -9,8 +9,10 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
+import org.quorate.layout.cables.CableLine;
 
 /// Which links a view shows.
 final class Links {
@@ -22,7 +24,7 @@ final class Links {
     private final Scene scene;
     private final Directory directory;
     private final FenceLinks fencing;
-    private final NetworkLinks networks;
+    private volatile @Nullable CableLinks cables;
     private final LocationPins pins;
     private final FeedChips feeds;
 
@@ -32,14 +34,13 @@ final class Links {
         fencing = new FenceLinks(scene, directory, measure);
         pins = new LocationPins(scene, directory, measure);
         feeds = new FeedChips(scene, directory, measure);
-        networks = new NetworkLinks(directory, scene.arrangement());
     }
 
     /// Links that are found together, and only where one of their kinds is wanted.
     private record Family(Set<LinkKind> kinds, Supplier<Stream<Link>> links) {
     }
 
-    /// Of the wanted kinds those of what is selected strong, all others faint; where no kind is wanted, all links of what is selected.
+    /// Network cables are always drawn. Of the wanted kinds those of what is selected strong, all others faint; where no kind is wanted, all links of what is selected.
     /// Cables are all strong until one of their ends is selected.
     List<Link> of(View view, LinkSet wanted) {
         List<Link> links = new ArrayList<>();
@@ -55,16 +56,10 @@ final class Links {
             selected.addAll(fencing.targets(selected));
         }
         boolean bundled = overlay && !view.isFull();
-        NetworkBuses buses = new NetworkBuses(scene, directory, seen, view);
-        if (view.level().compareTo(Level.OVERVIEW) >= 0 && !(bundled && wanted.kinds().contains(LinkKind.RING_0))) {
-            networks.drops(!view.isFull(), buses, routes).forEach(link -> links.add(link.withFaint(overlay && !isOf(link, selected))));
-        }
         PowerLinks power = new PowerLinks(scene, directory, seen, routes, view);
         List<Family> families = List.of(new Family(Overlay.POWER.kinds(), bundled ? power::bundled : power::all),
-                new Family(Overlay.NETWORK.kinds(), () -> !overlay ? Stream.empty()
-                        : Stream.concat(new PortLinks(buses, networks).all(), new AccessLinks(scene, directory, seen, view).all())),
+                new Family(Overlay.NETWORK.kinds(), () -> !overlay ? Stream.empty() : new AccessLinks(scene, directory, seen, view).all()),
                 new Family(Set.of(LinkKind.STORAGE), () -> equipment.storage(view)),
-                new Family(Set.of(LinkKind.MANAGEMENT), bundled ? Stream::empty : equipment::management),
                 new Family(Set.of(LinkKind.FENCING), () -> fencing.links(view, selected, overlay).stream()),
                 new Family(Set.of(LinkKind.ORDER, LinkKind.COLOCATION, LinkKind.APART, LinkKind.LOCATION), () -> new ConstraintLinks(scene, directory, seen, routes).all()));
         families.stream().filter(family -> overlay ? family.kinds.stream().anyMatch(wanted.kinds()::contains) : !selected.isEmpty())
@@ -75,12 +70,25 @@ final class Links {
         if (links.stream().filter(isCable).flatMap(link -> link.ends().stream()).filter(selected::contains).noneMatch(this::isElement)) {
             links.replaceAll(link -> isCable.test(link) ? link.withFaint(false) : link);
         }
-        equipment.sites().forEach(links::add);
-        buses.all().forEach(bus -> links.add(bus.withFaint(overlay && !wanted.kinds().contains(bus.kind()))));
+        List<Link> all = new ArrayList<>();
+        CableLinks network = cables(seen);
+        network.all().forEach(link -> all.add(overlay && !wanted.kinds().contains(link.kind()) ? link.withFaint(true) : link));
+        all.addAll(network.traces(overlay && !wanted.kinds().contains(LinkKind.CABLE) ? Set.of() : selected));
+        new Detours(seen, view).round(links).forEach(link -> all.add(LinkCourse.of(link.id(), scene.design().diagram()).placed(link, view)));
         if (!wanted.paths().isEmpty()) {
-            links.replaceAll(link -> link.withFaint(true));
+            all.replaceAll(link -> link.withFaint(true));
         }
-        return new Detours(seen, view).round(links).stream().map(link -> LinkCourse.of(link.id(), scene.design().diagram()).placed(link, view)).toList();
+        return all;
+    }
+
+    private CableLinks cables(ZoomedArrangement seen) {
+        List<CableLine> lines = seen.cables();
+        CableLinks known = cables;
+        if (known == null || known.lines() != lines) {
+            known = new CableLinks(scene.topology(), directory, lines);
+            cables = known;
+        }
+        return known;
     }
 
     private static boolean isShownForAll(LinkKind kind, View view) {

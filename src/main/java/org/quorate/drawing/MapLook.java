@@ -45,7 +45,8 @@ final class MapLook {
             case RACK -> Optional.of(Token.RACK);
             case HOST -> Optional.of(Token.HOST);
             case VM -> Optional.of(placed.id().element().map(directory::role).map(MachineLook::color).orElse(Token.GUEST));
-            case NETWORK -> Optional.of(Token.CLUSTER_NET);
+            case SWITCH, SITE_LINK -> Optional.of(Token.TRUNK);
+            case NETWORK -> Optional.of(directory.colours().of(placed.id().element()));
             case STORAGE -> Optional.of(Token.STORAGE_K);
             case QUORUM_DEVICE -> Optional.of(Token.QDEVICE);
             case PDU -> Optional.of(Token.POWER_A);
@@ -59,7 +60,7 @@ final class MapLook {
             case SITE -> Optional.of(Token.SITE_LINE);
             case RACK -> Optional.of(Token.RACK_LINE);
             case HOST -> placed.id().element().map(directory::role).map(HostLook::color);
-            case ROOT, VM, GROUP, SERVICE, NETWORK, STORAGE, QUORUM_DEVICE, PDU, FENCE_STRIP, FENCE_DEVICE, TRAY, NOTE -> Optional.empty();
+            case ROOT, VM, GROUP, SERVICE, SWITCH, SITE_LINK, NETWORK, STORAGE, QUORUM_DEVICE, PDU, FENCE_STRIP, FENCE_DEVICE, TRAY, NOTE -> Optional.empty();
         };
     }
 }

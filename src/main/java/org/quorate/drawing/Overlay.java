@@ -9,10 +9,10 @@ public enum Overlay {
 
     NONE(Set.of()),
     POWER(Set.of(LinkKind.POWER_A, LinkKind.POWER_B)),
-    NETWORK(Set.of(LinkKind.RING_0, LinkKind.RING_1, LinkKind.MANAGEMENT, LinkKind.STORAGE, LinkKind.SERVICE_NETWORK,
+    NETWORK(Set.of(LinkKind.RING, LinkKind.CABLE, LinkKind.OPEN_PORT, LinkKind.TRUNK, LinkKind.UPLINK, LinkKind.STORAGE,
             LinkKind.QUORUM_DEVICE, LinkKind.SITES)),
     FENCING(Set.of(LinkKind.FENCING)),
-    QUORUM(Set.of(LinkKind.RING_0, LinkKind.RING_1, LinkKind.QUORUM_DEVICE)),
+    QUORUM(Set.of(LinkKind.RING, LinkKind.TRUNK, LinkKind.UPLINK, LinkKind.SITES, LinkKind.QUORUM_DEVICE)),
     PLACEMENT(Set.of(LinkKind.LOCATION)),
     SERVICES(Set.of(LinkKind.ORDER, LinkKind.COLOCATION, LinkKind.APART)),
     FINDINGS(Set.of());

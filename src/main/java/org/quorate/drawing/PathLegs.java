@@ -3,7 +3,6 @@ package org.quorate.drawing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.quorate.drawing.OrthogonalRouter.Door;
@@ -11,7 +10,7 @@ import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.model.Diagram.Point;
 
-/// Routes the lines between the stops of highlighted paths. They avoid boxes and headings, and cross the bars of networks.
+/// Routes the lines between the stops of highlighted paths. They avoid boxes and headings.
 final class PathLegs {
 
     /// Bounds the work for one view. Later lines get one plain bend.
@@ -25,12 +24,9 @@ final class PathLegs {
 
     private final ZoomedArrangement seen;
     private final double unit;
-    private final Function<Placed, List<Rect>> bars;
     private int budget = MOST_CROSSINGS;
 
-    /// @param bars the parts of a network's bar, each of which starts with a name
-    PathLegs(ZoomedArrangement seen, View view, Function<Placed, List<Rect>> bars) {
-        this.bars = bars;
+    PathLegs(ZoomedArrangement seen, View view) {
         this.seen = seen;
         unit = view.unit();
     }
@@ -56,11 +52,6 @@ final class PathLegs {
                 case SITE, RACK -> {
                     edges.add(box.bounds());
                     walls.add(title(box));
-                }
-                case NETWORK -> {
-                    Rect bar = box.bounds();
-                    edges.addAll(List.of(bar, bar.grown(-bar.height() / 3)));
-                    bars.apply(box).forEach(part -> walls.add(textOf(part, part.height())));
                 }
                 case ROOT, FENCE_STRIP -> {
                 }

@@ -27,7 +27,6 @@ final class PathLook {
     private static final Shape.Dash DASHED = new Shape.Dash(8, 4);
 
     private final Scene scene;
-    private final BarLook bars;
     private final View view;
     private final ZoomedArrangement seen;
     private final List<Link> siteLinks;
@@ -40,13 +39,12 @@ final class PathLook {
     private final Set<ElementId> explained = new HashSet<>();
 
     /// @param links the links that the view draws
-    PathLook(Scene scene, BarLook bars, View view, List<Link> links) {
+    PathLook(Scene scene, View view, List<Link> links) {
         this.scene = scene;
-        this.bars = bars;
         this.view = view;
         seen = scene.seen(view);
         siteLinks = links.stream().filter(link -> link.kind() == LinkKind.SITES).toList();
-        router = new PathLegs(seen, view, bar -> bars.parts(bar, view));
+        router = new PathLegs(seen, view);
     }
 
     List<Group> draw(List<PathTrace> traces, TextMeasure measure) {
@@ -98,8 +96,7 @@ final class PathLook {
 
     /// Cables end at the host, not at a VM or resource in it.
     private Optional<Rect> bounds(PathTrace.Stop stop) {
-        return new NetworkBars(scene.arrangement()).of(stop).flatMap(box -> seen.find(box.id()))
-                .map(box -> box.kind() == Box.Kind.NETWORK ? bars.bounds(box, stop.element(), view) : new Routes(seen).outer(box).bounds());
+        return seen.show(stop.element()).map(box -> new Routes(seen).outer(box).bounds());
     }
 
     /// Orients a site link so that it starts at the site that contains a box, or else near the box.

@@ -74,6 +74,11 @@ final class Pen {
         shapes.add(new Shape.Fill(at(x, y, width, height), ink));
     }
 
+    /// A filled rectangle with round corners.
+    void pill(double x, double y, double width, double height, double radius, Ink ink) {
+        shapes.add(new Shape.Card(at(x, y, width, height), radius * unit, ink, ink, 0));
+    }
+
     void frame(double x, double y, double width, double height, Ink ink, double px) {
         shapes.add(new Shape.Frame(at(x, y, width, height), ink, px));
     }

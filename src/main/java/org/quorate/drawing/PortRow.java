@@ -14,7 +14,7 @@ import org.quorate.model.PowerSupply;
 import org.quorate.model.VirtualMachine;
 import org.quorate.text.MemorySize;
 
-/// The lowest part of a host: power supplies with their feeds, memory that its virtual machines take, management controller.
+/// The lowest part of a host: power supplies with their feeds, and the memory that its virtual machines take.
 final class PortRow {
 
     private static final double HEIGHT = 15;
@@ -44,7 +44,7 @@ final class PortRow {
     void draw(Placed placed, Pen pen) {
         placed.id().element().flatMap(id -> scene.topology().find(id, Host.class)).ifPresent(host -> {
             double top = bottom(pen) - HEIGHT;
-            double right = controller(host, pen);
+            double right = pen.width() - placed.box().cabling().width() - 8;
             double left = supplies(host.supplies(), top, pen);
             memory(host, placed.box(), left + 2, right - 6, top, pen);
         });
@@ -52,20 +52,6 @@ final class PortRow {
 
     private static double bottom(Pen pen) {
         return pen.height() - pen.px(Pixels.BADGE_MARGIN);
-    }
-
-    static double controllerWidth(Pen pen) {
-        return Math.max(34, pen.textWidth("BMC", Font.text(10, Weight.BOLD)) + 8);
-    }
-
-    private double controller(Host host, Pen pen) {
-        if (host.controller().isEmpty() && directory.node(host.id()).flatMap(node -> scene.facts().fencing().askedController(node.name())).isEmpty()) {
-            return pen.width() - 8;
-        }
-        double width = controllerWidth(pen);
-        double height = Math.max(HEIGHT, pen.px(Pixels.LINE));
-        pen.outlined(pen.width() - 8 - width, bottom(pen) - height, width, height, Token.MGMT, "BMC", 10, Token.MGMT);
-        return pen.width() - 8 - width;
     }
 
     private double supplies(List<PowerSupply> supplies, double top, Pen pen) {

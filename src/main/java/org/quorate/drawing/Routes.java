@@ -20,7 +20,7 @@ final class Routes {
     private static final double APART = 6;
     /// below the heading of a rack, above its hosts
     private static final double RACK_LANE = 33;
-    private static final Set<Kind> STANDING = EnumSet.of(Kind.HOST, Kind.VM, Kind.GROUP, Kind.SERVICE, Kind.STORAGE, Kind.QUORUM_DEVICE,
+    private static final Set<Kind> STANDING = EnumSet.of(Kind.SWITCH, Kind.HOST, Kind.VM, Kind.GROUP, Kind.SERVICE, Kind.STORAGE, Kind.QUORUM_DEVICE,
             Kind.RACK, Kind.SITE, Kind.FENCE_DEVICE);
 
     private final ZoomedArrangement seen;
@@ -29,55 +29,8 @@ final class Routes {
         this.seen = seen;
     }
 
-    /// From a bar above down to a port on a machine's upper edge.
-    ///
-    /// @param lane which of the parallel lanes it takes where it has to go round
-    List<Point> drop(Rect bar, Placed machine, double portX, int lane) {
-        Rect box = machine.bounds();
-        if (box.y() < bar.bottom()) {
-            return List.of();
-        }
-        if (isFree(machine, portX, bar.bottom(), box.y())) {
-            return List.of(new Point(portX, bar.bottom()), new Point(portX, box.y()));
-        }
-        double gutter = gutter(machine, bar.bottom(), lane);
-        double above = box.y() - 8 + Math.min(lane, 1) * 4;
-        List<Point> route = new ArrayList<>(toGutter(bar, machine, gutter, lane));
-        route.add(new Point(gutter, above));
-        route.add(new Point(portX, above));
-        route.add(new Point(portX, box.y()));
-        return route;
-    }
-
-    /// The gutter beside a box that is free up to a height: at its right, else at its left.
-    private double gutter(Placed machine, double from, int lane) {
-        Rect box = machine.bounds();
-        double right = box.right() + BESIDE + lane % 3 * APART;
-        double left = box.x() - BESIDE - lane % 3 * APART;
-        double top = container(machine).map(rack -> rack.bounds().y()).orElse(from);
-        return !isFreeInside(machine, right, top, box.y()) && isFreeInside(machine, left, top, box.y()) ? left : right;
-    }
-
-    /// From the bar into a gutter of the machine's rack, around the racks above it.
-    private List<Point> toGutter(Rect bar, Placed machine, double gutter, int lane) {
-        Point straight = new Point(gutter, bar.bottom());
-        Optional<Placed> rack = container(machine);
-        if (rack.isEmpty() || isFreeInside(rack.get(), gutter, bar.bottom(), rack.get().bounds().y())) {
-            return List.of(straight);
-        }
-        double beside = rack.get().bounds().right() + BESIDE + lane % 2 * 4;
-        double inside = rack.get().bounds().y() + RACK_LANE + lane % 2 * 3;
-        return List.of(new Point(beside, bar.bottom()), new Point(beside, inside), new Point(gutter, inside));
-    }
-
     private Optional<Placed> container(Placed placed) {
         return seen.find(placed.parent()).filter(parent -> parent.kind() == Kind.RACK);
-    }
-
-    private boolean isFree(Placed machine, double x, double from, double to) {
-        Optional<Placed> rack = container(machine);
-        return isFreeInside(machine, x, rack.map(present -> present.bounds().y()).orElse(from), to)
-                && rack.map(present -> isFreeInside(present, x, from, present.bounds().y())).orElse(true);
     }
 
     /// Whether nothing beside a box stands in the way of an upright line.
@@ -133,46 +86,6 @@ final class Routes {
             return rack.get().bounds().y() + RACK_LANE - 1;
         }
         return Math.min(rack.orElse(outer(from)).bounds().y(), container(outer(to)).orElse(outer(to)).bounds().y()) - 10;
-    }
-
-    /// Between two sites, above those that stand between them.
-    List<Point> sites(Placed one, Placed other) {
-        Rect left = (one.bounds().x() <= other.bounds().x() ? one : other).bounds();
-        Rect right = (one.bounds().x() <= other.bounds().x() ? other : one).bounds();
-        Rect way = new Rect(left.right(), left.y(), Math.max(0, right.x() - left.right()), 60);
-        List<Rect> between = seen.beside(one).stream().filter(placed -> placed.kind() == Kind.SITE).map(Placed::bounds).filter(way::overlaps).toList();
-        if (between.isEmpty()) {
-            return sites(one.bounds(), other.bounds());
-        }
-        double above = Math.floor(between.stream().mapToDouble(Rect::y).min().orElseThrow() - 16);
-        double start = left.right() - 24;
-        double end = right.x() + 24;
-        return List.of(new Point(start, left.y()), new Point(start, Math.min(above, left.y() - 16)), new Point(end, Math.min(above, left.y() - 16)), new Point(end, right.y()));
-    }
-
-    /// Between the facing edges of two sites.
-    static List<Point> sites(Rect one, Rect other) {
-        Rect left = one.x() <= other.x() ? one : other;
-        Rect right = left == one ? other : one;
-        if (left.right() <= right.x() && right.bottom() <= left.y() + 60) {
-            double across = Math.floor(left.centerY());
-            double up = right.x() + 24;
-            return List.of(new Point(left.right(), across), new Point(up, across), new Point(up, right.bottom()));
-        }
-        if (left.right() <= right.x()) {
-            double y = Math.max(left.y(), right.y()) + 60;
-            double bend = right.x() - 12;
-            double start = Math.min(y, left.bottom() - 20);
-            return start == y ? List.of(new Point(left.right(), y), new Point(right.x(), y))
-                    : List.of(new Point(left.right(), start), new Point(bend, start), new Point(bend, y), new Point(right.x(), y));
-        }
-        Rect upper = one.y() <= other.y() ? one : other;
-        Rect lower = upper == one ? other : one;
-        double x = Math.floor(lower.centerX());
-        double start = Math.clamp(x, upper.x() + 12, upper.right() - 12);
-        double bend = lower.y() - 12;
-        return start == x ? List.of(new Point(x, upper.bottom()), new Point(x, lower.y()))
-                : List.of(new Point(start, upper.bottom()), new Point(start, bend), new Point(x, bend), new Point(x, lower.y()));
     }
 
     /// The machine (or other box) around a box that stands directly in a rack, a site or the drawing.

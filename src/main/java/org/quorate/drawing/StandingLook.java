@@ -83,7 +83,7 @@ final class StandingLook {
 
     private static Ink faded(Ink ink, Shape of) {
         Token grey = of instanceof Shape.Fill ? Token.FAILED_MARK : Token.FAILED_INK;
-        return ink instanceof Token token && KINDS.contains(token) ? grey : ink;
+        return ink instanceof Token token && (KINDS.contains(token) || NetworkColours.isOfNetwork(token)) ? grey : ink;
     }
 
     /// lines between the heading and the foot of a host, which must be read
@@ -92,7 +92,7 @@ final class StandingLook {
             case SITE, RACK -> Sizes.HEADER;
             case HOST, STORAGE -> Sizes.HOST_HEADER;
             case VM -> placed.compact() ? pen.height() : Sizes.VM_HEADER;
-            case ROOT, NETWORK, GROUP, SERVICE, QUORUM_DEVICE, PDU, FENCE_STRIP, FENCE_DEVICE, TRAY, NOTE -> pen.height();
+            case ROOT, SWITCH, SITE_LINK, NETWORK, GROUP, SERVICE, QUORUM_DEVICE, PDU, FENCE_STRIP, FENCE_DEVICE, TRAY, NOTE -> pen.height();
         };
         double step = Math.max(HATCH_PX, pen.px(HATCH_PX));
         double foot = placed.kind() == Box.Kind.HOST && pen.view().isFull() ? Sizes.PORT_ROW + pen.px(Pixels.BADGE_MARGIN) : 2;

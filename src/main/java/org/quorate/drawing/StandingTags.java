@@ -114,7 +114,7 @@ final class StandingTags {
             case SERVICE, GROUP -> afterName(placed, beside(placed, words, 4, Math.min(18, box.height() - 4)), standing, view);
             case NETWORK, PDU -> beside(placed, words, 0, box.height());
             case FENCE_DEVICE -> new Rect(box.x() + 9, box.bottom() - 21, box.width() - 11, 18);
-            case STORAGE, QUORUM_DEVICE -> new Rect(box.x() + 6, box.bottom() - 21, box.width() - 10, 18);
+            case SWITCH, SITE_LINK, STORAGE, QUORUM_DEVICE -> new Rect(box.x() + 6, box.bottom() - 21, box.width() - 10, 18);
             case ROOT, FENCE_STRIP, TRAY, NOTE -> new Rect(box.right() - 18, box.y(), 18, 18);
         };
     }

@@ -22,9 +22,7 @@ import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
-import org.quorate.model.Network;
 import org.quorate.model.Pdu;
-import org.quorate.model.Switch;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
@@ -102,33 +100,13 @@ public final class StandingsReading {
         for (Death death : now.dead()) {
             boolean whole = death.part().aspect() == Part.Aspect.WHOLE;
             boolean told = arrangement.show(death.part().element()).filter(placed -> states.containsKey(placed.id())).isPresent();
-            Element element = facts.topology().find(death.part().element()).orElse(null);
-            if (whole && (element instanceof Switch || element instanceof Network)) {
-                deadBars(element, now.after().outage(facts));
-            } else if (whole && !told) {
+            if (whole && !told) {
                 put(death.part().element(), new Standing(State.DEAD, death.cause().map(cause -> lost(death.part(), cause)).orElse("failed")));
             } else if (!whole && death.cause().isEmpty()) {
                 arrangement.show(death.part().element()).filter(placed -> !states.containsKey(placed.id()))
                         .ifPresent(placed -> states.put(placed.id(), new Standing(State.UNQUORATE, death.part().aspect().word() + " failed")));
             }
         }
-    }
-
-    /// A network has a bar in each site. A switch shares the bars of its networks with the other switches of its site.
-    private void deadBars(Element element, Outage outage) {
-        NetworkBars bars = new NetworkBars(arrangement);
-        if (!(element instanceof Switch device)) {
-            bars.all(element.id()).forEach(bar -> states.put(bar.id(), new Standing(State.DEAD, "failed")));
-            return;
-        }
-        device.networks().stream().flatMap(bars::all).forEach(bar -> {
-            List<Switch> all = bars.switches(bar, facts.topology());
-            List<String> down = all.stream().filter(each -> !outage.works(each.id())).map(Switch::name).toList();
-            if (!down.isEmpty()) {
-                State state = down.size() == all.size() ? State.DEAD : State.CUT_OFF;
-                states.putIfAbsent(bar.id(), new Standing(state, Names.first(down, 2) + " down", "switch down"));
-            }
-        });
     }
 
     private String lost(Part part, Part cause) {

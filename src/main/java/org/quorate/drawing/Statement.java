@@ -1,6 +1,7 @@
 package org.quorate.drawing;
 
 import java.util.Optional;
+import org.quorate.analysis.Part;
 import org.quorate.model.ElementId;
 
 /// What a design says where the drawing shows a link.
@@ -29,12 +30,19 @@ public sealed interface Statement {
         }
     }
 
-    /// The connection of a machine's management controller.
-    record Controller(ElementId machine) implements Statement {
-
+    /// The cable of a port or BMC.
+    record Cable(Part port) implements Statement {
         @Override
         public Optional<ElementId> element() {
-            return Optional.of(machine);
+            return Optional.of(port.element());
+        }
+    }
+
+    /// The uplink of one switch to another.
+    record Uplink(ElementId from, ElementId to) implements Statement {
+        @Override
+        public Optional<ElementId> element() {
+            return Optional.of(from);
         }
     }
 

@@ -7,11 +7,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.quorate.layout.Arrangement;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
+import org.quorate.layout.cables.CableLine;
 import org.quorate.model.ElementId;
 
 /// Where everything stands as seen at a zoom. Sites, racks and machines keep their places; what is inside of them is laid out for each
@@ -21,9 +23,11 @@ public final class ZoomedArrangement {
     private final Arrangement arrangement;
     private final Map<BoxId, List<Placed>> full;
     private final View view;
+    private final Supplier<List<CableLine>> cables;
     private final Map<BoxId, List<Placed>> laid = new ConcurrentHashMap<>();
 
-    private ZoomedArrangement(Arrangement arrangement, Map<BoxId, List<Placed>> full, View view) {
+    private ZoomedArrangement(Arrangement arrangement, Map<BoxId, List<Placed>> full, View view, Supplier<List<CableLine>> cables) {
+        this.cables = cables;
         this.arrangement = arrangement;
         this.full = full;
         this.view = view;
@@ -37,12 +41,17 @@ public final class ZoomedArrangement {
                 children.computeIfAbsent(placed.parent(), _ -> new ArrayList<>()).add(placed);
             }
         }
-        return new ZoomedArrangement(arrangement, children, View.at(1));
+        return new ZoomedArrangement(arrangement, children, View.at(1), new RoutedCables(arrangement));
     }
 
     /// The same at another zoom.
     public ZoomedArrangement at(View next) {
-        return next.equals(view) ? this : new ZoomedArrangement(arrangement, full, next);
+        return next.equals(view) ? this : new ZoomedArrangement(arrangement, full, next, cables);
+    }
+
+    /// The lines of cables, trunks, uplinks and site links.
+    public List<CableLine> cables() {
+        return view.level().compareTo(Level.NAMES) >= 0 ? cables.get() : List.of();
     }
 
     /// The boxes directly inside a box of this arrangement.

@@ -24,11 +24,14 @@ public final class Arrangement {
     private final Map<BoxId, Placed> boxes;
     private final Map<BoxId, BoxId> hidden;
     private final Map<BoxId, List<Placed>> children;
+    private final Map<BoxId, Double> tops;
     private final Rect bounds;
 
     /// @param boxes  in the order in which they are painted: each after the one around it
     /// @param hidden boxes inside folded or compact ones, with that one
-    Arrangement(Containment containment, Map<BoxId, Placed> boxes, Map<BoxId, BoxId> hidden) {
+    /// @param tops   of each place, where the contents below its switches and trunks begin
+    Arrangement(Containment containment, Map<BoxId, Placed> boxes, Map<BoxId, BoxId> hidden, Map<BoxId, Double> tops) {
+        this.tops = Map.copyOf(tops);
         this.containment = containment;
         this.boxes = new LinkedHashMap<>(boxes);
         this.hidden = Map.copyOf(hidden);
@@ -97,7 +100,7 @@ public final class Arrangement {
         return children.getOrDefault(parent, List.of());
     }
 
-    /// The room of a container for what stands in it, between its heading and bars and what stands at its foot. The canvas has
+    /// The room of a container for what stands in it, between its heading and switches and what stands at its foot. The canvas has
     /// no end.
     public Rect inner(BoxId container) {
         Placed around = boxes.get(container);
@@ -105,12 +108,21 @@ public final class Arrangement {
             return new Rect(-ENDLESS, -ENDLESS, 2 * ENDLESS, 2 * ENDLESS);
         }
         Rect bounds = around.bounds();
-        double top = children(container).stream().filter(child -> child.kind() == Kind.NETWORK).mapToDouble(child -> child.bounds().bottom() + Sizes.BAR_GAP)
-                .max().orElse(bounds.y() + Sizes.HEADER);
+        double top = Math.max(top(container), bounds.y() + Sizes.HEADER);
         double foot = children(container).stream().filter(child -> FEET.contains(child.kind()) || child.kind() == Kind.PDU && around.kind() == Kind.RACK).mapToDouble(child -> child.bounds().y() - Sizes.BAR_GAP)
                 .min().orElse(bounds.bottom() - Sizes.PADDING);
         double left = around.kind() == Kind.RACK ? Sizes.GUTTER : Sizes.PADDING;
         return new Rect(bounds.x() + left, top, bounds.width() - left - Sizes.PADDING, foot - top);
+    }
+
+    /// Where the contents of a place begin, below its switches and trunks.
+    double top(BoxId place) {
+        return tops.getOrDefault(place, Double.NEGATIVE_INFINITY);
+    }
+
+    /// Whether a box is in the row of switches at the top of its place.
+    public boolean isInSwitchRow(Placed placed) {
+        return placed.kind() == Kind.SWITCH && placed.bounds().y() < top(placed.parent());
     }
 
     /// The position relative to the box around it, as a [Spot] has it.

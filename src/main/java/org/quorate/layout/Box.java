@@ -9,15 +9,38 @@ import java.util.stream.Stream;
 /// @param rows   rows of text beside the children: volumes of a storage, lines of a note, rows that a host keeps free for
 ///               a guest that may arrive
 /// @param folded whether its children are hidden
-public record Box(BoxId id, Kind kind, List<Box> children, int rows, boolean folded) {
+public record Box(BoxId id, Kind kind, List<Box> children, int rows, boolean folded, Cabling cabling) {
 
     public Box {
         children = List.copyOf(children);
     }
 
+    public Box(BoxId id, Kind kind, List<Box> children, int rows, boolean folded) {
+        this(id, kind, children, rows, folded, Cabling.NONE);
+    }
+
+    public Box withChildren(List<Box> others) {
+        return new Box(id, kind, others, rows, folded, cabling);
+    }
+
+    Box with(Cabling other) {
+        return new Box(id, kind, children, rows, folded, other);
+    }
+
+    /// Whether it is the canvas, or a site or rack that shows its contents.
+    public boolean isOpenPlace() {
+        return (kind == Kind.ROOT || kind == Kind.SITE || kind == Kind.RACK) && !folded;
+    }
+
     /// What a box is. The order of the constants is the order in which a container shows its children.
     public enum Kind {
-        ROOT, NETWORK, SITE, RACK, HOST, VM, GROUP, SERVICE, STORAGE, QUORUM_DEVICE, PDU,
+        ROOT,
+        /// a switch, or the box for the missing switches of a network
+        SWITCH,
+        /// the label of a site link
+        SITE_LINK,
+        /// an entry of the list of networks
+        NETWORK, SITE, RACK, HOST, VM, GROUP, SERVICE, STORAGE, QUORUM_DEVICE, PDU,
         /// the strip of fence devices at a site's foot
         FENCE_STRIP, FENCE_DEVICE,
         /// what the cluster cannot start anywhere

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,8 +13,8 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.MachineRole;
 import org.quorate.analysis.Node;
 import org.quorate.layout.Box.Kind;
-import org.quorate.model.Corosync;
 import org.quorate.model.Design;
+import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Network;
@@ -26,6 +25,7 @@ import org.quorate.model.Rack;
 import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Site;
+import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
@@ -64,10 +64,12 @@ final class ContainmentBuilder {
         addEquipment();
         addNetworks();
         new ManagedBoxes(topology, facts, placement, this).add();
+        topology.all(QuorumDevice.class).forEach(device ->
+                add(device.id(), Kind.QUORUM_DEVICE, device.place().map(BoxId::of).filter(family::contains).orElse(BoxId.ROOT), 0));
         new FenceBoxes(facts, design.diagram(), this, common).add();
         topology.all(Note.class).forEach(note -> add(note.id(), Kind.NOTE, BoxId.ROOT, lines(note.text())));
         topology.all(RemoteNodeEntry.class).forEach(entry -> nodeBox(entry.name()).ifPresent(box -> standIns.put(entry.id(), box)));
-        Box root = family.tree();
+        Box root = CablingPlan.addTo(family.tree(), topology);
         return new Containment(root, java.util.Collections.unmodifiableMap(standIns), Map.copyOf(instances),
                 root.all().filter(this::isPromoted).map(Box::id).collect(Collectors.toUnmodifiableSet()), placement);
     }
@@ -118,39 +120,33 @@ final class ContainmentBuilder {
 
     private void addEquipment() {
         topology.all(SharedStorage.class).forEach(storage -> add(storage.id(), Kind.STORAGE, place(storage.place()), storage.luns().size()));
-        topology.all(QuorumDevice.class).forEach(device -> add(device.id(), Kind.QUORUM_DEVICE, place(device.place()), 0));
         topology.all(Pdu.class).forEach(pdu -> add(pdu.id(), Kind.PDU, place(pdu.rack()), 0));
     }
 
-    /// The networks of corosync's links first, in their order, then the others. A network has a bar in each site that it serves.
+    /// A network without any switch has one box in their stead, in the innermost place that holds all its ports.
     private void addNetworks() {
-        Map<ElementId, Set<BoxId>> served = servedSites();
-        Set<ElementId> ordered = new LinkedHashSet<>();
-        topology.cluster().corosync().links().stream().map(Corosync.Link::network).flatMap(Optional::stream).forEach(ordered::add);
-        topology.all(Network.class).filter(network -> network.purpose() == Network.Purpose.CLUSTER).map(Network::id).forEach(ordered::add);
-        topology.all(Network.class).map(Network::id).forEach(ordered::add);
-        for (ElementId id : ordered) {
-            if (topology.find(id, Network.class).isPresent()) {
-                Set<BoxId> sites = served.getOrDefault(id, Set.of(common));
-                sites.forEach(site -> family.add(standIns.containsKey(id) ? BoxId.of(id, "in " + site) : shown(id), Kind.NETWORK, site));
+        topology.all(Switch.class).forEach(device -> add(device.id(), Kind.SWITCH, place(device.place()), NetworkBoxes.rows(device, topology).size()));
+        topology.all(SiteLink.class).forEach(link -> add(link.id(), Kind.SITE_LINK, BoxId.ROOT, 0));
+        Map<ElementId, BoxId> served = new HashMap<>();
+        Cable.OfPorts ports = new Cable.OfPorts(topology);
+        for (Element element : topology.all(Element.class).toList()) {
+            for (Cable cable : ports.of(element)) {
+                cable.to().filter(to -> cable.network().equals(Optional.of(to)))
+                        .ifPresent(network -> served.merge(network, place(Optional.of(element.id())), this::commonPlace));
             }
         }
-        topology.all(Switch.class).forEach(unit -> unit.networks().stream().filter(standIns::containsKey).findFirst()
-                .ifPresent(network -> standIns.put(unit.id(), BoxId.of(network))));
+        for (Network network : NetworkBoxes.inOrder(topology)) {
+            if (served.containsKey(network.id())) {
+                family.add(BoxId.of(network.id()), Kind.SWITCH, served.get(network.id()), 1);
+                standsFor(network.id(), BoxId.of(network.id()));
+            }
+            family.add(NetworkBoxes.inList(network.id()), Kind.NETWORK, BoxId.ROOT);
+            standsFor(network.id(), NetworkBoxes.inList(network.id()));
+        }
     }
 
-    private Map<ElementId, Set<BoxId>> servedSites() {
-        Map<ElementId, Set<BoxId>> served = new HashMap<>();
-        topology.all(Host.class).forEach(host -> host.ports().forEach(port ->
-                served.computeIfAbsent(port.network(), _ -> new LinkedHashSet<>()).add(site(BoxId.of(host.id())))));
-        topology.all(Switch.class).forEach(unit -> unit.networks().forEach(network ->
-                served.computeIfAbsent(network, _ -> new LinkedHashSet<>()).add(site(place(unit.place())))));
-        served.values().forEach(sites -> {
-            if (sites.size() > 1) {
-                sites.remove(BoxId.ROOT);
-            }
-        });
-        return served;
+    private BoxId commonPlace(BoxId one, BoxId other) {
+        return one.equals(other) ? one : site(one).equals(site(other)) ? site(one) : BoxId.ROOT;
     }
 
     private BoxId site(BoxId box) {

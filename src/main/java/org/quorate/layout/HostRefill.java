@@ -32,12 +32,12 @@ record HostRefill(Placed host, List<Placed> seats) {
 
     private Laid laid(Box contents, List<Child> children) {
         int spareRows = (int) ((host.bounds().height() - Sizes.PORT_ROW - bottom(children)) / Sizes.SPARE_ROW);
-        return new Laid(new Box(contents.id(), contents.kind(), contents.children(), Math.min(contents.rows(), spareRows), false),
-                host.bounds().width(), host.bounds().height(), children, false);
+        return new Laid(new Box(contents.id(), contents.kind(), contents.children(), Math.min(contents.rows(), spareRows), false, contents.cabling()),
+                host.footprint().width(), host.bounds().height(), children, false);
     }
 
     private double room() {
-        return host.bounds().width() - Sizes.PADDING;
+        return host.bounds().width() - host.box().cabling().width() - Sizes.PADDING;
     }
 
     private List<Child> columns(Box contents, int count, boolean keepColumns, Compact compact) {

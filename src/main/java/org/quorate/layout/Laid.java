@@ -3,7 +3,14 @@ package org.quorate.layout;
 import java.util.List;
 
 /// A box with its size and its children at their places relative to it.
-record Laid(Box box, double width, double height, List<Child> children, boolean compact) {
+///
+/// @param width includes the margin of the box's [Cabling]
+/// @param top   in a place, where the contents below its switches and trunks begin
+record Laid(Box box, double width, double height, List<Child> children, boolean compact, double top) {
+
+    Laid(Box box, double width, double height, List<Child> children, boolean compact) {
+        this(box, width, height, children, compact, 0);
+    }
 
     record Child(Laid laid, double x, double y) {
 

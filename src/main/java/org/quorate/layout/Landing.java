@@ -15,11 +15,11 @@ import org.quorate.layout.Box.Kind;
 /// Where boxes stand in a container after something has been put down in it: what was put down, and the others, which make
 /// room for it. A site or rack makes nobody move, it goes beside what it would lie on.
 ///
-/// @param places each box that stands in the container then, absolute
+/// @param places the footprint of each box that stands in the container then, absolute
 public record Landing(Map<BoxId, Rect> places) {
 
     private static final Set<Kind> CONTAINERS = EnumSet.of(Kind.SITE, Kind.RACK);
-    private static final Set<Kind> SOLID = EnumSet.of(Kind.SITE, Kind.RACK, Kind.HOST, Kind.VM, Kind.GROUP, Kind.SERVICE, Kind.STORAGE,
+    private static final Set<Kind> SOLID = EnumSet.of(Kind.SWITCH, Kind.SITE, Kind.RACK, Kind.HOST, Kind.VM, Kind.GROUP, Kind.SERVICE, Kind.STORAGE,
             Kind.QUORUM_DEVICE, Kind.FENCE_DEVICE);
 
     /// Puts boxes down at a distance from where they are.
@@ -27,29 +27,33 @@ public record Landing(Map<BoxId, Rect> places) {
     /// @param firm whether a box makes no room
     public static Landing of(Arrangement arrangement, BoxId container, List<Placed> moved, double dx, double dy, Predicate<Placed> firm) {
         Set<BoxId> own = moved.stream().map(Placed::id).collect(Collectors.toSet());
+        // A row of switches keeps following its place until one of them is moved.
+        boolean movesSwitch = moved.stream().anyMatch(placed -> placed.kind() == Kind.SWITCH);
         List<Placed> others =
                 arrangement.children(container).stream().filter(placed -> isSolid(arrangement, placed) && !own.contains(placed.id()))
-                        .sorted(Comparator.comparingDouble(placed -> placed.bounds().y())).toList();
+                .filter(placed -> movesSwitch || !arrangement.isInSwitchRow(placed))
+                        .sorted(Comparator.comparingDouble(placed -> placed.footprint().y())).toList();
         Map<BoxId, Rect> places = new LinkedHashMap<>();
-        others.stream().filter(placed -> CONTAINERS.contains(placed.kind()) || firm.test(placed))
-                .forEach(placed -> places.put(placed.id(), placed.bounds()));
+        others.stream().filter(placed -> CONTAINERS.contains(placed.kind()) || placed.kind() == Kind.SWITCH || firm.test(placed))
+                .forEach(placed -> places.put(placed.id(), placed.footprint()));
+        Placed around = arrangement.find(container).orElseThrow();
         Rect inner = arrangement.inner(container);
         Room room = new Room(inner.x(), inner.y(), gap(moved, Sizes.HOST_GAP_X), gap(moved, Sizes.HOST_GAP_Y));
-        List<Rect> loose = others.stream().filter(placed -> !places.containsKey(placed.id())).map(Placed::bounds).toList();
+        List<Rect> loose = others.stream().filter(placed -> !places.containsKey(placed.id())).map(Placed::footprint).toList();
         for (Placed placed : moved) {
-            Rect wanted = placed.bounds().moved(dx, dy);
+            Rect wanted = placed.footprint().moved(dx, dy);
             if (!SOLID.contains(placed.kind())) {
                 places.put(placed.id(), wanted);
-            } else if (CONTAINERS.contains(placed.kind())) {
+            } else if (CONTAINERS.contains(placed.kind()) || placed.kind() == Kind.SWITCH) {
                 List<Rect> taken = new ArrayList<>(places.values());
                 taken.addAll(loose);
-                places.put(placed.id(), room.near(wanted, taken));
+                places.put(placed.id(), placed.kind() == Kind.SWITCH ? SwitchRow.landing(wanted, around, room, taken) : room.near(wanted, taken));
             } else {
                 places.put(placed.id(), room.near(moved.size() == 1 ? inLine(wanted, loose) : wanted, List.copyOf(places.values())));
             }
         }
         others.stream().filter(placed -> !places.containsKey(placed.id()))
-                .forEach(placed -> places.put(placed.id(), below(placed.bounds(), places.values())));
+                .forEach(placed -> places.put(placed.id(), below(placed.footprint(), places.values())));
         return new Landing(places);
     }
 

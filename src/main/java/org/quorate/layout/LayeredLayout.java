@@ -28,7 +28,7 @@ import org.quorate.model.Topology;
 /// the background and can be given up.
 public final class LayeredLayout {
 
-    private static final Set<Kind> ARRANGED = EnumSet.of(Kind.SITE, Kind.RACK, Kind.HOST, Kind.STORAGE, Kind.QUORUM_DEVICE);
+    private static final Set<Kind> ARRANGED = EnumSet.of(Kind.SWITCH, Kind.SITE, Kind.RACK, Kind.HOST, Kind.STORAGE, Kind.QUORUM_DEVICE);
     private static final double ASPECT = 1.5;
 
     private final Arrangement packed;
@@ -59,9 +59,9 @@ public final class LayeredLayout {
 
     private Optional<Diagram> run(Topology topology, Diagram diagram) {
         ElkNode graph = ElkGraphUtil.createGraph();
-        configure(graph, new ElkPadding(barsOf(BoxId.ROOT), 0, 0, 0), Sizes.SITE_GAP);
+        configure(graph, new ElkPadding(0), Sizes.SITE_GAP);
         nodes.put(BoxId.ROOT, graph);
-        packed.boxes().stream().filter(placed -> ARRANGED.contains(placed.kind())).forEach(this::add);
+        packed.boxes().stream().filter(placed -> ARRANGED.contains(placed.kind()) && !packed.isInSwitchRow(placed)).forEach(this::add);
         new Relations(topology, packed).pairs().forEach(pair -> connect(pair.first(), pair.second()));
         Monitor monitor = new Monitor();
         new RecursiveGraphLayoutEngine().layout(graph, monitor);
@@ -70,18 +70,18 @@ public final class LayeredLayout {
 
     private void add(Placed placed) {
         ElkNode parent = nodes.get(placed.parent());
-        if (parent == null) {
+        if (parent == null || packed.find(placed.parent()).filter(around -> around.box().isOpenPlace()).isEmpty()) {
             return;
         }
         ElkNode node = ElkGraphUtil.createNode(parent);
-        node.setDimensions(placed.bounds().width(), placed.bounds().height());
+        node.setDimensions(placed.footprint().width(), placed.bounds().height());
         nodes.put(placed.id(), node);
         if ((placed.kind() == Kind.SITE || placed.kind() == Kind.RACK) && !placed.isClosed()) {
             boolean site = placed.kind() == Kind.SITE;
-            double top = Sizes.HEADER + Sizes.PADDING + (site ? barsOf(placed.id()) : 0);
+            double top = Math.max(Sizes.HEADER + Sizes.PADDING, packed.top(placed.id()) - placed.bounds().y());
             node.setProperty(CoreOptions.NODE_SIZE_CONSTRAINTS, EnumSet.of(SizeConstraint.MINIMUM_SIZE));
             node.setProperty(CoreOptions.NODE_SIZE_MINIMUM, site ? new KVector(Sizes.SITE_WIDTH, Sizes.SITE_LEAST) : new KVector(Sizes.RACK_WIDTH, Sizes.RACK_LEAST));
-            configure(node, new ElkPadding(top, Sizes.PADDING, foot(placed), site ? Sizes.PADDING : Sizes.GUTTER), site ? Sizes.RACK_GAP : Sizes.HOST_GAP_X);
+            configure(node, new ElkPadding(top, Sizes.PADDING + placed.box().cabling().margin(), foot(placed), site ? Sizes.PADDING : Sizes.GUTTER), site ? Sizes.RACK_GAP : Sizes.HOST_GAP_X);
         }
     }
 
@@ -94,11 +94,6 @@ public final class LayeredLayout {
         container.setProperty(CoreOptions.SPACING_COMPONENT_COMPONENT, gap);
     }
 
-    /// The room that network bars take.
-    private double barsOf(BoxId container) {
-        return packed.children(container).stream().filter(child -> child.kind() == Kind.NETWORK).count() * (Sizes.BAR + Sizes.BAR_GAP);
-    }
-
     /// The room that power distribution units, fence devices and the tray take.
     private double foot(Placed container) {
         return Sizes.PADDING + packed.children(container.id()).stream().mapToDouble(child -> switch (child.kind()) {
@@ -106,7 +101,7 @@ public final class LayeredLayout {
             // below each other where racks come to stand so
             case FENCE_STRIP -> Sizes.CORRIDOR + Sizes.STRIP_HEADER + packed.children(child.id()).stream()
                     .mapToDouble(group -> group.bounds().height() + Sizes.PADDING).sum();
-            case ROOT, NETWORK, SITE, RACK, HOST, VM, GROUP, SERVICE, STORAGE, QUORUM_DEVICE, FENCE_DEVICE, NOTE -> 0;
+            case ROOT, SWITCH, SITE_LINK, NETWORK, SITE, RACK, HOST, VM, GROUP, SERVICE, STORAGE, QUORUM_DEVICE, FENCE_DEVICE, NOTE -> 0;
         }).sum();
     }
 

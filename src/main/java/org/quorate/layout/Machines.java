@@ -2,6 +2,7 @@ package org.quorate.layout;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.Laid.Child;
 import org.quorate.model.Diagram.Size;
@@ -15,11 +16,11 @@ record Machines(Pins pins) {
 
     Laid host(Box host) {
         if (host.folded()) {
-            return Laid.leaf(host, Sizes.HOST_WIDTH, Sizes.FOLDED);
+            return card(host, Sizes.FOLDED);
         }
         boolean crowded = host.children(Kind.VM).count() >= CROWD;
         List<Laid> inside = host.children().stream().map(child -> inMachine(child, Sizes.VM_WIDTH, crowded)).toList();
-        Pins within = pins.within(host.id(), new Room(Sizes.PADDING, CONTENT_TOP, Sizes.VM_GAP, Sizes.VM_GAP));
+        Pins within = withoutQuorumDevice(host).within(host.id(), new Room(Sizes.PADDING, CONTENT_TOP, Sizes.VM_GAP, Sizes.VM_GAP));
         if (changesToOrFromRows(within, inside)) {
             within = new Pins(within.diagram(), PreviousPositions.NONE, host.id(), within.room());
         }
@@ -31,8 +32,21 @@ record Machines(Pins pins) {
         double right = children.stream().mapToDouble(Child::right).max().orElse(0);
         double bottom = children.stream().mapToDouble(Child::bottom).max().orElse(Sizes.HOST_HEADER);
         double height = bottom + 6 + host.rows() * Sizes.SPARE_ROW + Sizes.PORT_ROW;
-        Size size = pins.size(host, Math.max(Sizes.HOST_WIDTH, right + 8), Math.max(Sizes.HOST_LEAST, height));
-        return new Laid(host, size.width(), size.height(), children, false);
+        Size size = pins.size(host, Math.max(Sizes.HOST_WIDTH, right + 8) + host.cabling().width(),
+                Math.max(Math.max(Sizes.HOST_LEAST, host.cabling().height()), height));
+        return new Laid(host, size.width() + host.cabling().margin(), size.height(), children, false);
+    }
+
+    /// A box without visible children, with room for its ports and their lines.
+    static Laid card(Box box, double height) {
+        Cabling cabling = box.cabling();
+        return Laid.leaf(box, Sizes.HOST_WIDTH + cabling.width() + cabling.margin(), Math.max(height, cabling.height()));
+    }
+
+    /// A stored position of a quorum device is one in the rack or site.
+    private Pins withoutQuorumDevice(Box host) {
+        return host.children(Kind.QUORUM_DEVICE).flatMap(device -> device.id().element().stream()).findFirst()
+                .map(id -> new Pins(pins.diagram().without(Set.of(id)), pins.seats(), pins.container(), pins.room())).orElse(pins);
     }
 
     /// Whether the host has just become crowded or ceased to be. All its machines change their size then, so it is packed again.
@@ -43,7 +57,7 @@ record Machines(Pins pins) {
 
     /// Returns how many columns fit into the stored width of a host.
     private int fittingColumns(Box host) {
-        return pins.storedSize(host).map(size -> Math.max(1, (int) (size.width() / (Sizes.VM_WIDTH + Sizes.VM_GAP)))).orElse(Integer.MAX_VALUE);
+        return pins.storedSize(host).map(size -> Math.max(1, (int) ((size.width() - host.cabling().width()) / (Sizes.VM_WIDTH + Sizes.VM_GAP)))).orElse(Integer.MAX_VALUE);
     }
 
     /// So many that the host is neither a tower nor a plank.

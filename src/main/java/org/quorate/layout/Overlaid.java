@@ -23,7 +23,7 @@ public record Overlaid(Arrangement arrangement, Set<BoxId> gone, Map<BoxId, BoxI
 
     /// What has a place of its own; everything else goes with its machine, or where the cluster starts it.
     private static final Set<Kind> STANDING =
-            EnumSet.of(Kind.SITE, Kind.RACK, Kind.HOST, Kind.STORAGE, Kind.QUORUM_DEVICE, Kind.PDU, Kind.NETWORK);
+            EnumSet.of(Kind.SITE, Kind.RACK, Kind.HOST, Kind.STORAGE, Kind.QUORUM_DEVICE, Kind.PDU, Kind.SWITCH);
 
     public Overlaid {
         gone = Set.copyOf(gone);
@@ -89,7 +89,7 @@ public record Overlaid(Arrangement arrangement, Set<BoxId> gone, Map<BoxId, BoxI
         private Box woven(Box box) {
             List<Box> children = new ArrayList<>(box.children().stream().map(this::woven).toList());
             Optional.ofNullable(old.get(box.id())).ifPresent(earlier -> children.addAll(remains(earlier, box.id())));
-            return new Box(box.id(), box.kind(), children, box.rows(), box.folded());
+            return box.withChildren(children);
         }
 
         private List<Box> remains(Box earlier, BoxId place) {
@@ -103,12 +103,12 @@ public record Overlaid(Arrangement arrangement, Set<BoxId> gone, Map<BoxId, BoxI
                     return Optional.empty();
                 }
                 gone.add(child.id());
-                return Optional.of(new Box(child.id(), child.kind(), inside, child.rows(), child.folded()));
+                return Optional.of(child.withChildren(inside));
             }
             if (STANDING.contains(child.kind()) && !place.equals(parents.get(child.id())) && earlier.id().equals(place)) {
                 BoxId spot = child.id().part("was here");
                 moved.put(spot, child.id());
-                return Optional.of(new Box(spot, child.kind(), List.of(), 0, false));
+                return Optional.of(new Box(spot, child.kind(), List.of(), 0, false, child.cabling().withoutLines()));
             }
             return Optional.empty();
         }

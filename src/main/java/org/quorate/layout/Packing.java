@@ -11,6 +11,7 @@ public final class Packing {
 
     private final Map<BoxId, Placed> boxes = new LinkedHashMap<>();
     private final Map<BoxId, BoxId> hidden = new HashMap<>();
+    private final Map<BoxId, Double> tops = new HashMap<>();
 
     private Packing() {
     }
@@ -29,13 +30,16 @@ public final class Packing {
     static Arrangement arrange(Containment containment, Laid root) {
         Packing packing = new Packing();
         packing.put(root, 0, 0, BoxId.ROOT);
-        return new Arrangement(containment, packing.boxes, packing.hidden);
+        return new Arrangement(containment, packing.boxes, packing.hidden, packing.tops);
     }
 
     private void put(Laid laid, double x, double y, BoxId parent) {
         Box box = laid.box();
-        Placed placed = new Placed(box, new Rect(x, y, laid.width(), laid.height()), parent, laid.compact());
+        Placed placed = new Placed(box, new Rect(x, y, laid.width() - box.cabling().margin(), laid.height()), parent, laid.compact());
         boxes.put(box.id(), placed);
+        if (box.isOpenPlace()) {
+            tops.put(box.id(), y + laid.top());
+        }
         if (placed.isClosed()) {
             box.all().skip(1).forEach(inside -> hidden.put(inside.id(), box.id()));
         }

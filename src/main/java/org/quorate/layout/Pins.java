@@ -48,8 +48,12 @@ record Pins(Diagram diagram, PreviousPositions seats, BoxId container, Room room
         for (int i = 0; i < staying.size(); i++) {
             children.add(new Child(staying.get(i), places.get(i).x(), places.get(i).y()));
         }
-        boxes.stream().filter(laid -> stay(laid).isEmpty()).forEach(laid -> decided(laid).ifPresent(at ->
-                put(laid, room.near(new Rect(at.x(), at.y(), laid.width(), laid.height()), rects(children)), children)));
+        List<Laid> stored = boxes.stream().filter(laid -> stay(laid).isEmpty() && decided(laid).isPresent()).toList();
+        List<Rect> wanted = stored.stream().map(laid -> new Child(laid, decided(laid).orElseThrow().x(), decided(laid).orElseThrow().y()).rect()).toList();
+        List<Rect> apart = staying.isEmpty() ? room.apart(wanted) : wanted;
+        for (int i = 0; i < stored.size(); i++) {
+            put(stored.get(i), room.near(apart.get(i), rects(children)), children);
+        }
         return children;
     }
 

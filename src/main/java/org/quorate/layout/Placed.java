@@ -1,5 +1,7 @@
 package org.quorate.layout;
 
+import org.quorate.model.Diagram.Point;
+
 /// A box at its place.
 ///
 /// @param bounds  absolute
@@ -13,6 +15,18 @@ public record Placed(Box box, Rect bounds, BoxId parent, boolean compact) {
 
     public Box.Kind kind() {
         return box.kind();
+    }
+
+    /// Its bounds, and the margin for the lines beside it.
+    public Rect footprint() {
+        return new Rect(bounds.x(), bounds.y(), bounds.width() + box.cabling().margin(), bounds.height());
+    }
+
+    /// Returns where a line leaves the right edge.
+    ///
+    /// @param index in the ports of the box's [Cabling]
+    public Point port(int index) {
+        return new Point(bounds.right(), Math.floor(bounds.y() + box.cabling().portOffset(index, bounds.height())));
     }
 
     /// Whether it shows nothing of what is inside.

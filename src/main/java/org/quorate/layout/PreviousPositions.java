@@ -46,7 +46,7 @@ public record PreviousPositions(Map<BoxId, Seat> all, Diagram diagram) {
         });
         for (Placed placed : arrangement.boxes()) {
             holder(arrangement, placed).ifPresent(holder -> seats.put(placed.id(),
-                    new Seat(holder.id(), placed.bounds().moved(-holder.bounds().x(), -holder.bounds().y()), open(placed))));
+                    new Seat(holder.id(), placed.footprint().moved(-holder.bounds().x(), -holder.bounds().y()), open(placed))));
         }
         return new PreviousPositions(seats, decided);
     }

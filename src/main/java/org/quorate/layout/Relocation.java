@@ -100,7 +100,7 @@ public final class Relocation {
         List<Box> children = Stream.concat(box.children().stream().filter(child -> !moves.containsKey(child.id())),
                 arrivals.getOrDefault(box.id(), Collections.emptyList()).stream().flatMap(id -> Stream.ofNullable(originals.get(id))))
                 .map(this::rebuilt).toList();
-        return new Box(box.id(), box.kind(), children, box.rows(), box.folded());
+        return box.withChildren(children);
     }
 
     /// Everything outside the refilled hosts keeps its place.
@@ -113,6 +113,6 @@ public final class Relocation {
         Map<BoxId, Box> staying = box.children().stream().collect(Collectors.toMap(Box::id, child -> child));
         List<Laid.Child> children = before.children(box.id()).stream().flatMap(seat -> Stream.ofNullable(staying.get(seat.id()))
                 .map(child -> new Laid.Child(laid(child), before.relative(seat).x(), before.relative(seat).y()))).toList();
-        return new Laid(box, placed.bounds().width(), placed.bounds().height(), children, placed.compact());
+        return new Laid(box, placed.footprint().width(), placed.bounds().height(), children, placed.compact());
     }
 }

@@ -57,6 +57,33 @@ record Room(double left, double top, double gapX, double gapY) {
         return List.of(after);
     }
 
+    /// Moves stored positions into the room and apart. Boxes that have outgrown their distances stay beside or below each other.
+    List<Rect> apart(List<Rect> wanted) {
+        double down = Math.max(0, top - wanted.stream().mapToDouble(Rect::y).min().orElse(top));
+        Rect[] trimmed = wanted.stream().map(box -> box.moved(0, down)).toArray(Rect[]::new);
+        for (int i = 0; i < trimmed.length; i++) {
+            for (int j = 0; j < i; j++) {
+                if (trimmed[i].overlaps(trimmed[j])) {
+                    trim(trimmed, i, j);
+                }
+            }
+        }
+        return grown(List.of(trimmed), wanted.stream().map(box -> new Size(box.width(), box.height())).toList());
+    }
+
+    /// Ends the overlap of two boxes on the axis on which it is smaller.
+    private void trim(Rect[] boxes, int one, int other) {
+        int first = boxes[one].x() < boxes[other].x() ? one : other;
+        int upper = boxes[one].y() < boxes[other].y() ? one : other;
+        double across = Math.abs(boxes[one].x() - boxes[other].x());
+        double down = Math.abs(boxes[one].y() - boxes[other].y());
+        if (across * boxes[upper].height() > down * boxes[first].width()) {
+            boxes[first] = new Rect(boxes[first].x(), boxes[first].y(), Math.max(0, across - gapX), boxes[first].height());
+        } else {
+            boxes[upper] = new Rect(boxes[upper].x(), boxes[upper].y(), boxes[upper].width(), Math.max(0, down - gapY));
+        }
+    }
+
     private static int[] order(List<Rect> boxes, ToDoubleFunction<Rect> by) {
         return IntStream.range(0, boxes.size()).boxed().sorted(Comparator.comparingDouble(i -> by.applyAsDouble(boxes.get(i))))
                 .mapToInt(i -> i).toArray();

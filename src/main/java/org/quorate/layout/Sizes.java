@@ -6,11 +6,13 @@ public final class Sizes {
     /// padding of sites, racks and (left, behind its bar) hosts
     public static final double PADDING = 12;
     /// left of the hosts of a rack: for links and nothing else
-    public static final double GUTTER = 74;
+    public static final double GUTTER = 46;
     /// below the racks of a site: for links and nothing else
     public static final double CORRIDOR = 42;
     /// of a site or rack: name, tally
     public static final double HEADER = 28;
+    /// the width of the texts in that header; lines enter right of it
+    public static final double TITLE = 250;
     /// a folded container: header and one row of summary
     public static final double FOLDED = 50;
     public static final double SITE_WIDTH = 280;
@@ -31,8 +33,8 @@ public final class Sizes {
     public static final double COMPACT = 28;
     public static final double SERVICE = 26;
     public static final double GROUP_HEADER = 22;
-    /// of networks and power distribution units
-    public static final double BAR = 18;
+    /// of power distribution units
+    public static final double BAR = 24;
     /// between bars
     public static final double BAR_GAP = 6;
     public static final double LUN_ROW = 20;
@@ -44,7 +46,7 @@ public final class Sizes {
     static final double HOST_GAP_X = 20;
     static final double HOST_GAP_Y = 16;
     static final double VM_GAP = 8;
-    static final double RACK_GAP = 12;
+    static final double RACK_GAP = 26;
     static final double SITE_GAP = 48;
     static final double SERVICE_GAP = 4;
 

@@ -78,7 +78,7 @@ public final class StoredPositions {
     }
 
     private void storeDifferences(Placed place, Arrangement wanted, Arrangement packed) {
-        List<Placed> boxes = wanted.children(place.id()).stream().filter(box -> hasPosition(box, place)).toList();
+        List<Placed> boxes = wanted.children(place.id()).stream().filter(box -> hasPosition(box, place) && !wanted.isInSwitchRow(box)).toList();
         if (boxes.stream().anyMatch(box -> !wanted.relative(box).equals(packed.relative(packed.find(box.id()).orElseThrow())))) {
             boxes.forEach(box -> change(box, spot -> spot.withAt(Optional.of(wanted.relative(box)))));
         }
@@ -89,9 +89,9 @@ public final class StoredPositions {
 
     private static boolean hasPosition(Placed box, Placed place) {
         return switch (box.kind()) {
-            case SITE, RACK, HOST, VM, GROUP, SERVICE, STORAGE, QUORUM_DEVICE, FENCE_DEVICE, NOTE -> true;
+            case SITE, RACK, SWITCH, HOST, VM, GROUP, SERVICE, STORAGE, QUORUM_DEVICE, FENCE_DEVICE, NOTE -> true;
             case PDU -> place.kind() != Kind.RACK;
-            case ROOT, NETWORK, FENCE_STRIP, TRAY -> false;
+            case ROOT, SITE_LINK, NETWORK, FENCE_STRIP, TRAY -> false;
         };
     }
 

@@ -50,7 +50,7 @@ class CableOverlaysTest {
         List<Link> links = lines(Overlay.NETWORK, zoom);
         assertThat(boxes(Kind.HOST, zoom)).hasSize(16).allSatisfy(host -> assertThat(of(host.id(), links))
                 .allMatch(link -> !link.faint() && link.route().getLast().x() == host.bounds().x()).extracting(Link::kind)
-                .containsExactlyInAnyOrder(LinkKind.RING_0, LinkKind.RING_1, LinkKind.MANAGEMENT));
+                .containsExactlyInAnyOrder(LinkKind.RING, LinkKind.CABLE));
         assertThat(boxes(Kind.HOST, zoom).stream().flatMap(host -> of(host.id(), links)).map(CableOverlaysTest::lane).distinct())
                 .hasSize(4 * 3);
     }

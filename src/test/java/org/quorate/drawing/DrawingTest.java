@@ -23,14 +23,12 @@ import org.quorate.layout.BoxId;
 import org.quorate.layout.Containment;
 import org.quorate.layout.Packing;
 import org.quorate.layout.Placed;
-import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.Diagram;
 import org.quorate.model.Diagram.Point;
 import org.quorate.model.Diagram.Spot;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
-import org.quorate.model.Network;
 import org.quorate.model.Rack;
 import org.quorate.model.Site;
 import org.quorate.model.edit.Edit;
@@ -218,8 +216,8 @@ class DrawingTest {
     @Test
     void networksThatShareARowKeepTheirLines() {
         Drawing drawing = drawing(sample());
-        assertThat(drawing.lines(View.at(0.7), LinkSet.NONE)).extracting(Link::kind).contains(LinkKind.RING_0, LinkKind.RING_1);
-        assertThat(drawing.lines(View.at(0.5), LinkSet.NONE)).extracting(Link::kind).contains(LinkKind.RING_0, LinkKind.RING_1);
+        assertThat(drawing.lines(View.at(0.7), LinkSet.NONE)).extracting(Link::kind).contains(LinkKind.RING);
+        assertThat(drawing.lines(View.at(0.5), LinkSet.NONE)).extracting(Link::kind).contains(LinkKind.RING);
     }
 
     @Test
@@ -334,15 +332,5 @@ class DrawingTest {
 
     private static boolean between(double at, double one, double other) {
         return at > Math.min(one, other) && at < Math.max(one, other);
-    }
-
-    @Test
-    void aHostWithoutKnownPortsIsInTheNetworkOfItsAddress() {
-        Designs lan = Designs.cluster().hosts(2).network("lan", Network.Purpose.CLUSTER).link(0, "lan")
-                .change(Network.class, "lan", network -> Components.with(network, "subnet", Optional.of("192.0.2.0/24")))
-                .addresses("node1", "192.0.2.1").addresses("node2", "198.51.100.2");
-        Directory directory = new Directory(Facts.of(lan.design().topology()));
-        assertThat(directory.rings(Designs.id("host1"))).containsExactly(0);
-        assertThat(directory.rings(Designs.id("host2"))).isEmpty();
     }
 }

@@ -71,7 +71,7 @@ class LegibilityTest {
     @Tag("full")
     void linksOfAnOverlayStrikeNoTextThrough(String sample) {
         Stream.of(Set.of(LinkKind.FENCING), Set.of(LinkKind.POWER_A, LinkKind.POWER_B),
-                Set.of(LinkKind.RING_0, LinkKind.RING_1, LinkKind.MANAGEMENT))
+                Set.of(LinkKind.RING, LinkKind.CABLE))
                 .forEach(kinds -> assertThat(faults(sample, false, new LinkSet(Set.of(), kinds))).as(kinds.toString()).isEmpty());
     }
 

@@ -143,7 +143,7 @@ class LinkWaysTest {
     @EnumSource(LinkKind.class)
     void aFaintLineCanBeSeenInTheDark(LinkKind kind) {
         assertThat(List.of(Token.CANVAS, Token.SITE, Token.RACK)).allSatisfy(
-                ground -> assertThat(Contrast.of(Palette.DARK.color(LinkLook.faint(kind)), Palette.DARK.color(ground)))
+                ground -> assertThat(Contrast.of(Palette.DARK.color(LinkLook.faint(kind.token())), Palette.DARK.color(ground)))
                         .isGreaterThanOrEqualTo(3));
     }
 

@@ -112,11 +112,10 @@ public final class DrawioExporter implements Exporter {
 
         private static Layer of(LinkKind kind) {
             return switch (kind) {
-                case RING_0, RING_1, SITES -> NETWORK;
+                case RING, CABLE, OPEN_PORT, CABLE_ROUTE, TRUNK, UPLINK, SITES -> NETWORK;
                 case POWER_A, POWER_B -> POWER;
                 case FENCING -> FENCING;
-                case MANAGEMENT -> MANAGEMENT;
-                case STORAGE, SERVICE_NETWORK, QUORUM_DEVICE -> OTHER;
+                case STORAGE, QUORUM_DEVICE -> OTHER;
                 case ORDER, COLOCATION, APART, LOCATION, MOVE -> SERVICES;
             };
         }
@@ -174,15 +173,15 @@ public final class DrawioExporter implements Exporter {
 
         private static String meaning(LinkKind kind) {
             return switch (kind) {
-                case RING_0 -> "first Corosync link";
-                case RING_1 -> "other Corosync links";
+                case RING, CABLE, CABLE_ROUTE -> "cable";
+                case OPEN_PORT -> "switch not stated";
+                case TRUNK -> "cables of one switch";
                 case SITES -> "between sites";
                 case POWER_A -> "feed A";
                 case POWER_B -> "feed B";
                 case FENCING -> "fences";
-                case MANAGEMENT -> "BMC connections";
+                case UPLINK -> "uplink";
                 case STORAGE -> "storage";
-                case SERVICE_NETWORK -> "service network";
                 case QUORUM_DEVICE -> "quorum device";
                 case ORDER -> "starts before";
                 case COLOCATION -> "is colocated with";

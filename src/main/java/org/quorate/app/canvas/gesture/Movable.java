@@ -28,13 +28,14 @@ public final class Movable {
 
     /// Whether a box keeps the position that somebody gives it; others stand where they belong. A locked one does not.
     static boolean isFree(Picture picture, Placed placed) {
-        return hasPosition(placed) && placed.id().element().flatMap(picture.design().diagram()::spot).filter(Spot::locked).isEmpty();
+        boolean isInMachine = picture.around(placed).filter(around -> !around.box().isOpenPlace()).isPresent();
+        return hasPosition(placed) && !isInMachine && placed.id().element().flatMap(picture.design().diagram()::spot).filter(Spot::locked).isEmpty();
     }
 
     private static boolean hasPosition(Placed placed) {
         return placed.id().isElement() && switch (placed.kind()) {
-            case SITE, RACK, HOST, STORAGE, QUORUM_DEVICE, NOTE, FENCE_DEVICE -> true;
-            case ROOT, NETWORK, VM, GROUP, SERVICE, PDU, FENCE_STRIP, TRAY -> false;
+            case SITE, RACK, SWITCH, HOST, STORAGE, QUORUM_DEVICE, NOTE, FENCE_DEVICE -> true;
+            case ROOT, SITE_LINK, NETWORK, VM, GROUP, SERVICE, PDU, FENCE_STRIP, TRAY -> false;
         };
     }
 
@@ -147,6 +148,7 @@ public final class Movable {
     private static Map<ElementId, Point> siblings(Picture picture, Optional<Placed> container) {
         Map<ElementId, Point> positions = new LinkedHashMap<>();
         picture.arrangement().children(container.map(Placed::id).orElse(BoxId.ROOT)).stream().filter(Movable::hasPosition)
+                .filter(placed -> !picture.arrangement().isInSwitchRow(placed))
                 .forEach(placed -> positions.put(placed.id().element().orElseThrow(), relative(placed.bounds(), container)));
         return positions;
     }

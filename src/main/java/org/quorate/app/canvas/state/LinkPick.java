@@ -61,7 +61,7 @@ public final class LinkPick {
     public Optional<Link> at(double x, double y) {
         boolean covered = model.hit(x, y).stream().findFirst().map(Placed::kind).filter(kind -> switch (kind) {
             case ROOT, SITE, RACK, FENCE_STRIP, TRAY -> false;
-            case NETWORK, HOST, VM, GROUP, SERVICE, STORAGE, QUORUM_DEVICE, PDU, FENCE_DEVICE, NOTE -> true;
+            case SWITCH, SITE_LINK, NETWORK, HOST, VM, GROUP, SERVICE, STORAGE, QUORUM_DEVICE, PDU, FENCE_DEVICE, NOTE -> true;
         }).isPresent();
         return covered ? Optional.empty()
                 : drawn.stream().filter(link -> link.states().element().isPresent() && distance(link, x, y) <= REACH_PX)
@@ -249,8 +249,7 @@ public final class LinkPick {
                 case Statement.Whole(ElementId id) -> Relinking.end(design, facts, id, from, to);
                 case Statement.Supply(ElementId machine, int number) when stays.equals(machine) ->
                         Relinking.supply(design, machine, number, to);
-                case Statement.Controller(ElementId machine) when stays.equals(machine) -> Relinking.controller(design, machine, to);
-                case Statement.Supply _, Statement.Controller _ -> new Verdict.Refusal("This end of the line is fixed to the host");
+                case Statement.Supply _, Statement.Cable _, Statement.Uplink _ -> new Verdict.Refusal("This end of the line is fixed to the host");
                 case Statement.Consequence _ ->
                         new Verdict.Refusal("This line shows a target of the fence device. Edit the targets in the inspector");
             };
@@ -296,8 +295,7 @@ public final class LinkPick {
         return switch (link.states()) {
             case Statement.Whole(ElementId id) -> Edit.remove("Delete diagram line", List.of(id));
             case Statement.Supply(ElementId machine, int number) -> Relinking.unplugged(machine, number);
-            case Statement.Controller(ElementId machine) -> Relinking.disconnected(machine);
-            case Statement.Consequence _ -> Edit.of("Delete diagram line", design -> design);
+            case Statement.Cable _, Statement.Uplink _, Statement.Consequence _ -> Edit.of("Delete diagram line", design -> design);
         };
     }
 }

@@ -1,0 +1,119 @@
+package org.quorate.drawing;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.quorate.analysis.Part;
+import org.quorate.layout.BoxId;
+import org.quorate.layout.Cable;
+import org.quorate.layout.cables.CableLine;
+import org.quorate.layout.cables.LineGaps;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.SiteLink;
+import org.quorate.model.Topology;
+import org.quorate.text.Count;
+
+/// Turns routed cables, trunks, uplinks and site links into the links of a drawing.
+final class CableLinks {
+
+    private static final Statement NO_STATEMENT = new Statement.Consequence(Optional.empty());
+
+    private final Topology topology;
+    private final Directory directory;
+    private final List<CableLine> lines;
+    private final LineGaps gaps;
+    private final List<Link> links = new ArrayList<>();
+
+    CableLinks(Topology topology, Directory directory, List<CableLine> lines) {
+        this.topology = topology;
+        this.directory = directory;
+        this.lines = lines;
+        gaps = new LineGaps(lines);
+        lines.forEach(line -> links.add(link(line)));
+    }
+
+    List<CableLine> lines() {
+        return lines;
+    }
+
+    List<Link> all() {
+        return links;
+    }
+
+    /// Returns the whole route to its switch of each cable that belongs to one of some boxes.
+    List<Link> traces(Set<BoxId> selected) {
+        List<Link> traces = new ArrayList<>();
+        for (int i = 0; i < lines.size() && !selected.isEmpty(); i++) {
+            CableLine line = lines.get(i);
+            Link link = links.get(i);
+            if (line.kind() == CableLine.Kind.CABLE && link.ends().stream().anyMatch(selected::contains)) {
+                Link trace = new Link(link.id().part(link.id().part() + " route"), LinkKind.CABLE_ROUTE, link.caption(), link.ends(),
+                        NO_STATEMENT, line.wholeRoute(), Link.End.NONE, Link.End.NONE, "");
+                traces.add(trace.asCable(link.ink(), gaps.in(trace.route())));
+            }
+        }
+        return traces;
+    }
+
+    private Link link(CableLine line) {
+        List<Cable> cables = line.lead().cables();
+        Cable cable = cables.getFirst();
+        List<ElementId> networks = cables.stream().flatMap(each -> each.network().stream()).distinct().toList();
+        Set<BoxId> ends = new HashSet<>(Set.of(line.from()));
+        line.lead().to().ifPresent(ends::add);
+        Link link = switch (line.kind()) {
+            case CABLE, OPEN -> {
+                networks.forEach(network -> ends.add(BoxId.of(network)));
+                yield ofPort(line, ends, networks.stream().anyMatch(network -> directory.ring(network).isPresent()));
+            }
+            case TRUNK -> {
+                BoxId target = line.lead().to().orElseThrow();
+                BoxId id = target.part("trunk to " + line.from());
+                yield new Link(id, LinkKind.TRUNK, "cables of " + name(target.element()), Set.of(target),
+                        new Statement.Consequence(target.element()), line.points(), Link.End.NONE, end(line, Link.End.NONE), "");
+            }
+            case UPLINK -> {
+                ElementId to = cable.to().orElseThrow();
+                String caption = "uplink from " + name(cable.from()) + " to " + name(cable.to());
+                yield new Link(line.from().part("uplink " + to), LinkKind.UPLINK, caption, ends,
+                        new Statement.Uplink(cable.from().element(), to), line.points(), Link.End.NONE, end(line, Link.End.TRIANGLE), "");
+            }
+            case SITE_LINK -> {
+                String caption = "site link " + name(cable.from()) + " to " + name(cable.to());
+                yield new Link(line.from().part("to " + cable.to().orElseThrow()), LinkKind.SITES, caption, ends,
+                        new Statement.Whole(cable.from().element()), line.points(), Link.End.NONE, Link.End.JOINT, "");
+            }
+        };
+        List<ElementId> carried = topology.find(cable.from().element(), SiteLink.class).map(SiteLink::networks).orElse(networks);
+        return link.asCable(line.kind() == CableLine.Kind.TRUNK ? Token.TRUNK : directory.colours().ofAll(carried), gaps.in(line.points()));
+    }
+
+    private static Link.End end(CableLine line, Link.End atBox) {
+        return line.joined().isPresent() ? Link.End.JOINT : atBox;
+    }
+
+    private Link ofPort(CableLine line, Set<BoxId> ends, boolean isRing) {
+        List<Cable> cables = line.lead().cables();
+        Cable first = cables.getFirst();
+        boolean isOpen = line.kind() == CableLine.Kind.OPEN;
+        boolean isBundle = cables.size() > 1 || !line.from().equals(BoxId.of(first.from().element()));
+        String source = isBundle ? Count.of(cables.size(), "cable") + " of " + name(line.from().element())
+                : name(first.from()) + first.from().suffix() + first.network().map(network -> " on " + name(Optional.of(network))).orElse("");
+        String caption = source + (isOpen ? ": switch not stated" : " to " + name(first.to()));
+        LinkKind kind = isOpen ? LinkKind.OPEN_PORT : isRing ? LinkKind.RING : LinkKind.CABLE;
+        BoxId id = line.from().part(isBundle ? "cables to " + line.lead().to().map(BoxId::toString).orElse("") : "cable" + first.from().suffix());
+        return new Link(id, kind, caption, ends, isBundle ? NO_STATEMENT : new Statement.Cable(first.from()), line.points(), Link.End.NONE,
+                isOpen ? Link.End.QUESTION : Link.End.JOINT, "");
+    }
+
+    private String name(Part part) {
+        return name(Optional.of(part.element()));
+    }
+
+    private String name(Optional<ElementId> id) {
+        return topology.find(id, Element.class).map(Element::name).orElse("");
+    }
+}

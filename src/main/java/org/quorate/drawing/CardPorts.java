@@ -1,0 +1,47 @@
+package org.quorate.drawing;
+
+import java.util.List;
+import org.quorate.drawing.Font.Weight;
+import org.quorate.layout.Box;
+import org.quorate.layout.Cable;
+import org.quorate.layout.Lead;
+import org.quorate.layout.Placed;
+
+/// Draws the ports on the right edge of a card, each with its network. A port that stands for several cables has their number.
+record CardPorts(NetworkColours colours) {
+
+    private static final double SIDE = 7;
+    private static final double PDU_LABEL = 110;
+    private static final double COUNT_LABEL = 40;
+
+    void draw(Placed card, Pen pen) {
+        List<Lead> leads = card.box().cabling().ports();
+        double unit = pen.view().unit();
+        double side = pen.view().isFull() ? SIDE : Math.min(SIDE, 10 * pen.view().zoom());
+        for (int i = 0; i < leads.size() && pen.view().level().compareTo(Level.NAMES) >= 0; i++) {
+            List<Cable> cables = leads.get(i).cables();
+            Token colour = colours.ofAll(cables.stream().flatMap(cable -> cable.network().stream()).toList());
+            double y = (card.port(i).y() - card.bounds().y()) / unit;
+            pen.fill(pen.width() - side / 2, y - side / 2, side, side, colour);
+            if (pen.view().isFull()) {
+                boolean isBundle = cables.size() > 1 || !card.id().element().orElseThrow().equals(cables.getFirst().from().element());
+                label(isBundle ? cables.size() + " ×" : cables.getFirst().label(), y, room(card), colour, pen);
+            }
+        }
+    }
+
+    /// Returns the width of the labels. PDUs and collapsed places have no column for them.
+    static double room(Placed card) {
+        if (card.box().cabling().ports().isEmpty()) {
+            return 0;
+        }
+        return Math.max(card.box().cabling().width(), card.kind() == Box.Kind.PDU ? PDU_LABEL : COUNT_LABEL);
+    }
+
+    private static void label(String text, double y, double room, Token colour, Pen pen) {
+        Font font = Font.text(10.5, Weight.MEDIUM);
+        double right = pen.width() - 9;
+        double width = Math.min(pen.textWidth(text, font) + 0.01, room - 11);
+        pen.text(right - width, y + pen.view().text(10.5) * 0.36, text, font, colour, right);
+    }
+}

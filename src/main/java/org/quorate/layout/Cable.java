@@ -1,0 +1,83 @@
+package org.quorate.layout;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.analysis.Part;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.Host;
+import org.quorate.model.ManagementController;
+import org.quorate.model.Network;
+import org.quorate.model.Pdu;
+import org.quorate.model.Port;
+import org.quorate.model.SharedStorage;
+import org.quorate.model.Switch;
+import org.quorate.model.Topology;
+
+/// One connection that the Hardware view draws: a port's cable, an uplink, or one half of a site link.
+///
+/// @param from    the port or BMC; for an uplink or site link, the whole switch or link
+/// @param network the network of a port
+/// @param to      the switch or site; the network, if it has no switch at all; empty: not stated
+/// @param label   the text beside a port
+public record Cable(Part from, Optional<ElementId> network, Optional<ElementId> to, String label) {
+
+    /// Lists the cables of the ports of hosts, storage and PDUs.
+    static final class OfPorts {
+
+        private static final String BMC = "BMC";
+
+        private final Topology topology;
+        private final List<ElementId> withoutSwitch = new ArrayList<>();
+        private final List<ElementId> management = new ArrayList<>();
+
+        OfPorts(Topology topology) {
+            this.topology = topology;
+            for (Network network : topology.all(Network.class).toList()) {
+                if (topology.all(Switch.class).noneMatch(device -> device.carries(network.id()))) {
+                    withoutSwitch.add(network.id());
+                }
+                if (network.purpose() == Network.Purpose.MANAGEMENT) {
+                    management.add(network.id());
+                }
+            }
+        }
+
+        List<Cable> of(Element element) {
+            List<Port> ports = switch (element) {
+                case Host host -> host.ports();
+                case SharedStorage storage -> storage.ports();
+                case Pdu pdu -> pdu.port().stream().toList();
+                default -> List.of();
+            };
+            List<Cable> cables = new ArrayList<>();
+            for (Port port : ports) {
+                cables.add(cable(Part.port(element.id(), cables.size() + 1), port, networkName(port)));
+            }
+            if (element instanceof Host host) {
+                host.controller().ifPresent(controller -> cables.add(ofController(Part.controller(host.id()), controller)));
+            }
+            return cables;
+        }
+
+        /// The label names the network unless it is the only management network.
+        private Cable ofController(Part bmc, ManagementController controller) {
+            if (controller.port().isEmpty()) {
+                return new Cable(bmc, Optional.empty(), Optional.empty(), BMC);
+            }
+            Port port = controller.port().get();
+            return cable(bmc, port, management.equals(List.of(port.network())) ? BMC : BMC + " " + networkName(port));
+        }
+
+        private Cable cable(Part from, Port port, String label) {
+            Optional<ElementId> stated = topology.find(port.through(), Switch.class).map(Switch::id);
+            Optional<ElementId> network = Optional.of(port.network());
+            return new Cable(from, network, stated.or(() -> network.filter(withoutSwitch::contains)), label);
+        }
+
+        private String networkName(Port port) {
+            return topology.find(port.network()).map(Element::name).orElse("?");
+        }
+    }
+}

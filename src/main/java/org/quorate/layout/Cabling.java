@@ -1,0 +1,42 @@
+package org.quorate.layout;
+
+import java.util.List;
+
+/// The lines of a box, and the space that the layout reserves for them.
+///
+/// @param ports  the lines on its right edge, from the top
+/// @param links  its uplinks, or the two halves of a site link
+/// @param width  of the column of port labels; for a switch, site link or network, of the whole box
+/// @param margin the space right of the box
+/// @param tracks in a site, rack or the canvas, the number of trunks between its contents; for a switch, 1 if its trunk leaves its place
+public record Cabling(List<Lead> ports, List<Lead> links, double width, double margin, int tracks) {
+
+    public static final Cabling NONE = new Cabling(List.of(), List.of(), 0, 0, 0);
+
+    /// The distance between parallel trunks.
+    public static final double TRACK = 14;
+    /// The space between a card and its first trunk, which holds the mark of an open port.
+    public static final double STUB = 36;
+
+    private static final double PORT_PITCH = 18;
+    private static final double FIRST_PORT = 22;
+
+    public Cabling {
+        ports = List.copyOf(ports);
+        links = List.copyOf(links);
+    }
+
+    Cabling withoutLines() {
+        return new Cabling(List.of(), List.of(), width, margin, 0);
+    }
+
+    /// The height that a card needs for its ports.
+    double height() {
+        return ports.isEmpty() ? 0 : FIRST_PORT + ports.size() * PORT_PITCH;
+    }
+
+    /// Returns the distance of a port from the top of its card. The ports of a low card share its height.
+    public double portOffset(int index, double cardHeight) {
+        return cardHeight >= height() ? FIRST_PORT + index * PORT_PITCH : cardHeight * (index + 0.5) / ports.size();
+    }
+}

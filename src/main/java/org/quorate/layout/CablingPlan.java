@@ -1,0 +1,186 @@
+package org.quorate.layout;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.quorate.analysis.Part;
+import org.quorate.layout.Box.Kind;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.SiteLink;
+import org.quorate.model.Switch;
+import org.quorate.model.Topology;
+
+/// Gives each visible box its [Cabling]: the lines that leave it, and the space that they need.
+final class CablingPlan {
+
+    private static final double LABEL_PADDING = 14;
+    private static final double WIDEST_LABELS = 170;
+    /// The visible part of a site link on each side of its label.
+    static final double SITE_LINK_LEG = 28;
+
+    private final Topology topology;
+    private final Cable.OfPorts portCables;
+    private final Map<BoxId, BoxId> parents = new HashMap<>();
+    /// For each box in a collapsed box, that box.
+    private final Map<BoxId, BoxId> collapsedInto = new HashMap<>();
+    private final Map<BoxId, List<Lead>> ports = new HashMap<>();
+    private final Map<BoxId, List<Lead>> links = new HashMap<>();
+    private final Map<BoxId, Integer> tracks = new HashMap<>();
+    private final Map<BoxId, Double> siteMargins = new HashMap<>();
+
+    private CablingPlan(Topology topology) {
+        this.topology = topology;
+        portCables = new Cable.OfPorts(topology);
+    }
+
+    static Box addTo(Box root, Topology topology) {
+        CablingPlan plan = new CablingPlan(topology);
+        List<Box> visible = new ArrayList<>();
+        plan.collect(root, visible);
+        visible.forEach(plan::findLeads);
+        plan.countTracks(plan.ports, true);
+        plan.countTracks(plan.links, false);
+        return plan.cabled(root, 0, 0);
+    }
+
+    private void collect(Box place, List<Box> visible) {
+        for (Box box : place.children()) {
+            parents.put(box.id(), place.id());
+            if (box.isOpenPlace()) {
+                collect(box, visible);
+                continue;
+            }
+            visible.add(box);
+            if (box.folded()) {
+                box.all().forEach(inside -> collapsedInto.put(inside.id(), box.id()));
+            }
+        }
+    }
+
+    private void findLeads(Box box) {
+        List<Cable> fromPorts = new ArrayList<>();
+        List<Cable> fromLinks = new ArrayList<>();
+        for (Box each : box.folded() ? box.all().toList() : List.of(box)) {
+            Element element = topology.find(each.id().element(), Element.class).orElse(null);
+            if (element instanceof Switch device) {
+                fromLinks.addAll(uplinks(device));
+            } else if (element instanceof SiteLink link) {
+                for (ElementId site : List.of(link.from(), link.to())) {
+                    fromLinks.add(new Cable(Part.of(link.id()), Optional.empty(), Optional.of(site), ""));
+                    siteMargins.merge(BoxId.of(site), NetworkBoxes.width(each, link, topology) + SITE_LINK_LEG, Math::max);
+                }
+            } else if (element != null) {
+                fromPorts.addAll(portCables.of(element));
+            }
+        }
+        ports.put(box.id(), leads(box, fromPorts));
+        links.put(box.id(), leads(box, fromLinks));
+    }
+
+    /// Two switches that name each other have one line.
+    private List<Cable> uplinks(Switch device) {
+        List<Cable> cables = new ArrayList<>();
+        for (ElementId id : device.uplinks().stream().distinct().toList()) {
+            topology.find(id, Switch.class).filter(other -> !other.uplinks().contains(device.id()) || device.id().compareTo(id) < 0)
+                    .ifPresent(_ -> cables.add(new Cable(Part.of(device.id()), Optional.empty(), Optional.of(id), "")));
+        }
+        return cables;
+    }
+
+    private List<Lead> leads(Box box, List<Cable> cables) {
+        List<Lead> leads = new ArrayList<>();
+        Map<Optional<BoxId>, List<Cable>> bundles = new LinkedHashMap<>();
+        for (Cable cable : cables) {
+            Optional<BoxId> to = cable.to().map(BoxId::of).map(id -> collapsedInto.getOrDefault(id, id));
+            if (!box.folded()) {
+                leads.add(new Lead(to, List.of(cable)));
+            } else if (!to.equals(Optional.of(box.id()))) {
+                bundles.computeIfAbsent(to, _ -> new ArrayList<>()).add(cable);
+            }
+        }
+        bundles.forEach((to, bundle) -> leads.add(new Lead(to, bundle)));
+        return leads;
+    }
+
+    /// All leads to one box share a trunk. It needs a track in each place between its ends.
+    private void countTracks(Map<BoxId, List<Lead>> leads, boolean areOfPorts) {
+        Map<BoxId, Set<BoxId>> sourcePlaces = new HashMap<>();
+        for (Map.Entry<BoxId, List<Lead>> source : leads.entrySet()) {
+            for (Lead lead : source.getValue()) {
+                lead.to().ifPresent(to -> sourcePlaces.computeIfAbsent(to, _ -> new HashSet<>()).add(parent(source.getKey())));
+            }
+        }
+        sourcePlaces.forEach((hub, places) -> {
+            Set<BoxId> passed = new HashSet<>();
+            for (BoxId place : places) {
+                passed.addAll(placesBetween(place, parent(hub)));
+            }
+            passed.forEach(place -> tracks.merge(place, 1, Integer::sum));
+            if (areOfPorts && passed.size() > 1) {
+                tracks.put(hub, 1);
+            }
+        });
+    }
+
+    private Set<BoxId> placesBetween(BoxId one, BoxId other) {
+        List<BoxId> first = lineage(one);
+        List<BoxId> second = lineage(other);
+        BoxId common = first.stream().filter(second::contains).findFirst().orElse(BoxId.ROOT);
+        Set<BoxId> between = new HashSet<>(first.subList(0, first.indexOf(common) + 1));
+        between.addAll(second.subList(0, second.indexOf(common)));
+        return between;
+    }
+
+    private List<BoxId> lineage(BoxId place) {
+        List<BoxId> lineage = new ArrayList<>(List.of(place));
+        while (!lineage.getLast().equals(BoxId.ROOT)) {
+            lineage.add(parent(lineage.getLast()));
+        }
+        return lineage;
+    }
+
+    private BoxId parent(BoxId box) {
+        return parents.getOrDefault(box, BoxId.ROOT);
+    }
+
+    /// The cards of one place have the same column of labels and the same margin, so that they line up.
+    private Box cabled(Box box, double labelWidth, double cardMargin) {
+        List<Lead> ownPorts = ports.getOrDefault(box.id(), List.of());
+        List<Lead> ownLinks = links.getOrDefault(box.id(), List.of());
+        int ownTracks = tracks.getOrDefault(box.id(), 0);
+        return switch (box.kind()) {
+            case HOST, STORAGE, PDU -> box.with(new Cabling(ownPorts, ownLinks, labelWidth, cardMargin, 0));
+            case SWITCH, SITE_LINK, NETWORK -> {
+                double width = NetworkBoxes.width(box, topology.find(box.id().element(), Element.class).orElseThrow(), topology);
+                yield box.with(new Cabling(ownPorts, ownLinks, width, 0, ownTracks));
+            }
+            case ROOT, SITE, RACK -> {
+                double margin = (ownPorts.isEmpty() ? 0 : cardMargin) + siteMargins.getOrDefault(box.id(), 0.0);
+                Box place = box.folded() ? box : box.withChildren(cabledChildren(box));
+                yield place.with(new Cabling(ownPorts, ownLinks, 0, margin, ownTracks));
+            }
+            case VM, GROUP, SERVICE, QUORUM_DEVICE, FENCE_STRIP, FENCE_DEVICE, TRAY, NOTE -> box;
+        };
+    }
+
+    private List<Box> cabledChildren(Box place) {
+        Set<BoxId> trunks = new HashSet<>();
+        Set<String> labels = new HashSet<>();
+        for (Box child : place.children()) {
+            for (Lead lead : ports.getOrDefault(child.id(), List.of())) {
+                lead.to().ifPresent(trunks::add);
+                boolean hasLabelColumn = child.kind() == Kind.HOST || child.kind() == Kind.STORAGE;
+                labels.add(hasLabelColumn ? lead.cables().getFirst().label() : "");
+            }
+        }
+        double labelWidth = labels.stream().mapToDouble(label -> TextWidths.of(label) + LABEL_PADDING).max().orElse(0);
+        double margin = labels.isEmpty() ? 0 : Cabling.STUB + trunks.size() * Cabling.TRACK;
+        return place.children().stream().map(child -> cabled(child, Math.min(labelWidth, WIDEST_LABELS), margin)).toList();
+    }
+}

@@ -1,0 +1,180 @@
+package org.quorate.layout;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.DoubleFunction;
+import org.quorate.layout.Box.Kind;
+import org.quorate.layout.Laid.Child;
+import org.quorate.model.Diagram;
+import org.quorate.model.Diagram.Point;
+
+/// Lays out the switches at the top of a rack, a site or the canvas, and reserves the tracks for trunks below them.
+///
+/// Beside a single column of cards, each switch is right of the column, so that its trunk is straight. A switch that the user has moved
+/// below the row is an ordinary box of its place.
+final class SwitchRow {
+
+    private static final int MOST_STRAIGHT = 5;
+    private static final double WIDEST = 1800;
+    /// One track fits between two switches.
+    private static final double GAP = 26;
+    /// The lowest stored position that still belongs to the row.
+    private static final double LOWEST = 48;
+
+    private final Box place;
+    private final List<Box> automatic = new ArrayList<>();
+    private final List<Child> pinned = new ArrayList<>();
+    private final List<Box> elsewhere = new ArrayList<>();
+
+    SwitchRow(Box place, Diagram diagram) {
+        this.place = place;
+        for (Box device : place.children(Kind.SWITCH).toList()) {
+            Optional<Point> stored = device.id().element().filter(_ -> device.id().isElement()).flatMap(diagram::spot)
+                    .flatMap(Diagram.Spot::at);
+            if (stored.isEmpty()) {
+                automatic.add(device);
+            } else if (place.kind() != Kind.ROOT && stored.get().y() <= LOWEST) {
+                double x = Math.max(Sizes.PADDING, stored.get().x());
+                pinned.add(new Child(laid(device), x, Math.max(x < Sizes.TITLE ? Sizes.HEADER : Sizes.PADDING, stored.get().y())));
+            } else {
+                elsewhere.add(device);
+            }
+        }
+        pinned.sort(Comparator.comparingDouble(Child::x));
+        for (int i = 1; i < pinned.size(); i++) {
+            Child device = pinned.get(i);
+            pinned.set(i, new Child(device.laid(), Math.max(device.x(), pinned.get(i - 1).right()), device.y()));
+        }
+    }
+
+    static Laid laid(Box device) {
+        return Laid.leaf(device, device.cabling().width(), NetworkBoxes.switchHeight(device));
+    }
+
+    /// Returns where a dropped switch lands: in the row if it is near the top of a site or rack, else among the other contents.
+    static Rect landing(Rect wanted, Placed place, Room contents, List<Rect> taken) {
+        Rect border = place.bounds();
+        if (place.kind() != Kind.ROOT && wanted.y() - border.y() <= LOWEST) {
+            double top = wanted.x() - border.x() < Sizes.TITLE ? Sizes.HEADER : Sizes.PADDING;
+            Rect inRow = new Room(border.x() + Sizes.PADDING, border.y() + top, GAP, GAP).near(wanted, taken);
+            if (inRow.y() - border.y() <= LOWEST) {
+                return inRow;
+            }
+        }
+        return contents.near(wanted, taken);
+    }
+
+    /// The switches that are not in the row.
+    List<Box> elsewhere() {
+        return elsewhere;
+    }
+
+    /// The other contents of the place.
+    ///
+    /// @param top        where they begin
+    /// @param isStraight whether their cards form one column, beside which the switches are
+    record Contents(List<Child> boxes, double top, boolean isStraight) {
+
+        /// The PDUs of a rack belong to its first column.
+        Contents withPdus(List<Box> pdus, double width) {
+            List<Child> all = new ArrayList<>(boxes);
+            pdus.forEach(pdu -> all.add(new Child(Laid.leaf(pdu, width, Sizes.BAR), Sizes.GUTTER, top)));
+            return new Contents(all, top, isStraight);
+        }
+    }
+
+    /// Lays out the other contents below the row.
+    ///
+    /// @param header where they would begin without switches and trunks
+    /// @param below  lays them out from a given height
+    Contents contents(double header, DoubleFunction<List<Child>> below) {
+        boolean hasPlaces = place.children().stream().anyMatch(child -> child.kind() == Kind.SITE || child.kind() == Kind.RACK);
+        if (!hasPlaces && automatic.size() <= MOST_STRAIGHT) {
+            double top = bottom(header, true);
+            List<Child> boxes = below.apply(top);
+            if (isOneColumn(boxes)) {
+                return new Contents(boxes, top, true);
+            }
+        }
+        double top = bottom(header, false);
+        return new Contents(below.apply(top), top, false);
+    }
+
+    private static boolean isOneColumn(List<Child> contents) {
+        List<Child> cards = contents.stream().filter(child -> child.laid().box().cabling().margin() > 0).toList();
+        return cards.stream().allMatch(card -> card.x() < cards.getFirst().right() && cards.getFirst().x() < card.right());
+    }
+
+    private double bottom(double top, boolean isStraight) {
+        int tracks = isStraight ? place.children(Kind.SWITCH).mapToInt(device -> device.cabling().tracks()).sum() : place.cabling().tracks();
+        double bottom = top;
+        for (Child device : arranged(0, rowTop(top, isStraight), false)) {
+            bottom = Math.max(bottom, device.bottom() + Cabling.TRACK + Sizes.PADDING);
+        }
+        return bottom + (tracks == 0 ? 0 : (tracks + 1) * Cabling.TRACK);
+    }
+
+    /// Returns the switches of the row.
+    ///
+    /// @param top where the contents would begin without switches and trunks
+    List<Child> above(Contents below, double left, double top) {
+        List<Child> contents = below.boxes;
+        double start = contents.stream().mapToDouble(Child::x).min().orElse(left);
+        if (below.isStraight) {
+            return arranged(besideColumn(contents, left), rowTop(top, true), true);
+        }
+        double room = contents.stream().mapToDouble(Child::right).max().orElse(start) - start;
+        double width = automatic.stream().mapToDouble(device -> device.cabling().width() + GAP).sum() - GAP;
+        return arranged(start + Math.floor(Math.max(0, room - Math.min(width, WIDEST)) / 2), rowTop(top, false), true);
+    }
+
+    /// The trunks of other places' switches pass between the cards and the row.
+    private double besideColumn(List<Child> contents, double left) {
+        Set<BoxId> passing = new HashSet<>();
+        double edge = place.kind() != Kind.ROOT ? Sizes.TITLE : contents.stream().mapToDouble(Child::x).min().orElse(left);
+        for (Child child : contents) {
+            Cabling cabling = child.laid().box().cabling();
+            cabling.ports().forEach(lead -> lead.to().ifPresent(passing::add));
+            edge = Math.max(edge, child.right() - cabling.margin());
+        }
+        automatic.forEach(device -> passing.remove(device.id()));
+        return edge + (passing.isEmpty() ? Sizes.PADDING : Cabling.STUB + (passing.size() + 1) * Cabling.TRACK);
+    }
+
+    /// Uplinks between the switches of the row pass above it.
+    private double rowTop(double top, boolean isStraight) {
+        Set<BoxId> targets = new HashSet<>();
+        for (Box device : automatic) {
+            device.cabling().links().forEach(lead -> lead.to().ifPresent(targets::add));
+        }
+        boolean isBesideTitle = isStraight && place.kind() != Kind.ROOT;
+        return (isBesideTitle ? Sizes.PADDING : top) + (targets.isEmpty() ? 0 : (targets.size() + 1) * Cabling.TRACK);
+    }
+
+    private List<Child> arranged(double left, double top, boolean avoidsPinned) {
+        List<Child> row = new ArrayList<>(pinned);
+        double height = automatic.stream().mapToDouble(NetworkBoxes::switchHeight).max().orElse(0);
+        double x = left;
+        double y = top;
+        double used = 0;
+        for (Box device : automatic) {
+            double width = device.cabling().width();
+            if (used > 0 && used + width > WIDEST) {
+                x = left;
+                y += height + (place.cabling().tracks() + 2) * Cabling.TRACK;
+                used = 0;
+            }
+            for (Child other : avoidsPinned ? pinned : List.<Child>of()) {
+                x = new Rect(x, y, width, height).overlaps(other.rect()) ? other.right() + GAP : x;
+            }
+            row.add(new Child(Laid.leaf(device, width, height), x, y));
+            x += width + GAP;
+            used += width + GAP;
+        }
+        return row;
+    }
+}

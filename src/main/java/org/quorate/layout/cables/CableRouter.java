@@ -1,0 +1,232 @@
+package org.quorate.layout.cables;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.quorate.layout.Box.Kind;
+import org.quorate.layout.BoxId;
+import org.quorate.layout.Cabling;
+import org.quorate.layout.Lead;
+import org.quorate.layout.Placed;
+import org.quorate.layout.Rect;
+import org.quorate.layout.cables.TrackGrid.Crossing;
+import org.quorate.model.Diagram.Point;
+
+/// Routes the lines between boxes, wherever the boxes are.
+///
+/// Each column of cards gets one vertical riser for each switch that it uses, and its cables run straight to these. A search then connects
+/// each riser to the trunk of its switch, and routes the site links and uplinks.
+public final class CableRouter {
+
+    /// Distances and costs in tracks.
+    private static final double STUB = Cabling.STUB / Cabling.TRACK;
+    private static final double OPEN_END = 1;
+    private static final double FARTHEST_STRAIGHT = 70;
+    private static final double WRONG_SIDE = 6;
+
+    private final TrackGrid grid;
+    private final TrackSearch search;
+    private final Map<BoxId, Placed> boxes = new LinkedHashMap<>();
+    private final Map<BoxId, Trunk> portTrunks = new HashMap<>();
+    private final List<Riser> risers = new ArrayList<>();
+    private final List<CableLine> lines = new ArrayList<>();
+    private int trunks;
+
+    private record PortEnd(Placed card, Lead lead, Point at) {}
+
+    /// @param ports from the top
+    /// @param key   reserves the riser's track until it is connected
+    private record Riser(Placed target, int column, int firstRow, int lastRow, List<PortEnd> ports, int key) {}
+
+    private CableRouter(List<Placed> all, double pitch) {
+        for (Placed box : all) {
+            Placed parent = boxes.get(box.parent());
+            if (box.kind() != Kind.ROOT && (box.parent().equals(BoxId.ROOT) || (parent != null && parent.box().isOpenPlace()))) {
+                boxes.put(box.id(), box);
+            }
+        }
+        grid = new TrackGrid(List.copyOf(boxes.values()), pitch);
+        search = new TrackSearch(grid);
+    }
+
+    /// @param boxes each after the box around it
+    /// @param pitch the distance between parallel lines, in world units
+    public static List<CableLine> route(List<Placed> boxes, double pitch) {
+        CableRouter router = new CableRouter(boxes, pitch);
+        router.planRisers();
+        // The farthest riser lays one long line, which the nearer ones join.
+        router.risers.sort(Comparator.comparingDouble((Riser riser) -> riser.target.bounds().x()).thenComparing(riser -> riser.target.id())
+                .thenComparingDouble(riser -> -router.distanceToTarget(riser)));
+        router.risers.stream().filter(router::isStraight).forEach(router::connect);
+        router.addLinks();
+        router.risers.stream().filter(riser -> !router.isStraight(riser)).forEach(router::connect);
+        return List.copyOf(router.lines);
+    }
+
+    private boolean isStraight(Riser riser) {
+        return riser.column == grid.nearest(riser.target.bounds().centerX()) && riser.target.parent().equals(riser.ports.getFirst().card.parent());
+    }
+
+    private double distanceToTarget(Riser riser) {
+        Rect target = riser.target.bounds();
+        return Math.abs(riser.column * grid.pitch() - target.centerX()) + Math.abs(riser.firstRow * grid.pitch() - target.bottom());
+    }
+
+    private void planRisers() {
+        List<CardColumn> columns = new ArrayList<>(CardColumn.of(grid.contentsOf(BoxId.ROOT)));
+        for (Placed box : boxes.values()) {
+            columns.addAll(CardColumn.of(grid.contentsOf(box.id())));
+            box.box().cabling().ports().forEach(lead -> target(lead).ifPresent(this::portTrunk));
+        }
+        columns.forEach(this::planRisers);
+    }
+
+    private Optional<Placed> target(Lead lead) {
+        return lead.to().map(boxes::get);
+    }
+
+    /// A trunk leaves the middle of a switch, downwards if it can.
+    private Trunk portTrunk(Placed target) {
+        return portTrunks.computeIfAbsent(target.id(), _ -> {
+            int column = grid.nearest(target.bounds().centerX());
+            Door below = Door.below(target.bounds(), column, 0, grid);
+            below.porch().users[TrackGrid.VERTICAL] = ++trunks;
+            grid.at(column, below.porch().row + 1).users[TrackGrid.VERTICAL] = trunks;
+            List<Door> doors = new ArrayList<>(List.of(below));
+            for (Door door : Door.around(target.bounds(), true, grid)) {
+                doors.add(new Door(door.at(), door.porch(), door.axis(), door.toll() + 3 * WRONG_SIDE));
+            }
+            return new Trunk(trunks, target, doors, grid);
+        });
+    }
+
+    private void planRisers(CardColumn cards) {
+        Map<BoxId, List<PortEnd>> byTarget = new LinkedHashMap<>();
+        for (Placed card : cards.cards()) {
+            List<Lead> leads = card.box().cabling().ports();
+            for (int i = 0; i < leads.size(); i++) {
+                PortEnd port = new PortEnd(card, leads.get(i), card.port(i));
+                target(port.lead).ifPresentOrElse(target -> byTarget.computeIfAbsent(target.id(), _ -> new ArrayList<>()).add(port),
+                        () -> addOpenEnd(port));
+            }
+        }
+        List<Placed> targets = new ArrayList<>(byTarget.keySet().stream().map(boxes::get).toList());
+        targets.sort(Comparator.comparingDouble(target -> target.bounds().centerX()));
+        int firstColumn = grid.atOrAfter(cards.bounds().right() + STUB * grid.pitch());
+        targets.removeIf(target -> {
+            int column = grid.nearest(target.bounds().centerX());
+            return column >= firstColumn && column < firstColumn + FARTHEST_STRAIGHT && target.parent().equals(cards.cards().getFirst().parent())
+                    && cards.isFreeUpTo((column + 1) * grid.pitch()) && tryRiser(cards, target, column, byTarget, false);
+        });
+        int column = firstColumn;
+        for (Placed target : targets) {
+            while (!tryRiser(cards, target, column, byTarget, column > firstColumn + 2 * byTarget.size())) {
+                column++;
+            }
+            column++;
+        }
+    }
+
+    private void addOpenEnd(PortEnd port) {
+        Point end = new Point(port.at.x() + OPEN_END * grid.pitch(), port.at.y());
+        close(port.at, end.x() + grid.pitch() * 1.3, true);
+        lines.add(new CableLine(CableLine.Kind.OPEN, port.card.id(), port.lead, List.of(port.at, end), Optional.empty()));
+    }
+
+    /// Reserves a track for the whole height of the column, so that the riser can leave at either end.
+    private boolean tryRiser(CardColumn cards, Placed target, int column, Map<BoxId, List<PortEnd>> byTarget, boolean isForced) {
+        int firstRow = grid.atOrBefore(cards.bounds().y());
+        int lastRow = grid.atOrAfter(cards.bounds().bottom());
+        int trunk = portTrunk(target).number();
+        for (int row = firstRow; row <= lastRow && !isForced; row++) {
+            if (!grid.at(column, row).admits(TrackGrid.VERTICAL, trunk)) {
+                return false;
+            }
+        }
+        Riser riser = new Riser(target, column, firstRow, lastRow, byTarget.getOrDefault(target.id(), List.of()), ++trunks);
+        reserve(riser, riser.key);
+        riser.ports.forEach(port -> close(port.at, column * grid.pitch(), false));
+        return risers.add(riser);
+    }
+
+    private void reserve(Riser riser, int user) {
+        for (int row = riser.firstRow; row <= riser.lastRow; row++) {
+            grid.at(riser.column, row).users[TrackGrid.VERTICAL] = user;
+        }
+    }
+
+    /// Keeps other lines from running along a port's cable, or through the mark of an open port.
+    private void close(Point port, double right, boolean isMark) {
+        double reach = grid.pitch() * 0.8;
+        for (int row = grid.atOrAfter(port.y() - reach); row <= grid.atOrBefore(port.y() + reach); row++) {
+            for (int column = grid.atOrAfter(port.x()); column <= grid.atOrBefore(right + grid.pitch() / 1000); column++) {
+                Crossing crossing = grid.at(column, row);
+                crossing.users[TrackGrid.HORIZONTAL] = TrackGrid.CLOSED;
+                crossing.isCovered |= isMark;
+            }
+        }
+    }
+
+    private void connect(Riser riser) {
+        Trunk trunk = portTrunk(riser.target);
+        reserve(riser, trunk.number());
+        PortEnd first = riser.ports.getFirst();
+        double x = riser.column * grid.pitch();
+        Point top = new Point(x, first.at.y());
+        Point bottom = new Point(x, riser.ports.getLast().at.y());
+        Door up = new Door(top, grid.at(riser.column, grid.atOrBefore(top.y() - 1)), TrackGrid.VERTICAL, 0);
+        boolean isTargetBelow = riser.target.bounds().y() > bottom.y();
+        Door down = new Door(bottom, grid.at(riser.column, grid.atOrAfter(bottom.y() + 1)), TrackGrid.VERTICAL, isTargetBelow ? 0 : WRONG_SIDE);
+        for (int row = up.porch().row + 1; row < down.porch().row; row++) {
+            grid.at(riser.column, row).users[TrackGrid.VERTICAL] = TrackGrid.CLOSED;
+        }
+        Map<Door, List<Point>> approach = new LinkedHashMap<>();
+        approach.put(up, List.of(bottom));
+        approach.put(down, List.of(top));
+        CableLine branch = trunk.add(CableLine.Kind.TRUNK, first.card.id(), first.lead, approach, search);
+        lines.add(branch);
+        release(riser, trunk, grid.nearest(top.y()) - 2, grid.nearest(bottom.y()) + 2);
+        for (PortEnd port : riser.ports) {
+            List<Point> points = List.of(port.at, new Point(x, port.at.y()));
+            lines.add(new CableLine(CableLine.Kind.CABLE, port.card.id(), port.lead, points, Optional.of(branch)));
+        }
+    }
+
+    /// Frees the unused part of a riser's track. Near the ports it stays reserved, so that no other trunk seems to continue the riser.
+    private void release(Riser riser, Trunk trunk, int firstKept, int lastKept) {
+        for (int row = riser.firstRow; row <= riser.lastRow; row++) {
+            Crossing crossing = grid.at(riser.column, row);
+            if (!trunk.isDrawnAt(crossing)) {
+                crossing.users[TrackGrid.VERTICAL] = row >= firstKept && row <= lastKept ? trunk.number() : TrackGrid.FREE;
+            }
+        }
+    }
+
+    /// The uplinks to one switch share a trunk of their own. Each half of a site link is a separate line.
+    private void addLinks() {
+        Map<BoxId, Trunk> uplinkTrunks = new HashMap<>();
+        for (Placed box : boxes.values()) {
+            for (Lead lead : box.box().cabling().links()) {
+                Placed target = target(lead).orElse(null);
+                Map<Door, List<Point>> approach = new LinkedHashMap<>();
+                if (target != null) {
+                    Door.around(box.bounds(), true, grid).forEach(door -> approach.put(door, List.of()));
+                }
+                if (target == null || approach.isEmpty()) {
+                    continue;
+                }
+                boolean isSiteLink = box.kind() == Kind.SITE_LINK;
+                Trunk trunk = isSiteLink ? linkTrunk(target) : uplinkTrunks.computeIfAbsent(target.id(), _ -> linkTrunk(target));
+                lines.add(trunk.add(isSiteLink ? CableLine.Kind.SITE_LINK : CableLine.Kind.UPLINK, box.id(), lead, approach, search));
+            }
+        }
+    }
+
+    private Trunk linkTrunk(Placed target) {
+        return new Trunk(++trunks, target, Door.around(target.bounds(), target.kind() != Kind.SITE, grid), grid);
+    }
+}

@@ -1,0 +1,137 @@
+package org.quorate.layout.cables;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.quorate.layout.BoxId;
+import org.quorate.layout.cables.TrackGrid.Crossing;
+
+/// Finds a short path with few bends on the free tracks, by A*. The work is limited, so a path may be missing although one exists.
+final class TrackSearch {
+
+    /// Costs in tracks.
+    private static final double BEND = 4;
+    private static final double CROSSING = 0.5;
+    private static final double NEAR_BOX = 1;
+    private static final double SIDE_BORDER = 3;
+    /// Overestimating the rest slightly keeps the search narrow.
+    private static final double GREED = 1.15;
+    private static final int MOST_STEPS = 60_000;
+    private static final int MOST_STEPS_IN_ALL = 1_500_000;
+
+    private final TrackGrid grid;
+    private int stepsLeft = MOST_STEPS_IN_ALL;
+
+    /// @param end empty: the path ends on a line
+    record Path(Door start, List<Crossing> crossings, Optional<Door> end) {}
+
+    /// @param end the door that completes the path
+    private record Step(Crossing at, int axis, double cost, double estimate, Door start, @Nullable Step before, @Nullable Door end) {}
+
+    TrackSearch(TrackGrid grid) {
+        this.grid = grid;
+    }
+
+    /// Finds a path to one of some doors, or to a crossing of a line.
+    ///
+    /// @param places the sites and racks that the path may enter
+    Optional<Path> find(int trunk, List<Door> starts, List<Door> ends, Set<Crossing> lines, Set<BoxId> places) {
+        Map<Crossing, Door> doors = new HashMap<>();
+        ends.forEach(door -> doors.putIfAbsent(door.porch(), door));
+        Crossing start = starts.stream().min(Comparator.comparingDouble(Door::toll)).orElseThrow().porch();
+        Crossing aim = null;
+        double least = Double.POSITIVE_INFINITY;
+        for (Crossing candidate : ends.isEmpty() ? lines : ends.stream().map(Door::porch).toList()) {
+            Door door = ends.isEmpty() ? null : doors.get(candidate);
+            double cost = start.distanceTo(candidate) + (door == null ? 0 : door.toll());
+            if (cost < least && isOpen(candidate, places)) {
+                aim = candidate;
+                least = cost;
+            }
+        }
+        return aim == null ? Optional.empty() : new Run(trunk, doors, lines, places, aim).from(starts);
+    }
+
+    private boolean isOpen(Crossing crossing, Set<BoxId> places) {
+        return !grid.surveyed(crossing).isCovered && places.contains(crossing.place);
+    }
+
+    private final class Run {
+
+        private final int trunk;
+        private final Map<Crossing, Door> ends;
+        private final Set<Crossing> lines;
+        private final Set<BoxId> places;
+        private final Crossing aim;
+        private final PriorityQueue<Step> open = new PriorityQueue<>(Comparator.comparingDouble(Step::estimate));
+        private final List<Map<Crossing, Step>> best = List.of(new IdentityHashMap<>(), new IdentityHashMap<>());
+
+        Run(int trunk, Map<Crossing, Door> ends, Set<Crossing> lines, Set<BoxId> places, Crossing aim) {
+            this.trunk = trunk;
+            this.ends = ends;
+            this.lines = lines;
+            this.places = places;
+            this.aim = aim;
+        }
+
+        Optional<Path> from(List<Door> starts) {
+            starts.forEach(door -> offer(door.porch(), door.axis(), door.toll(), door, null));
+            for (int steps = 0; steps < MOST_STEPS && stepsLeft > 0 && !open.isEmpty(); steps++, stepsLeft--) {
+                Step step = open.remove();
+                if (step.end != null || lines.contains(step.at)) {
+                    return Optional.of(path(step));
+                }
+                expand(step);
+            }
+            return Optional.empty();
+        }
+
+        private void expand(Step step) {
+            Crossing at = step.at;
+            for (int axis = TrackGrid.HORIZONTAL; axis <= TrackGrid.VERTICAL; axis++) {
+                if (!at.admits(axis, trunk)) {
+                    continue;
+                }
+                double cost = step.cost + (axis == step.axis ? 0 : at.isNearBox ? 2 * BEND : BEND);
+                Door end = ends.get(at);
+                if (end != null && end.axis() == axis) {
+                    open.add(new Step(at, axis, cost + end.toll(), cost + end.toll(), step.start, step.before, end));
+                }
+                for (int by = -1; by <= 1; by += 2) {
+                    Crossing next = axis == TrackGrid.HORIZONTAL ? grid.at(at.column + by, at.row) : grid.at(at.column, at.row + by);
+                    offer(next, axis, cost + 1, step.start, step);
+                }
+            }
+        }
+
+        private void offer(Crossing at, int axis, double costSoFar, Door start, @Nullable Step before) {
+            if (!isOpen(at, places) || !at.admits(axis, trunk)) {
+                return;
+            }
+            double cost = costSoFar + (at.admits(1 - axis, trunk) ? 0 : CROSSING) + (at.isNearBox ? NEAR_BOX : 0)
+                    + (axis == TrackGrid.HORIZONTAL && at.isOnSideBorder ? SIDE_BORDER : 0);
+            Step known = best.get(axis).get(at);
+            if (known == null || cost < known.cost - 1) {
+                boolean needsBend = axis == TrackGrid.HORIZONTAL ? at.row != aim.row : at.column != aim.column;
+                Step step = new Step(at, axis, cost, cost + GREED * at.distanceTo(aim) + (needsBend ? BEND : 0), start, before, null);
+                best.get(axis).put(at, step);
+                open.add(step);
+            }
+        }
+
+        private Path path(Step last) {
+            List<Crossing> crossings = new ArrayList<>();
+            for (Step step = last; step != null; step = step.before) {
+                crossings.add(step.at);
+            }
+            return new Path(last.start, crossings.reversed(), Optional.ofNullable(last.end));
+        }
+    }
+}

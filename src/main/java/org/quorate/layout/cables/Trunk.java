@@ -1,0 +1,97 @@
+package org.quorate.layout.cables;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.quorate.layout.BoxId;
+import org.quorate.layout.Lead;
+import org.quorate.layout.Placed;
+import org.quorate.layout.cables.TrackGrid.Crossing;
+import org.quorate.model.Diagram.Point;
+
+/// A tree of lines to one box. The first line ends at a door of the box, and each further line ends on an earlier one.
+final class Trunk {
+
+    private final int number;
+    private final Placed target;
+    private final List<Door> doors;
+    private final TrackGrid grid;
+    private final Map<Crossing, CableLine> drawn = new LinkedHashMap<>();
+
+    /// @param number identifies the trunk on the grid
+    Trunk(int number, Placed target, List<Door> doors, TrackGrid grid) {
+        this.number = number;
+        this.target = target;
+        this.doors = List.copyOf(doors);
+        this.grid = grid;
+    }
+
+    int number() {
+        return number;
+    }
+
+    boolean isDrawnAt(Crossing crossing) {
+        return drawn.containsKey(crossing);
+    }
+
+    /// Adds a line from one of some doors.
+    ///
+    /// @param approach the points of the line before each door
+    CableLine add(CableLine.Kind kind, BoxId from, Lead lead, Map<Door, List<Point>> approach, TrackSearch search) {
+        Set<BoxId> places = new HashSet<>(grid.placesAround(from));
+        places.addAll(grid.placesAround(target.id()));
+        List<Door> starts = List.copyOf(approach.keySet());
+        Optional<TrackSearch.Path> path = search.find(number, starts, drawn.isEmpty() ? doors : List.of(), drawn.keySet(), places);
+        Door start = path.map(TrackSearch.Path::start).orElse(starts.getFirst());
+        List<Point> points = new ArrayList<>(approach.getOrDefault(start, List.of()));
+        CableLine.extend(points, start.at());
+        if (path.isEmpty()) {
+            return new CableLine(kind, from, lead, direct(points, start), Optional.empty());
+        }
+        List<Crossing> crossings = path.get().crossings();
+        crossings.forEach(crossing -> CableLine.extend(points, grid.point(crossing)));
+        path.get().end().ifPresent(door -> CableLine.extend(points, door.at()));
+        CableLine joined = drawn.get(crossings.getLast());
+        // A line that continues a riser ends at its outermost port.
+        if (joined != null && points.size() > 1 && CableLine.isOn(joined.points().getFirst(), points.get(points.size() - 2), points.getLast())) {
+            points.set(points.size() - 1, joined.points().getFirst());
+        }
+        CableLine line = new CableLine(kind, from, lead, points, Optional.ofNullable(joined));
+        occupy(line);
+        return line;
+    }
+
+    /// Boxes that the user has placed tightly can leave no free track. The line then passes behind them.
+    private List<Point> direct(List<Point> points, Door start) {
+        Point porch = grid.point(start.porch());
+        Point end = doors.isEmpty() ? new Point(target.bounds().centerX(), target.bounds().bottom()) : doors.getFirst().at();
+        double across = doors.isEmpty() ? end.y() : grid.point(doors.getFirst().porch()).y();
+        for (Point corner : List.of(porch, new Point(porch.x(), across), new Point(end.x(), across), end)) {
+            CableLine.extend(points, corner);
+        }
+        return points;
+    }
+
+    private void occupy(CableLine line) {
+        List<Point> points = line.points();
+        for (int i = 1; i < points.size(); i++) {
+            Point from = points.get(i - 1);
+            Point to = points.get(i);
+            int axis = from.y() == to.y() ? TrackGrid.HORIZONTAL : TrackGrid.VERTICAL;
+            double slack = grid.pitch() / 1000;
+            int lastColumn = grid.atOrBefore(Math.max(from.x(), to.x()) + slack);
+            int lastRow = grid.atOrBefore(Math.max(from.y(), to.y()) + slack);
+            for (int column = grid.atOrAfter(Math.min(from.x(), to.x()) - slack); column <= lastColumn; column++) {
+                for (int row = grid.atOrAfter(Math.min(from.y(), to.y()) - slack); row <= lastRow; row++) {
+                    Crossing crossing = grid.at(column, row);
+                    crossing.users[axis] = number;
+                    drawn.putIfAbsent(crossing, line);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,208 @@
+package org.quorate.drawing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.designfile.DesignText;
+import org.quorate.layout.Box.Kind;
+import org.quorate.layout.BoxId;
+import org.quorate.layout.Placed;
+import org.quorate.layout.Rect;
+import org.quorate.model.Design;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.Host;
+import org.quorate.model.Pdu;
+import org.quorate.model.Port;
+import org.quorate.model.SharedStorage;
+import org.quorate.model.SiteLink;
+import org.quorate.model.Switch;
+import org.quorate.model.Topology;
+
+/// A reader who follows only lines and dots finds exactly the cables of the design.
+class CablingLawTest {
+
+    private static final TextMeasure FONTS = new BundledFonts();
+    private static final String OPEN = "open";
+
+    static LongStream seeds() {
+        return LongStream.range(0, Long.getLong("quorate.seeds", 150));
+    }
+
+    static List<Path> samples() throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("samples"))) {
+            return files.filter(file -> file.toString().endsWith(".yaml")).sorted().toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void holdsForRandomDesigns(long seed) throws Exception {
+        new Reading(DesignText.parse("random.yaml", RandomCabling.design(seed)).design()).check();
+    }
+
+    @ParameterizedTest
+    @MethodSource("samples")
+    void holdsForTheSamples(Path file) throws Exception {
+        new Reading(DesignText.parse(file.toString(), Files.readString(file)).design()).check();
+    }
+
+    private static final class Reading {
+
+        private final Topology topology;
+        private final Scene scene;
+        private final DisplayList list;
+        private final LineReader reader;
+        private final List<Placed> boxes;
+
+        Reading(Design design) {
+            topology = design.topology();
+            scene = Scene.of(design);
+            list = new Drawing(scene, FONTS).list(View.at(1), LinkSet.NONE);
+            reader = new LineReader(list);
+            boxes = scene.seen(View.at(1)).boxes();
+        }
+
+        void check() {
+            assertThat(reader.ambiguities()).isEmpty();
+            boxes.forEach(this::portsLeadToTheirSwitches);
+            linksJoinTheirEnds();
+            reader.lines().forEach(this::crossesNoOtherBox);
+            assertThat(Legibility.faults(list, FONTS)).isEmpty();
+        }
+
+        private Placed shown(ElementId id) {
+            return scene.arrangement().show(id).orElseThrow();
+        }
+
+        private Group group(Placed box) {
+            return list.groups().stream().filter(group -> group.id().equals(box.id())).findFirst().orElseThrow();
+        }
+
+        private List<Rect> portSquares(Placed box) {
+            List<Rect> squares = new ArrayList<>();
+            for (Shape shape : group(box).shapes()) {
+                if (shape instanceof Shape.Fill(Rect rect, Ink _) && rect.centerX() == box.bounds().right()) {
+                    squares.add(rect);
+                }
+            }
+            squares.sort(Comparator.comparingDouble(Rect::y));
+            return squares;
+        }
+
+        /// The boxes at whose borders some lines end, other than at a port.
+        private Set<BoxId> reached(List<Rect> lines) {
+            Set<BoxId> reached = new HashSet<>();
+            for (Rect end : lines.stream().flatMap(line -> LineReader.ends(line).stream()).toList()) {
+                for (Placed box : boxes) {
+                    boolean isOnBorder = box.bounds().grown(0.5).overlaps(end) && !box.bounds().grown(-0.5).overlaps(end);
+                    boolean isPassing = box.box().isOpenPlace() && box.kind() == Kind.RACK;
+                    if (isOnBorder && !isPassing && portSquares(box).stream().noneMatch(end::overlaps)) {
+                        reached.add(box.id());
+                    }
+                }
+            }
+            return reached;
+        }
+
+        private String target(Optional<Port> port) {
+            Optional<ElementId> network = port.map(Port::network)
+                    .filter(id -> topology.all(Switch.class).noneMatch(device -> device.carries(id)));
+            return port.flatMap(Port::through).or(() -> network).map(id -> shown(id).id().toString()).orElse(OPEN);
+        }
+
+        private List<String> statedTargets(Element element) {
+            List<Optional<Port>> ports = new ArrayList<>();
+            if (element instanceof Host host) {
+                host.ports().forEach(port -> ports.add(Optional.of(port)));
+                host.controller().ifPresent(controller -> ports.add(controller.port()));
+            } else if (element instanceof SharedStorage storage) {
+                storage.ports().forEach(port -> ports.add(Optional.of(port)));
+            } else if (element instanceof Pdu pdu && pdu.port().isPresent()) {
+                ports.add(pdu.port());
+            }
+            return ports.stream().map(this::target).toList();
+        }
+
+        private void portsLeadToTheirSwitches(Placed box) {
+            List<String> read = new ArrayList<>();
+            for (Rect square : portSquares(box)) {
+                Set<BoxId> reached = reached(reader.from(square));
+                reached.removeIf(id -> scene.arrangement().find(id).orElseThrow().box().isOpenPlace());
+                assertThat(reached).as("switches of a port of %s", box.id()).hasSizeLessThan(2);
+                String target = reached.stream().map(BoxId::toString).findFirst().orElse(OPEN);
+                for (int i = 0; i < count(box, square); i++) {
+                    read.add(target);
+                }
+            }
+            List<String> stated = topology.all(Element.class).filter(element -> scene.arrangement().show(element.id()).equals(Optional.of(box)))
+                    .flatMap(element -> statedTargets(element).stream()).filter(target -> !target.equals(box.id().toString())).toList();
+            assertThat(read).as("cables of %s", box.id()).containsExactlyInAnyOrderElementsOf(stated);
+            if (!box.isClosed()) {
+                assertThat(read).as("ports of %s from the top", box.id()).isEqualTo(stated);
+            }
+        }
+
+        private int count(Placed box, Rect square) {
+            for (Shape shape : group(box).shapes()) {
+                if (shape instanceof Shape.Text text && text.text().endsWith(" ×") && Math.abs(text.baseline() - square.bottom()) < 4) {
+                    return Integer.parseInt(text.text().substring(0, text.text().length() - 2));
+                }
+            }
+            return 1;
+        }
+
+        /// The arrow of an uplink points at the switch that it leads to.
+        private void linksJoinTheirEnds() {
+            Set<List<BoxId>> read = new HashSet<>();
+            for (Shape shape : list.groups().stream().filter(group -> group.layer() == Group.Layer.LINKS)
+                    .flatMap(group -> group.shapes().stream()).toList()) {
+                if (shape instanceof Shape.Polygon arrow) {
+                    Rect tip = new Rect(arrow.points().getFirst().x(), arrow.points().getFirst().y(), 0, 0);
+                    Set<BoxId> target = reached(List.of(tip));
+                    assertThat(target).hasSize(1);
+                    reached(reader.from(tip.grown(0.5))).stream().filter(id -> !target.contains(id) && !isSite(id))
+                            .forEach(source -> read.add(List.of(source, target.iterator().next())));
+                }
+            }
+            Set<List<BoxId>> stated = new HashSet<>();
+            topology.all(Switch.class).forEach(device -> device.uplinks().forEach(to -> stated.add(List.of(shown(device.id()).id(), shown(to).id()))));
+            stated.removeIf(pair -> pair.getFirst().equals(pair.getLast()));
+            assertThat(read).as("uplinks").isEqualTo(stated);
+            for (SiteLink link : topology.all(SiteLink.class).toList()) {
+                assertThat(reached(reader.from(shown(link.id()).bounds().grown(0.5)))).as(link.name())
+                        .containsExactlyInAnyOrder(BoxId.of(link.id()), BoxId.of(link.from()), BoxId.of(link.to()));
+            }
+        }
+
+        private boolean isSite(BoxId id) {
+            return scene.arrangement().find(id).orElseThrow().kind() == Kind.SITE;
+        }
+
+        private void crossesNoOtherBox(Rect line) {
+            for (Placed box : boxes) {
+                if (box.bounds().grown(-0.5).overlaps(line)) {
+                    assertThat(box.box().isOpenPlace()).as("%s crosses %s", line, box.id()).isTrue();
+                    assertThat(hasEndIn(reader.from(line.grown(0.1)), box)).as("%s has an end in %s", line, box.id()).isTrue();
+                }
+            }
+        }
+
+        private boolean hasEndIn(List<Rect> lines, Placed place) {
+            return boxes.stream().filter(box -> !box.box().isOpenPlace() && place.bounds().contains(box.bounds()))
+                    .anyMatch(box -> lines.stream().anyMatch(box.bounds().grown(0.5)::overlaps));
+        }
+    }
+}
