@@ -3,14 +3,12 @@ package org.quorate.compose;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
+import org.quorate.compose.cabling.PortEdits;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Equipment;
-import org.quorate.model.Machine;
 import org.quorate.model.Network;
 import org.quorate.model.Pdu;
-import org.quorate.model.Port;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.PowerSupply;
 import org.quorate.model.SharedStorage;
@@ -38,15 +36,11 @@ final class Wiring {
                     pdu.name() + " is connected to " + feed.name(), pdu.withFeed(Optional.of(feed.id())))));
             case PowerFeed feed when from instanceof Equipment consumer -> Optional.of(power(consumer, feed));
             case Network network when from instanceof Switch device -> Optional.of(carry(device, network));
-            case Network network when hasPorts(from) -> Optional.of(Verdict.of(port(from, network, Optional.empty())));
-            case Switch device when hasPorts(from) -> Optional.of(throughSwitch(from, device));
+            case Network network when PortEdits.hasPorts(from) -> Optional.of(Verdict.of(port(from, network, Optional.empty())));
+            case Switch device when PortEdits.hasPorts(from) -> Optional.of(throughSwitch(from, device));
             case SharedStorage storage when from instanceof VirtualMachine vm -> Optional.of(disks(vm, storage));
             default -> Optional.empty();
         };
-    }
-
-    private static boolean hasPorts(Element element) {
-        return element instanceof Machine || element instanceof SharedStorage || element instanceof Pdu;
     }
 
     /// the first supply that nothing is known of, or another one; a machine has two as a rule
@@ -82,25 +76,7 @@ final class Wiring {
 
     /// plugs in the port that the element has on the network, or a new one
     private static Offer port(Element from, Network network, Optional<Switch> through) {
-        BiFunction<List<Port>, Boolean, List<Port>> plugged = (ports, many) -> {
-            List<Port> result = new ArrayList<>(ports);
-            Optional<Port> present = ports.stream().filter(port -> port.network().equals(network.id()) && port.through().isEmpty()).findFirst();
-            Port port = new Port(network.id(), through.map(Switch::id), present.flatMap(Port::address));
-            if (present.isPresent()) {
-                result.set(result.indexOf(present.get()), port);
-            } else if (many || ports.isEmpty()) {
-                result.add(port);
-            } else {
-                result.set(0, port);
-            }
-            return List.copyOf(result);
-        };
-        Element changed = switch (from) {
-            case Machine machine -> machine.withPorts(plugged.apply(machine.ports(), true));
-            case SharedStorage storage -> storage.withPorts(plugged.apply(storage.ports(), true));
-            case Pdu pdu -> pdu.withPort(Optional.of(plugged.apply(pdu.port().stream().toList(), false).getFirst()));
-            default -> throw new IllegalArgumentException(from.name() + " has no ports");
-        };
+        Element changed = PortEdits.plugged(from, network.id(), through.map(Switch::id));
         String end = through.map(device -> network.name() + " through " + device.name()).orElse(network.name());
         return Offer.changing("Connect " + from.name() + " to " + network.name(), from.name() + " is connected to " + end, changed);
     }

@@ -101,10 +101,12 @@ final class CableLinks {
         boolean isOpen = line.kind() == CableLine.Kind.OPEN;
         boolean isBundle = cables.size() > 1 || !line.from().equals(BoxId.of(first.from().element()));
         String source = isBundle ? Count.of(cables.size(), "cable") + " of " + name(line.from().element())
-                : name(first.from()) + first.from().suffix() + first.network().map(network -> " on " + name(Optional.of(network))).orElse("");
+                : name(first.from()) + first.from().suffix()
+                        + first.network().map(network -> " on " + name(Optional.of(network))).orElse("");
         String caption = source + (isOpen ? ": switch not stated" : " to " + name(first.to()));
         LinkKind kind = isOpen ? LinkKind.OPEN_PORT : isRing ? LinkKind.RING : LinkKind.CABLE;
-        BoxId id = line.from().part(isBundle ? "cables to " + line.lead().to().map(BoxId::toString).orElse("") : "cable" + first.from().suffix());
+        BoxId id = line.from()
+                .part(isBundle ? "cables to " + line.lead().to().map(BoxId::toString).orElse("") : "cable" + first.from().suffix());
         return new Link(id, kind, caption, ends, isBundle ? NO_STATEMENT : new Statement.Cable(first.from()), line.points(), Link.End.NONE,
                 isOpen ? Link.End.QUESTION : Link.End.JOINT, "");
     }

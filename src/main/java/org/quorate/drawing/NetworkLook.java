@@ -43,7 +43,8 @@ record NetworkLook(Scene scene, NetworkColours colours, BoxNames names) implemen
         Font font = pen.view().isFull() ? NAME : SMALL_NAME;
         double baseline = pen.view().isFull() ? 18 : Math.min(12, pen.height() / 2 + 3.7);
         if (pen.height() >= Pixels.LINE - 3) {
-            names.fitted(placed, font, pen.right() - 4, pen).ifPresent(name -> pen.textMiddle(pen.right() / 2, baseline, name, font, Token.INK));
+            names.fitted(placed, font, pen.right() - 4, pen)
+                    .ifPresent(name -> pen.textMiddle(pen.right() / 2, baseline, name, font, Token.INK));
         }
     }
 
@@ -100,7 +101,8 @@ record NetworkLook(Scene scene, NetworkColours colours, BoxNames names) implemen
         pen.fill(10 * scale, pen.height() / 2 - 4 * scale, 20 * scale, 8 * scale, colours.of(placed.id().element()));
         if (pen.height() >= Pixels.LINE - 3) {
             double baseline = pen.height() / 2 + pen.view().text(10.5) * 0.36;
-            double end = names.write(placed, NetworkBoxes.SWATCH * scale, baseline, pen.view().isFull() ? NAME : SMALL_NAME, pen.right() - 2, pen);
+            double end = names.write(placed, NetworkBoxes.SWATCH * scale, baseline, pen.view().isFull() ? NAME : SMALL_NAME,
+                    pen.right() - 2, pen);
             pen.whole(end + 10 * scale, baseline, network.subnet().orElse(""), DETAIL, Token.MUTED, pen.right() - 2);
         }
     }

@@ -52,7 +52,8 @@ final class PduLook implements Look {
     /// The widest name with as many letters in any rack, so that racks which are alike look alike.
     private String widest(String name, Font font, Pen pen) {
         return widest.computeIfAbsent(name.length(), length -> scene.topology().all(Pdu.class).map(Pdu::name)
-                .filter(other -> other.length() == length).max(Comparator.comparingDouble(other -> pen.textWidth(other, font))).orElse(name));
+                .filter(other -> other.length() == length).max(Comparator.comparingDouble(other -> pen.textWidth(other, font)))
+                .orElse(name));
     }
 
     /// What is left beside the widest of some names and its bar.
@@ -82,7 +83,8 @@ final class PduLook implements Look {
         }
         Font font = Font.text(10, Weight.MEDIUM);
         List<String> names = names(placed);
-        UnaryOperator<String> written = room(names.stream().map(name -> widest(name, font, pen)), font, pen) < LEAST_ROOM ? shortening(names) : UnaryOperator.identity();
+        UnaryOperator<String> written = room(names.stream().map(name -> widest(name, font, pen)), font, pen) < LEAST_ROOM
+                ? shortening(names) : UnaryOperator.identity();
         double room = room(names.stream().map(written), font, pen);
         if (room < LEAST_ROOM) {
             pen.fill(1, 1, pen.width() - 2, pen.height() - 2, color);

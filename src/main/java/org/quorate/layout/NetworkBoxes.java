@@ -28,7 +28,8 @@ public final class NetworkBoxes {
     private static final double WIDEST = 280;
     private static final double PADDING = 22;
 
-    private NetworkBoxes() {}
+    private NetworkBoxes() {
+    }
 
     /// Returns the networks of the Corosync links in their order, then other cluster networks, then the rest.
     public static List<Network> inOrder(Topology topology) {
@@ -59,7 +60,8 @@ public final class NetworkBoxes {
     }
 
     public static String roundTrip(SiteLink link) {
-        return link.roundTrip().map(time -> (time == Math.rint(time) ? Long.toString(time.longValue()) : time.toString()) + " ms").orElse("");
+        return link.roundTrip().map(time -> (time == Math.rint(time) ? Long.toString(time.longValue()) : time.toString()) + " ms")
+                .orElse("");
     }
 
     private static List<String> names(List<ElementId> ids, Topology topology) {

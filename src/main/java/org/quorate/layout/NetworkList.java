@@ -10,7 +10,8 @@ final class NetworkList {
     private static final double GAP = 10;
     private static final double NARROWEST = 600;
 
-    private NetworkList() {}
+    private NetworkList() {
+    }
 
     /// @param room its upper left corner and its width
     static List<Child> of(Box root, Rect room) {

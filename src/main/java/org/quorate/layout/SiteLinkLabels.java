@@ -16,7 +16,8 @@ final class SiteLinkLabels {
 
     private final List<Rect> taken = new ArrayList<>();
 
-    private SiteLinkLabels() {}
+    private SiteLinkLabels() {
+    }
 
     /// @param contents everything else on the canvas
     static List<Child> of(Box root, List<Child> contents) {
@@ -56,7 +57,8 @@ final class SiteLinkLabels {
             Rect small = one.width() <= other.width() ? one : other;
             Rect large = one.width() <= other.width() ? other : one;
             boolean isLeft = large.centerX() < small.centerX();
-            double beside = isLeft ? small.x() - 2 * CablingPlan.SITE_LINK_LEG - width / 2 : small.right() + 2 * CablingPlan.SITE_LINK_LEG + width / 2;
+            double beside = isLeft ? small.x() - 2 * CablingPlan.SITE_LINK_LEG - width / 2
+                    : small.right() + 2 * CablingPlan.SITE_LINK_LEG + width / 2;
             boolean isStacked = small.x() >= large.x() && small.right() <= large.right();
             label = isStacked ? nearestFree(x + offset * (width + PITCH / 2), y, width)
                     : nearestFree(beside, small.centerY() + offset * PITCH, width);

@@ -110,7 +110,8 @@ final class SwitchRow {
     }
 
     private double bottom(double top, boolean isStraight) {
-        int tracks = isStraight ? place.children(Kind.SWITCH).mapToInt(device -> device.cabling().tracks()).sum() : place.cabling().tracks();
+        int tracks =
+                isStraight ? place.children(Kind.SWITCH).mapToInt(device -> device.cabling().tracks()).sum() : place.cabling().tracks();
         double bottom = top;
         for (Child device : arranged(0, rowTop(top, isStraight), false)) {
             bottom = Math.max(bottom, device.bottom() + Cabling.TRACK + Sizes.PADDING);

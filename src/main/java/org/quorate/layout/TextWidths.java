@@ -6,7 +6,8 @@ final class TextWidths {
     /// The size of the smallest text in world units at the lowest zoom that shows all details.
     private static final double FONT_SIZE = 13.4;
 
-    private TextWidths() {}
+    private TextWidths() {
+    }
 
     static double of(String text) {
         return Math.ceil(text.codePoints().mapToDouble(TextWidths::ems).sum() * FONT_SIZE);

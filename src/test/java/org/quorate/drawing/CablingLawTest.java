@@ -147,7 +147,8 @@ class CablingLawTest {
                     read.add(target);
                 }
             }
-            List<String> stated = topology.all(Element.class).filter(element -> scene.arrangement().show(element.id()).equals(Optional.of(box)))
+            List<String> stated = topology.all(Element.class)
+                    .filter(element -> scene.arrangement().show(element.id()).equals(Optional.of(box)))
                     .flatMap(element -> statedTargets(element).stream()).filter(target -> !target.equals(box.id().toString())).toList();
             assertThat(read).as("cables of %s", box.id()).containsExactlyInAnyOrderElementsOf(stated);
             if (!box.isClosed()) {
@@ -178,7 +179,8 @@ class CablingLawTest {
                 }
             }
             Set<List<BoxId>> stated = new HashSet<>();
-            topology.all(Switch.class).forEach(device -> device.uplinks().forEach(to -> stated.add(List.of(shown(device.id()).id(), shown(to).id()))));
+            topology.all(Switch.class)
+                    .forEach(device -> device.uplinks().forEach(to -> stated.add(List.of(shown(device.id()).id(), shown(to).id()))));
             stated.removeIf(pair -> pair.getFirst().equals(pair.getLast()));
             assertThat(read).as("uplinks").isEqualTo(stated);
             for (SiteLink link : topology.all(SiteLink.class).toList()) {

@@ -30,7 +30,8 @@ final class RandomCabling {
     }
 
     private String write() {
-        section("networks", IntStream.range(0, networks).mapToObj(i -> "name: " + NETWORKS.get(i) + ", purpose: " + PURPOSES.get(i)).toList());
+        section("networks",
+                IntStream.range(0, networks).mapToObj(i -> "name: " + NETWORKS.get(i) + ", purpose: " + PURPOSES.get(i)).toList());
         IntStream.range(0, random.nextInt(5)).forEach(i -> sites.add("site" + i));
         section("sites", sites.stream().map(site -> "name: " + site).toList());
         IntStream.range(0, random.nextInt(8)).forEach(i -> racks.add("rack" + i));
@@ -95,7 +96,8 @@ final class RandomCabling {
 
     private String port(String place) {
         List<String> reachable = IntStream.range(0, switchPlaces.size())
-                .filter(i -> !isTidy || switchPlaces.get(i).equals(place) || !switchPlaces.get(i).contains("rack")).mapToObj(i -> "sw" + i).toList();
+                .filter(i -> !isTidy || switchPlaces.get(i).equals(place) || !switchPlaces.get(i).contains("rack")).mapToObj(i -> "sw" + i)
+                .toList();
         String through = reachable.isEmpty() || random.nextInt(8) == 0 ? "" : ", through: " + any(reachable);
         return "{network: " + NETWORKS.get(random.nextInt(networks)) + through + "}";
     }

@@ -68,7 +68,8 @@ public final class CableRouter {
     }
 
     private boolean isStraight(Riser riser) {
-        return riser.column == grid.nearest(riser.target.bounds().centerX()) && riser.target.parent().equals(riser.ports.getFirst().card.parent());
+        return riser.column == grid.nearest(riser.target.bounds().centerX())
+                && riser.target.parent().equals(riser.ports.getFirst().card.parent());
     }
 
     private double distanceToTarget(Riser riser) {
@@ -119,7 +120,8 @@ public final class CableRouter {
         int firstColumn = grid.atOrAfter(cards.bounds().right() + STUB * grid.pitch());
         targets.removeIf(target -> {
             int column = grid.nearest(target.bounds().centerX());
-            return column >= firstColumn && column < firstColumn + FARTHEST_STRAIGHT && target.parent().equals(cards.cards().getFirst().parent())
+            return column >= firstColumn && column < firstColumn + FARTHEST_STRAIGHT
+                    && target.parent().equals(cards.cards().getFirst().parent())
                     && cards.isFreeUpTo((column + 1) * grid.pitch()) && tryRiser(cards, target, column, byTarget, false);
         });
         int column = firstColumn;
@@ -180,7 +182,8 @@ public final class CableRouter {
         Point bottom = new Point(x, riser.ports.getLast().at.y());
         Door up = new Door(top, grid.at(riser.column, grid.atOrBefore(top.y() - 1)), TrackGrid.VERTICAL, 0);
         boolean isTargetBelow = riser.target.bounds().y() > bottom.y();
-        Door down = new Door(bottom, grid.at(riser.column, grid.atOrAfter(bottom.y() + 1)), TrackGrid.VERTICAL, isTargetBelow ? 0 : WRONG_SIDE);
+        Door down =
+                new Door(bottom, grid.at(riser.column, grid.atOrAfter(bottom.y() + 1)), TrackGrid.VERTICAL, isTargetBelow ? 0 : WRONG_SIDE);
         for (int row = up.porch().row + 1; row < down.porch().row; row++) {
             grid.at(riser.column, row).users[TrackGrid.VERTICAL] = TrackGrid.CLOSED;
         }

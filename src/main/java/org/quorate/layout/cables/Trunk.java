@@ -57,7 +57,8 @@ final class Trunk {
         path.get().end().ifPresent(door -> CableLine.extend(points, door.at()));
         CableLine joined = drawn.get(crossings.getLast());
         // A line that continues a riser ends at its outermost port.
-        if (joined != null && points.size() > 1 && CableLine.isOn(joined.points().getFirst(), points.get(points.size() - 2), points.getLast())) {
+        if (joined != null && points.size() > 1
+                && CableLine.isOn(joined.points().getFirst(), points.get(points.size() - 2), points.getLast())) {
             points.set(points.size() - 1, joined.points().getFirst());
         }
         CableLine line = new CableLine(kind, from, lead, points, Optional.ofNullable(joined));

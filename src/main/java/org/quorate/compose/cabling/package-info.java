@@ -1,0 +1,5 @@
+/// Edits of network cables: single ports, and patterns for many hosts.
+@NullMarked
+package org.quorate.compose.cabling;
+
+import org.jspecify.annotations.NullMarked;
