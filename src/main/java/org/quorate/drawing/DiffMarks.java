@@ -53,7 +53,7 @@ record DiffMarks(Map<BoxId, Difference> signs, Optional<Drawing> earlier, Map<Bo
     private Group grey(Placed placed, Group was, View view) {
         Pen pen = new Pen(view, measure, placed.bounds());
         boolean inner = !signs.containsKey(placed.id());
-        was.shapes().stream().filter(shape -> !(shape instanceof Shape.Frame(Rect rect, Ink _, double _) && rect.equals(placed.bounds())))
+        was.shapes().stream().filter(shape -> !shape.isBorderOf(placed.bounds()))
                 .map(shape -> shape.ink() == Token.INK ? shape.inked(_ -> Token.FAILED_INK) : StandingLook.faded(shape, placed.bounds()))
                 .forEach(pen.shapes()::add);
         if (!was.shapes().isEmpty()) {

@@ -21,7 +21,7 @@ record OverlayEmphasis(Optional<Set<BoxId>> boxes) {
             return group;
         }
         List<Shape> shapes = group.shapes().stream()
-                .map(shape -> shape instanceof Shape.Fill(Rect rect, Ink _) && rect.equals(box) ? shape : faded(shape)).toList();
+                .map(shape -> shape.isGroundOf(box) ? shape : faded(shape)).toList();
         return new Group(group.id(), group.name(), group.layer(), group.bounds(), shapes);
     }
 

@@ -14,6 +14,7 @@ final class Pen {
     private static final String ELLIPSIS = "…";
     /// letters that a name keeps when it is cut
     private static final int LEAST_LETTERS = 10;
+    private static final double RADIUS = 6;
     private static final Dash DASH = new Dash(5, 4);
 
     private final View view;
@@ -76,7 +77,7 @@ final class Pen {
 
     /// A filled rectangle with round corners.
     void pill(double x, double y, double width, double height, double radius, Ink ink) {
-        shapes.add(new Shape.Card(at(x, y, width, height), radius * unit, ink, ink, 0));
+        shapes.add(new Shape.Fill(at(x, y, width, height), ink, radius * unit));
     }
 
     void frame(double x, double y, double width, double height, Ink ink, double px) {
@@ -85,7 +86,7 @@ final class Pen {
 
     /// A border of two pixels around the whole box.
     void strongFrame(Ink ink) {
-        shapes.add(new Shape.Frame(box.grown(outside(2) / view.zoom()), ink, 2));
+        shapes.add(new Shape.Frame(box.grown(outside(2) / view.zoom()), ink, 2, radius()));
     }
 
     /// How many pixels of a border lie outside: a low box needs its inside for its text.
@@ -112,8 +113,21 @@ final class Pen {
 
     /// Ground and border of the whole box.
     void ground(Ink ground, Ink border) {
-        fill(0, 0, width(), height(), ground);
-        frame(0, 0, width(), height(), border, 1);
+        ground(ground);
+        border(border);
+    }
+
+    void ground(Ink ground) {
+        shapes.add(new Shape.Fill(box, ground, radius()));
+    }
+
+    void border(Ink border) {
+        shapes.add(new Shape.Frame(box, border, 1, radius()));
+    }
+
+    /// From afar, boxes are many and square corners are quicker to paint.
+    private double radius() {
+        return view.isFull() ? RADIUS : 0;
     }
 
     /// The bar of colour at the left edge, which says the kind.

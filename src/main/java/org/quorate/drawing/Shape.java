@@ -13,12 +13,22 @@ public sealed interface Shape {
 
     Ink ink();
 
+    /// Whether it is the ground of a box with these bounds.
+    default boolean isGroundOf(Rect box) {
+        return this instanceof Fill fill && fill.rect().equals(box);
+    }
+
+    /// Whether it is the border of a box with these bounds.
+    default boolean isBorderOf(Rect box) {
+        return this instanceof Frame frame && frame.rect().equals(box);
+    }
+
     /// The same in another colour.
     default Shape inked(UnaryOperator<Ink> change) {
         Ink other = change.apply(ink());
         return switch (this) {
-            case Fill(Rect rect, Ink _) -> new Fill(rect, other);
-            case Frame(Rect rect, Ink _, double px) -> new Frame(rect, other, px);
+            case Fill fill -> new Fill(fill.rect(), other, fill.radius());
+            case Frame frame -> new Frame(frame.rect(), other, frame.px(), frame.radius());
             case Brackets(Rect rect, Ink _, double arm, double px) -> new Brackets(rect, other, arm, px);
             case Line line -> new Line(line.x1(), line.y1(), line.x2(), line.y2(), other, line.px(), line.dash(), line.phase());
             case Text text -> new Text(text.x(), text.baseline(), text.text(), text.font(), other, text.anchor());
@@ -35,8 +45,8 @@ public sealed interface Shape {
     /// @param factor 1: as large as it is
     default Shape placed(double x, double y, double factor) {
         return switch (this) {
-            case Fill(Rect rect, Ink ink) -> new Fill(placed(rect, x, y, factor), ink);
-            case Frame(Rect rect, Ink ink, double px) -> new Frame(placed(rect, x, y, factor), ink, px);
+            case Fill fill -> new Fill(placed(fill.rect(), x, y, factor), fill.ink(), fill.radius() * factor);
+            case Frame frame -> new Frame(placed(frame.rect(), x, y, factor), frame.ink(), frame.px(), frame.radius() * factor);
             case Brackets(Rect rect, Ink ink, double arm, double px) -> new Brackets(placed(rect, x, y, factor), ink, arm * factor, px);
             case Line line -> new Line(x + line.x1() * factor, y + line.y1() * factor, x + line.x2() * factor, y + line.y2() * factor, line.ink(),
                     line.px(), line.dash(), line.phase());
@@ -56,11 +66,23 @@ public sealed interface Shape {
     }
 
     /// A filled rectangle.
-    record Fill(Rect rect, Ink ink) implements Shape {
+    ///
+    /// @param radius of its corners
+    record Fill(Rect rect, Ink ink, double radius) implements Shape {
+
+        public Fill(Rect rect, Ink ink) {
+            this(rect, ink, 0);
+        }
     }
 
     /// A border inside a rectangle's edge.
-    record Frame(Rect rect, Ink ink, double px) implements Shape {
+    ///
+    /// @param radius of its outer corners
+    record Frame(Rect rect, Ink ink, double px, double radius) implements Shape {
+
+        public Frame(Rect rect, Ink ink, double px) {
+            this(rect, ink, px, 0);
+        }
     }
 
     /// Four corners of a border, inside a rectangle's edge.

@@ -49,7 +49,7 @@ final class StandingLook {
             case MOVED -> {
                 // from afar the row of a service stands so close below the name of its machine that a frame would cut that
                 if (placed.kind() != Box.Kind.SERVICE || view.level() != Level.NAMES) {
-                    pen.frame(0, 0, pen.width(), pen.height(), Token.DIM, 1);
+                    pen.border(Token.DIM);
                 }
             }
             case STARTING, RECOVERED -> pen.brackets(Token.RECOVER, Math.min(14, pen.height() / 2), 3);
@@ -73,12 +73,12 @@ final class StandingLook {
 
     private static Shape grounded(Shape shape, Rect box, Standing.State state) {
         boolean gone = state == Standing.State.BLOCKED || state == Standing.State.LOST || state == Standing.State.UNAVAILABLE;
-        return gone && shape instanceof Shape.Fill(Rect rect, Ink _) && rect.equals(box) ? new Shape.Fill(rect, Token.ERROR_SOFT) : shape;
+        return gone && shape.isGroundOf(box) ? shape.inked(_ -> Token.ERROR_SOFT) : shape;
     }
 
     /// A shape of something that is out of work.
     static Shape faded(Shape shape, Rect box) {
-        return shape instanceof Shape.Fill(Rect rect, Ink _) && rect.equals(box) ? new Shape.Fill(rect, Token.FAILED) : shape.inked(ink -> faded(ink, shape));
+        return shape.inked(ink -> shape.isGroundOf(box) ? Token.FAILED : faded(ink, shape));
     }
 
     private static Ink faded(Ink ink, Shape of) {

@@ -94,7 +94,7 @@ class CablingLawTest {
         private List<Rect> portSquares(Placed box) {
             List<Rect> squares = new ArrayList<>();
             for (Shape shape : group(box).shapes()) {
-                if (shape instanceof Shape.Fill(Rect rect, Ink _) && rect.centerX() == box.bounds().right()) {
+                if (shape instanceof Shape.Fill(Rect rect, Ink _, double _) && rect.centerX() == box.bounds().right()) {
                     squares.add(rect);
                 }
             }

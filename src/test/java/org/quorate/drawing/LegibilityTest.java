@@ -174,7 +174,7 @@ class LegibilityTest {
         assertThat(units.stream().flatMap(pdu -> drawing.group(pdu, view).shapes().stream()).filter(Shape.Text.class::isInstance)
                 .map(shape -> ((Shape.Text) shape).text())).containsExactly("…a1", "…a2", "…b1", "…b2", "…c1", "…c2");
         Placed narrow = Inside.at(units.getFirst(), new Rect(0, 0, 22 / 0.32, 14 / 0.32));
-        assertThat(drawing.group(narrow, view).shapes()).anyMatch(shape -> shape instanceof Shape.Fill(Rect rect, Ink ink)
+        assertThat(drawing.group(narrow, view).shapes()).anyMatch(shape -> shape instanceof Shape.Fill(Rect rect, Ink ink, double _)
                 && ink == Token.POWER_A && rect.width() > 0.9 * narrow.bounds().width());
     }
 

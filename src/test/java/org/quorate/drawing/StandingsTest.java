@@ -183,7 +183,8 @@ class StandingsTest {
         Standings standings = new Standings(Map.of(box("host:node3").id(), new Standing(Standing.State.DEAD, "failed")), Map.of(), List.of(), Set.of());
         Group dead = drawn(standings, "host:node3", zoom);
         assertThat(dead.name()).isEqualTo("cluster node node3, failed");
-        assertThat(dead.shapes()).contains(new Shape.Fill(box("host:node3").bounds(), Token.FAILED), new Shape.Frame(box("host:node3").bounds(), Token.ERROR, 2));
+        assertThat(dead.shapes()).contains(new Shape.Fill(box("host:node3").bounds(), Token.FAILED, 6),
+                new Shape.Frame(box("host:node3").bounds(), Token.ERROR, 2, 6));
         assertThat(dead.shapes().stream().filter(shape -> shape.ink() == Token.MEMBER)).isEmpty();
         assertThat(dead.shapes().stream().filter(shape -> shape.ink() instanceof Ink.Blend)).hasSizeGreaterThan(3);
     }
@@ -397,7 +398,7 @@ class StandingsTest {
         List<Shape> shapes = drawn(Standings.NONE, "host:node1", zoom).shapes();
         Rect inside = ((Shape.Fill) shapes.getFirst()).rect().grown(-2.5 / zoom);
         Stream<Rect> badges = shapes.stream().flatMap(shape -> switch (shape) {
-            case Shape.Fill(Rect rect, Ink ink) when ink == Token.POWER_A || ink == Token.POWER_B -> Stream.of(rect);
+            case Shape.Fill(Rect rect, Ink ink, double _) when ink == Token.POWER_A || ink == Token.POWER_B -> Stream.of(rect);
             case Shape.Frame frame when frame.ink() == Token.MGMT -> Stream.of(frame.rect());
             default -> Stream.empty();
         });

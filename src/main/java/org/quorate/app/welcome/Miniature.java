@@ -63,8 +63,8 @@ record Miniature(Rect bounds, List<Shape> shapes) {
     List<String> lines() {
         List<String> lines = new ArrayList<>(List.of(text(bounds)));
         shapes.forEach(shape -> lines.add(switch (shape) {
-            case Shape.Fill(Rect rect, Ink ink) -> "fill " + text(ink) + " " + text(rect);
-            case Shape.Frame(Rect rect, Ink ink, double px) -> "frame " + text(ink) + " " + text(rect) + " " + px;
+            case Shape.Fill(Rect rect, Ink ink, double _) -> "fill " + text(ink) + " " + text(rect);
+            case Shape.Frame(Rect rect, Ink ink, double px, double _) -> "frame " + text(ink) + " " + text(rect) + " " + px;
             default -> throw new IllegalStateException("a miniature has fills and frames only");
         }));
         return lines;

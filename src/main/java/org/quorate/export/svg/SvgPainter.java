@@ -88,10 +88,11 @@ public final class SvgPainter {
     private void shape(XmlText xml, Shape shape, double zoom) throws XMLStreamException {
         String color = palette.color(shape.ink()).hex();
         switch (shape) {
-            case Shape.Fill fill -> rect(xml, fill.rect(), "fill", color);
+            case Shape.Fill fill -> rect(xml, fill.rect(), "rx", radius(fill.radius()), "fill", color);
             case Shape.Frame frame -> {
                 double width = width(frame.rect(), frame.px(), zoom);
-                rect(xml, frame.rect().grown(-width / 2), "fill", "none", "stroke", color, "stroke-width", number(width));
+                rect(xml, frame.rect().grown(-width / 2), "rx", radius(frame.radius() - width / 2), "fill", "none", "stroke", color,
+                        "stroke-width", number(width));
             }
             case Shape.Brackets brackets -> brackets(xml, brackets, color, width(brackets.rect(), brackets.px(), zoom));
             case Shape.Line line -> line(xml, palette.line(line), color, zoom);
@@ -106,6 +107,11 @@ public final class SvgPainter {
             case Shape.Polygon polygon -> xml.empty("polygon", "fill", color, "points", polygon.points().stream()
                     .map(point -> number(point.x()) + "," + number(point.y())).collect(Collectors.joining(" ")));
         }
+    }
+
+    /// Square corners need no attribute.
+    private static String radius(double radius) {
+        return radius > 0 ? number(radius) : "";
     }
 
     private double width(Rect around, double px, double zoom) {

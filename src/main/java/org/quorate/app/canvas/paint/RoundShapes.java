@@ -23,18 +23,9 @@ final class RoundShapes {
     /// @param rect   on whole pixels
     /// @param border the depth to which the edge is filled
     void rounded(Rect rect, double radius, double border) {
-        int rows = (int) Math.min(Math.rint(radius), Math.floor(Math.min(rect.width(), rect.height()) / 2));
-        int row = 0;
-        for (; row < rows; row++) {
-            double rise = rows - row - 0.5;
-            double inset = rows - Math.sqrt(rows * rows - rise * rise);
-            if (inset < 0.15) {
-                break;
-            }
-            gc.fillRect(rect.x() + inset, rect.y() + row, rect.width() - 2 * inset, 1);
-            gc.fillRect(rect.x() + inset, rect.bottom() - row - 1, rect.width() - 2 * inset, 1);
-        }
-        double height = rect.height() - 2 * row;
+        Rect body = caps(rect, radius);
+        double row = body.y() - rect.y();
+        double height = body.height();
         if (2 * border >= Math.min(rect.width(), rect.height())) {
             gc.fillRect(rect.x(), rect.y() + row, rect.width(), height);
             return;
@@ -45,6 +36,51 @@ final class RoundShapes {
             gc.fillRect(rect.x(), rect.y() + row, rect.width(), border - row);
             gc.fillRect(rect.x(), rect.bottom() - border, rect.width(), border - row);
         }
+    }
+
+    /// Fills the rows of a rectangle that its round corners shorten. Returns the rest.
+    Rect caps(Rect rect, double radius) {
+        int rows = rows(rect, radius);
+        int row = 0;
+        for (; inset(rows, row) > 0; row++) {
+            double inset = inset(rows, row);
+            // Each row reaches under the next, which leaves no seam on a scaled screen.
+            gc.fillRect(rect.x() + inset, rect.y() + row, rect.width() - 2 * inset, 2);
+            gc.fillRect(rect.x() + inset, rect.bottom() - row - 2, rect.width() - 2 * inset, 2);
+        }
+        return new Rect(rect.x(), rect.y() + row, rect.width(), rect.height() - 2 * row);
+    }
+
+    /// Paints a border with round corners, and leaves the inside as it is.
+    void ring(Rect rect, double radius, double border) {
+        int thickness = (int) Math.rint(border);
+        int rows = Math.max(thickness, rows(rect, radius));
+        int row = 0;
+        for (; row < thickness || inset(rows, row) > 0; row++) {
+            double outer = inset(rows, row);
+            double top = rect.y() + row;
+            double bottom = rect.bottom() - row - 1;
+            double length = row < thickness ? rect.width() - 2 * outer : thickness + inset(rows - thickness, row - thickness) - outer;
+            gc.fillRect(rect.x() + outer, top, length, 1);
+            gc.fillRect(rect.x() + outer, bottom, length, 1);
+            if (row >= thickness) {
+                gc.fillRect(rect.right() - outer - length, top, length, 1);
+                gc.fillRect(rect.right() - outer - length, bottom, length, 1);
+            }
+        }
+        gc.fillRect(rect.x(), rect.y() + row, thickness, rect.height() - 2 * row);
+        gc.fillRect(rect.right() - thickness, rect.y() + row, thickness, rect.height() - 2 * row);
+    }
+
+    private static int rows(Rect rect, double radius) {
+        return (int) Math.min(Math.rint(radius), Math.floor(Math.min(rect.width(), rect.height()) / 2));
+    }
+
+    /// Returns how much a corner of so many rows shortens one of them; 0 if that cannot be seen.
+    private static double inset(int rows, int row) {
+        double rise = rows - row - 0.5;
+        double inset = rise <= 0 ? 0 : rows - Math.sqrt(rows * rows - rise * rise);
+        return inset < 0.15 ? 0 : inset;
     }
 
     /// Paints the visible parts of a polyline in the present fill colour.

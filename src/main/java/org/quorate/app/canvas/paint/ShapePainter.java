@@ -86,8 +86,9 @@ public final class ShapePainter {
 
     /// What the shapes of a box hide of the ground below it, where that is worth knowing.
     Optional<Rect> cover(List<Shape> shapes) {
-        return !shapes.isEmpty() && shapes.getFirst() instanceof Shape.Fill(Rect rect, Ink _)
-                && rect.width() * rect.height() * viewport.zoom() * viewport.zoom() > COVER ? Optional.of(rect) : Optional.empty();
+        return !shapes.isEmpty() && shapes.getFirst() instanceof Shape.Fill(Rect rect, Ink _, double radius)
+                && rect.width() * rect.height() * viewport.zoom() * viewport.zoom() > COVER
+                ? Optional.of(rect.grown(-radius / 3)) : Optional.empty();
     }
 
     /// Fills all that is in view, but for what will be filled later.
@@ -130,6 +131,13 @@ public final class ShapePainter {
         double y = top(ground.rect());
         double width = right(ground.rect()) - x;
         double height = bottom(ground.rect()) - y;
+        if (ground.radius() > 0) {
+            use(ground.ink());
+            Rect body = round.caps(new Rect(x, y, width, height), ground.radius() * viewport.zoom());
+            fillAround(body, width * height > LARGE ? covers : List.of());
+            paint(border);
+            return;
+        }
         if (width * height > LARGE) {
             use(ground.ink());
             fillAround(new Rect(x, y, width, height), covers);
@@ -148,8 +156,12 @@ public final class ShapePainter {
     private void paint(Shape shape) {
         use(shape.ink());
         switch (shape) {
-            case Shape.Fill(Rect rect, Ink _) -> fill(rect);
-            case Shape.Frame(Rect rect, Ink _, double px) -> frame(rect, colours.palette().border(rect, px, viewport.zoom()));
+            case Shape.Fill(Rect rect, Ink _, double radius) when radius > 0 ->
+                round.rounded(screen(rect), radius * viewport.zoom(), Double.MAX_VALUE);
+            case Shape.Fill fill -> fill(fill.rect());
+            case Shape.Frame(Rect rect, Ink _, double px, double radius) when radius > 0 ->
+                round.ring(screen(rect), radius * viewport.zoom(), colours.palette().border(rect, px, viewport.zoom()));
+            case Shape.Frame frame -> frame(frame.rect(), colours.palette().border(frame.rect(), frame.px(), viewport.zoom()));
             case Shape.Brackets(Rect rect, Ink _, double arm, double px) -> brackets(rect, arm, colours.palette().border(rect, px, viewport.zoom()));
             case Shape.Line line -> line(colours.palette().line(line));
             case Shape.Text text -> text(text);
