@@ -50,7 +50,9 @@ record Pins(Diagram diagram, PreviousPositions seats, BoxId container, Room room
         }
         List<Laid> stored = boxes.stream().filter(laid -> stay(laid).isEmpty() && decided(laid).isPresent()).toList();
         List<Rect> wanted = stored.stream().map(laid -> new Child(laid, decided(laid).orElseThrow().x(), decided(laid).orElseThrow().y()).rect()).toList();
-        List<Rect> apart = staying.isEmpty() ? room.apart(wanted) : wanted;
+        // Releases up to 0.3.0 stored positions for cards without ports and trunks.
+        boolean haveGrown = stored.stream().flatMap(laid -> laid.box().all()).anyMatch(box -> !box.cabling().equals(Cabling.NONE));
+        List<Rect> apart = staying.isEmpty() && haveGrown ? room.apart(wanted) : wanted;
         for (int i = 0; i < stored.size(); i++) {
             put(stored.get(i), room.near(apart.get(i), rects(children)), children);
         }

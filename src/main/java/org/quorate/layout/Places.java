@@ -104,10 +104,11 @@ final class Places {
     }
 
     /// Sites or racks, then everything that stands beside them as one more block.
-    private List<Child> blocks(Box box, List<Box> switches, Frame frame, double top) {
+    private List<Child> blocks(Box box, List<Box> switches, Frame frame, SwitchRow.Top below) {
+        double top = below.automatic();
         List<Box> containers = box.children().stream().filter(child -> child.kind() == Kind.SITE || child.kind() == Kind.RACK).toList();
         List<Laid> loose = Stream.concat(switches.stream(), box.children().stream().filter(Places::standsBeside)).map(this::item).toList();
-        Pins within = box.kind() == Kind.ROOT ? pins : pins.within(box.id(), new Room(frame.left, top, frame.gap, frame.gap));
+        Pins within = box.kind() == Kind.ROOT ? pins : pins.within(box.id(), new Room(frame.left, below.least(), frame.gap, frame.gap));
         Optional<Box> upper = upperSite(box).filter(site -> !within.isShown() && !within.free(List.of(item(site))).isEmpty());
         List<Box> inRows = containers.stream().filter(child -> upper.filter(site -> site.id().equals(child.id())).isEmpty()).toList();
         double labels = box.children(Kind.SITE_LINK).findAny().isPresent() ? NetworkBoxes.SITE_LINK_HEIGHT + CablingPlan.SITE_LINK_LEG : 0;
@@ -214,11 +215,11 @@ final class Places {
         double foot = feeds.isEmpty() ? Sizes.PADDING : 16 + feeds.size() * (Sizes.BAR + Sizes.BAR_GAP) - Sizes.BAR_GAP + FOOT;
         double header = Sizes.HEADER + Sizes.PADDING;
         SwitchRow.Contents contents = row.contents(header, top -> {
-            Pins within = pins.within(rack.id(), new Room(Sizes.GUTTER, top == header ? Sizes.HEADER : top, Sizes.HOST_GAP_X, Sizes.HOST_GAP_Y));
+            Pins within = pins.within(rack.id(), new Room(Sizes.GUTTER, top.least() == header ? Sizes.HEADER : top.least(), Sizes.HOST_GAP_X, Sizes.HOST_GAP_Y));
             List<Child> fixed = within.fixed(inside);
             Size shown = within.size(rack, 0, 0);
             return within.isShown() ? within.join(fixed, within.free(inside), new Size(shown.width() - Sizes.PADDING, shown.height() - foot), true)
-                    : columns(columns).place(within.free(inside), Sizes.GUTTER, top, fixed);
+                    : columns(columns).place(within.free(inside), Sizes.GUTTER, top.automatic(), fixed);
         });
         List<Child> children = new ArrayList<>(contents.boxes());
         double pduWidth = children.stream().filter(child -> child.x() < Sizes.GUTTER + Sizes.HOST_WIDTH).mapToDouble(child -> child.right() - Sizes.GUTTER)

@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.DoubleFunction;
+import java.util.function.Function;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.Laid.Child;
 import org.quorate.model.Diagram;
@@ -87,21 +87,27 @@ final class SwitchRow {
         }
     }
 
+    /// Where the other contents begin. A switch that the user has moved pushes aside only what it would cover.
+    ///
+    /// @param automatic for boxes without a position
+    /// @param least     for boxes with one
+    record Top(double automatic, double least) {}
+
     /// Lays out the other contents below the row.
     ///
     /// @param header where they would begin without switches and trunks
     /// @param below  lays them out from a given height
-    Contents contents(double header, DoubleFunction<List<Child>> below) {
+    Contents contents(double header, Function<Top, List<Child>> below) {
         boolean hasPlaces = place.children().stream().anyMatch(child -> child.kind() == Kind.SITE || child.kind() == Kind.RACK);
         if (!hasPlaces && automatic.size() <= MOST_STRAIGHT) {
-            double top = bottom(header, true);
+            Top top = top(header, true);
             List<Child> boxes = below.apply(top);
             if (isOneColumn(boxes)) {
-                return new Contents(boxes, top, true);
+                return new Contents(boxes, top.least, true);
             }
         }
-        double top = bottom(header, false);
-        return new Contents(below.apply(top), top, false);
+        Top top = top(header, false);
+        return new Contents(below.apply(top), top.least, false);
     }
 
     private static boolean isOneColumn(List<Child> contents) {
@@ -109,14 +115,18 @@ final class SwitchRow {
         return cards.stream().allMatch(card -> card.x() < cards.getFirst().right() && cards.getFirst().x() < card.right());
     }
 
-    private double bottom(double top, boolean isStraight) {
+    private Top top(double header, boolean isStraight) {
         int tracks =
                 isStraight ? place.children(Kind.SWITCH).mapToInt(device -> device.cabling().tracks()).sum() : place.cabling().tracks();
-        double bottom = top;
-        for (Child device : arranged(0, rowTop(top, isStraight), false)) {
-            bottom = Math.max(bottom, device.bottom() + Cabling.TRACK + Sizes.PADDING);
+        double band = tracks == 0 ? 0 : (tracks + 1) * Cabling.TRACK;
+        double belowTrunks = header + band;
+        double least = belowTrunks;
+        for (Child device : arranged(0, rowTop(header, isStraight), false)) {
+            double below = device.bottom() + Cabling.TRACK + Sizes.PADDING + band;
+            belowTrunks = Math.max(belowTrunks, below);
+            least = Math.max(least, pinned.contains(device) ? device.bottom() + Sizes.PADDING : below);
         }
-        return bottom + (tracks == 0 ? 0 : (tracks + 1) * Cabling.TRACK);
+        return new Top(belowTrunks, least);
     }
 
     /// Returns the switches of the row.

@@ -170,11 +170,12 @@ class EditingLawTest {
     private static boolean hasMadeRoom(Picture before, Picture after, Placed old, Placed now) {
         var from = before.arrangement().relative(old);
         var to = after.arrangement().relative(now);
-        Rect there = now.bounds().moved(from.x() - to.x(), from.y() - to.y()).grown(NEAR);
-        return to.x() >= from.x() && to.y() >= from.y() && after.arrangement().children(now.parent()).stream()
-                .anyMatch(other -> !other.id().equals(now.id()) && other.bounds().overlaps(there)
+        Rect there = now.footprint().moved(from.x() - to.x(), from.y() - to.y()).grown(NEAR);
+        boolean isBelowNewTrunks = to.y() > from.y() && now.bounds().y() == after.arrangement().inner(now.parent()).y();
+        return isBelowNewTrunks || to.x() >= from.x() && to.y() >= from.y() && after.arrangement().children(now.parent()).stream()
+                .anyMatch(other -> !other.id().equals(now.id()) && other.footprint().overlaps(there)
                         && before.arrangement().find(other.id())
-                                .filter(was -> stays(before, after, was, other) && isAsLarge(was.bounds(), other.bounds())).isEmpty());
+                                .filter(was -> stays(before, after, was, other) && isAsLarge(was.footprint(), other.footprint())).isEmpty());
     }
 
     private static boolean isAsLarge(Rect one, Rect other) {
