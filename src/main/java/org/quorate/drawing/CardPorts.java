@@ -1,11 +1,14 @@
 package org.quorate.drawing;
 
 import java.util.List;
+import org.quorate.analysis.Part;
 import org.quorate.drawing.Font.Weight;
 import org.quorate.layout.Box;
 import org.quorate.layout.Cable;
 import org.quorate.layout.Lead;
 import org.quorate.layout.Placed;
+import org.quorate.layout.Rect;
+import org.quorate.model.Diagram.Point;
 
 /// Draws the ports on the right edge of a card, each with its network. A port that stands for several cables has their number.
 record CardPorts(NetworkColours colours) {
@@ -28,6 +31,20 @@ record CardPorts(NetworkColours colours) {
                 label(isBundle ? cables.size() + " ×" : cables.getFirst().label(), y, room(card), colour, pen);
             }
         }
+    }
+
+    /// Whether a shape of a card is the square or the label of a port.
+    static boolean isOfPort(Shape shape, Placed card, Part port) {
+        List<Lead> leads = card.box().cabling().ports();
+        for (int i = 0; i < leads.size(); i++) {
+            if (leads.get(i).cables().getFirst().from().equals(port)) {
+                Point at = card.port(i);
+                return shape instanceof Shape.Text text
+                        ? new Rect(at.x() - room(card), at.y(), room(card), SIDE).contains(text.x(), text.baseline())
+                        : shape instanceof Shape.Fill fill && fill.rect().contains(at.x() + 1, at.y());
+            }
+        }
+        return false;
     }
 
     /// Returns the width of the labels. PDUs and collapsed places have no column for them.

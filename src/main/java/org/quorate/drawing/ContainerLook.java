@@ -52,7 +52,7 @@ final class ContainerLook implements Look {
             right = votes(placed.box(), pen);
             pen.parts(12, Sizes.HEADER + 13, tally(placed.box()), Font.text(11, Weight.REGULAR), Token.MUTED, pen.width() - 8);
         }
-        double x = names.write(placed, 46, 18.5, Font.text(12.5, Weight.SEMI_BOLD), right, pen);
+        double x = names.write(placed, 46, 18.5, Font.text(placed.kind() == Kind.SITE ? 14 : 12.5, Weight.SEMI_BOLD), right, pen);
         if (!folded) {
             List<String> parts = new ArrayList<>(placed.kind() == Kind.SITE ? List.of(siteTerm(placed)) : List.of());
             parts.addAll(places(placed.box()));

@@ -145,7 +145,7 @@ final class Detours {
         }
         double first = seen.children(box).stream().mapToDouble(child -> child.bounds().y()).min().orElse(all.bottom());
         Rect heading = new Rect(all.x(), all.y(), all.width(), Math.clamp(first - all.y(), 0, Sizes.HOST_HEADER * view.unit()));
-        double foot = Sizes.PORT_ROW * view.unit();
+        double foot = Sizes.foot(box.box()) * view.unit();
         return box.kind() == Kind.HOST && view.level().compareTo(Level.OVERVIEW) >= 0
                 ? Stream.of(heading, new Rect(all.x(), all.bottom() - foot, all.width(), foot))
                 : Stream.of(heading);

@@ -25,6 +25,7 @@ import org.quorate.model.Score;
 import org.quorate.model.Tag;
 import org.quorate.model.TicketConstraint;
 import org.quorate.model.Topology;
+import org.quorate.text.Count;
 
 /// Quick answers to what the looks ask of a topology again and again.
 final class Directory {
@@ -115,6 +116,15 @@ final class Directory {
 
     int votes(Node node) {
         return facts.votes().nodes().getOrDefault(node.name(), 0);
+    }
+
+    /// Returns the role and the votes of a node: "cluster node", "1 vote".
+    List<String> roleAndVotes(Node node) {
+        return List.of(role(box(node)).term(), voteWords(votes(node)));
+    }
+
+    static String voteWords(int votes) {
+        return votes == 0 ? "no vote" : Count.of(votes, "vote");
     }
 
     /// The address by which the cluster speaks to a node, else the first one that its machine has.

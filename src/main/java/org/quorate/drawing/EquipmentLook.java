@@ -1,5 +1,6 @@
 package org.quorate.drawing;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,6 +22,9 @@ final class EquipmentLook implements Look {
     private static final double SHIELD = 11;
     private static final double LEAST_NAME = 48;
 
+    private static final Font DETAIL = Font.text(10.5, Weight.REGULAR);
+    private static final Font VOLUME = Font.text(11.5, Weight.MEDIUM);
+
     private final Scene scene;
     private final BoxNames names;
 
@@ -39,15 +43,14 @@ final class EquipmentLook implements Look {
         }
     }
 
-    /// Ground, bar, icon and name, as far as the level shows them.
+    /// Ground, icon and name, as far as the level shows them.
     ///
     /// @return whether there is room for more
-    private boolean heading(Token ground, Token kind, Icon icon, double iconY, Placed placed, double right, Pen pen) {
-        pen.ground(ground, kind);
-        pen.bar(pen.view().isFull() ? 4 : 3, kind);
+    private boolean heading(Token ground, Token kind, Icon icon, Placed placed, double right, Pen pen) {
+        pen.ground(ground, Token.HOST_LINE);
         if (pen.view().isFull()) {
-            pen.icon(14, iconY, 20, icon, kind);
-            names.write(placed, 42, 21, Font.text(13.5, Weight.SEMI_BOLD), right, pen);
+            pen.icon(12, 12, 20, icon, kind);
+            names.write(placed, 40, 20, Font.text(13.5, Weight.SEMI_BOLD), right, pen);
         } else if (pen.view().level() != Level.MAP && pen.height() >= Pixels.LINE - 2) {
             double middle = Math.min(pen.height() / 2, 12);
             double left = 8;
@@ -83,32 +86,37 @@ final class EquipmentLook implements Look {
 
     private void storage(Placed placed, SharedStorage storage, Pen pen) {
         double width = pen.width() - placed.box().cabling().width();
-        if (!heading(Token.HOST, Token.STORAGE_K, Icon.STORAGE, 10, placed, width - 8, pen)) {
+        if (!heading(Token.HOST, Token.STORAGE_K, Icon.STORAGE, placed, width - 8, pen)) {
             second(role(storage), pen);
             return;
         }
-        pen.parts(42, 35, Stream.concat(Stream.of(role(storage)), storage.protocol().stream()).toList(), Font.text(10.5, Weight.REGULAR), Token.MUTED,
-                width - 8);
-        if (!storage.luns().isEmpty()) {
-            pen.rule(4, width, Sizes.STORAGE_HEADER - 4, Token.LINE);
-        }
-        double y = Sizes.STORAGE_HEADER + 16;
+        pen.parts(40, 36, Stream.concat(Stream.of(role(storage)), storage.protocol().stream()).toList(), DETAIL, Token.MUTED, width - 8);
+        double y = Sizes.STORAGE_HEADER + 10;
         for (Lun lun : storage.luns()) {
-            lun(lun, y, width, pen);
+            List<String> facts = Stream.of(lun.size().map(EquipmentLook::size).orElse(""), isSbd(lun) ? "SBD" : "", users(lun))
+                    .filter(text -> !text.isEmpty()).toList();
+            volume(lun, facts, y, width, pen);
             y += Sizes.LUN_ROW;
+            if (!lun.mirrors().isEmpty()) {
+                String mirrors = lun.mirrors().stream().map(id -> scene.topology().find(id).map(Element::name).orElse("?"))
+                        .collect(Collectors.joining(", "));
+                pen.text(24, y - 4, "mirrored on " + mirrors, DETAIL, Token.MUTED, width - 8);
+                y += Sizes.LUN_ROW;
+            }
+        }
+        for (SharedStorage other : scene.topology().all(SharedStorage.class).toList()) {
+            for (Lun lun : other.luns()) {
+                if (lun.mirrors().contains(storage.id())) {
+                    volume(lun, List.of("mirror", "from " + other.name()), y, width, pen);
+                    y += Sizes.LUN_ROW;
+                }
+            }
         }
     }
 
-    private void lun(Lun lun, double y, double width, Pen pen) {
-        double left = pen.textWidth(lun.name(), Font.text(11.5, Weight.MEDIUM)) + 14;
-        String size = lun.size().map(EquipmentLook::size).orElse("");
-        String full = List.of(size, isSbd(lun) ? "SBD" : "", lun.mirrors().isEmpty() ? "" : "mirrored", users(lun)).stream()
-                .filter(text -> !text.isEmpty()).collect(Collectors.joining(" · "));
-        double start = pen.textEnd(width - 10, y, full, Font.text(10.5, Weight.REGULAR), Token.MUTED, left + 10);
-        if (start == width - 10) {
-            start = pen.textEnd(width - 10, y, size, Font.text(10.5, Weight.REGULAR), Token.MUTED, left + 10);
-        }
-        pen.text(14, y, lun.name(), Font.text(11.5, Weight.MEDIUM), Token.INK, start - 8);
+    private static void volume(Lun lun, List<String> facts, double baseline, double width, Pen pen) {
+        double end = pen.text(14, baseline, lun.name(), VOLUME, Token.INK, width - 8);
+        pen.parts(end + 8, baseline, facts, DETAIL, Token.MUTED, width - 8);
     }
 
     private static String size(int gib) {
@@ -133,29 +141,34 @@ final class EquipmentLook implements Look {
             inMachine(placed, pen);
             return;
         }
-        double right = pen.width() - 30;
-        if (!heading(Token.SERVICE, Token.QDEVICE, Icon.QUORUM_DEVICE, 12, placed, right - 4, pen)) {
+        if (!heading(Token.HOST, Token.QDEVICE, Icon.QUORUM_DEVICE, placed, pen.width() - 8, pen)) {
             second("quorum device", pen);
             return;
         }
-        pen.block(right, 9, 18, 18, Token.QDEVICE, Integer.toString(scene.facts().votes().device()), 11, Token.HOST);
-        pen.parts(42, 35, Stream.concat(Stream.of("quorum device"), device.host().filter(host -> !host.equals(device.name())).stream()).toList(), Font.text(10.5, Weight.REGULAR), Token.MUTED, pen.width() - 6);
-        device.algorithm().ifPresent(algorithm -> pen.text(42, 52, algorithm, Font.mono(10.5), Token.INK, pen.width() - 6));
+        List<String> parts = new ArrayList<>(List.of("quorum device", votes()));
+        device.host().filter(host -> !host.equals(device.name())).ifPresent(parts::add);
+        pen.parts(40, 36, parts, DETAIL, Token.MUTED, pen.width() - 6);
+        double name = 40 + pen.textWidth(names.of(placed), Font.text(13.5, Weight.SEMI_BOLD));
+        device.algorithm().ifPresent(algorithm -> pen.textEnd(pen.width() - 12, 20, algorithm, DETAIL, Token.MUTED, name + 8));
+    }
+
+    private String votes() {
+        return Directory.voteWords(scene.facts().votes().device());
     }
 
     /// A quorum device as one row of the host or VM in which it runs.
     private void inMachine(Placed placed, Pen pen) {
-        pen.ground(Token.SERVICE, Token.QDEVICE);
+        pen.ground(Token.SERVICE, Token.SERVICE_LINE);
         pen.icon(8, 5, 16, Icon.QUORUM_DEVICE, Token.QDEVICE);
-        double right = pen.right() - 24;
-        pen.block(right, 4, 18, 18, Token.QDEVICE, Integer.toString(scene.facts().votes().device()), 11, Token.HOST);
-        double end = names.write(placed, 30, 17.5, Font.text(11.5, Weight.MEDIUM), right - 4, pen);
-        pen.textEnd(right - 6, 17.5, "quorum device", Font.text(10.5, Weight.REGULAR), Token.MUTED, end + 6);
+        double right = pen.right() - 8;
+        double end = names.write(placed, 30, 17.5, VOLUME, right - pen.textWidth(votes(), DETAIL) - 6, pen);
+        if (pen.textEnd(right, 17.5, "quorum device · " + votes(), DETAIL, Token.MUTED, end + 5) == right) {
+            pen.textEnd(right, 17.5, votes(), DETAIL, Token.MUTED, end + 5);
+        }
     }
 
     private void fenceDevice(Placed placed, Primitive device, Pen pen) {
         pen.ground(Token.SERVICE, Token.FENCE);
-        pen.bar(pen.view().isFull() ? 4 : 3, Token.FENCE);
         if (pen.view().isFull()) {
             boolean wide = 36 + pen.textWidth(device.name(), Font.text(11.5, Weight.SEMI_BOLD)) <= pen.width();
             double left = wide ? 32 : 10;

@@ -1,13 +1,12 @@
 package org.quorate.drawing;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.quorate.analysis.MachineRole;
 import org.quorate.analysis.Node;
 import org.quorate.drawing.Font.Weight;
 import org.quorate.layout.Placed;
-import org.quorate.layout.Sizes;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 
@@ -57,41 +56,16 @@ final class HostLook implements Look {
     }
 
     private void full(Placed placed, ElementId id, Token kind, Optional<Node> node, Pen pen) {
-        boolean remote = kind == Token.REMOTE;
-        pen.bar(4, kind);
-        pen.icon(13, 9, 22, remote ? Icon.REMOTE_HOST : Icon.HOST, kind);
-        double width = pen.width() - placed.box().cabling().width();
-        double right = votes(node, width, pen) - 6;
-        right = tag(node, right, pen);
-        names.write(placed, 43, 20, Font.text(13.5, Weight.SEMI_BOLD), right, pen);
+        pen.icon(11, 11, 22, kind == Token.REMOTE ? Icon.REMOTE_HOST : Icon.HOST, kind);
+        double right = pen.width() - placed.box().cabling().width() - 6;
+        double shield = node.flatMap(present -> NodeShield.of(placed, present, scene.facts())).map(found -> found.draw(pen)).orElse(right);
+        names.write(placed, 40, 20, Font.text(13.5, Weight.SEMI_BOLD), shield - 4, pen);
         // below the marks, also where it is larger to be read
-        double second = 34 + Math.max(0, pen.view().text(10.5) - 10.5) / 2;
-        pen.parts(43, second, second(id), Font.text(10.5, Weight.REGULAR), Token.MUTED, width - 6);
-        if (placed.box().folded()) {
-            return;
+        double second = 35 + Math.max(0, pen.view().text(10.5) - 10.5) / 2;
+        pen.parts(40, second, second(id, node), Font.text(10.5, Weight.REGULAR), Token.MUTED, tag(node, right, pen));
+        if (!placed.box().folded() && placed.box().hasFoot()) {
+            portRow.draw(placed, pen);
         }
-        pen.rule(4, width, Sizes.HOST_HEADER, Token.LINE);
-        portRow.draw(placed, pen);
-    }
-
-    /// Vote block, or the 0 of a remote node.
-    ///
-    /// @return where they begin
-    private double votes(Optional<Node> node, double width, Pen pen) {
-        double right = width - 30;
-        if (node.isEmpty()) {
-            return width - 4;
-        }
-        if (!node.get().isClusterNode()) {
-            pen.outlined(right + 2, 7, 16, 16, Token.DIM, "0", 10.5, Token.MUTED);
-            return right + 2;
-        }
-        pen.block(right, 6, 18, 18, Token.MEMBER, votes(node.get()), 11, Token.HOST);
-        return right;
-    }
-
-    private String votes(Node node) {
-        return Integer.toString(directory.votes(node));
     }
 
     private double tag(Optional<Node> node, double right, Pen pen) {
@@ -102,20 +76,19 @@ final class HostLook implements Look {
         }
         Font font = Font.text(10, Weight.SEMI_BOLD);
         double width = pen.textWidth(word.get(), font) + 10;
-        pen.fill(right - width, 8, width, 16, Token.WARNING_SOFT);
-        pen.frame(right - width, 8, width, 16, Token.WARNING, 1);
-        pen.textMiddle(right - width / 2, 19.6, word.get(), font, Token.WARNING);
-        return right - width - 6;
+        pen.pill(right - width, 25, width, 15, 4, Token.WARNING_SOFT);
+        pen.textMiddle(right - width / 2, 36, word.get(), font, Token.WARNING);
+        return right - width - 3;
     }
 
-    private List<String> second(ElementId id) {
+    private List<String> second(ElementId id, Optional<Node> node) {
         Optional<String> hypervisor = scene.topology().find(id, Host.class).flatMap(Host::hypervisor);
-        MachineRole is = directory.role(id);
-        List<String> role = switch (is) {
-            case MEMBER -> List.of(is.term() + hypervisor.map(kind -> ", " + kind).orElse(""));
-            case REMOTE, GUEST -> List.of(is.term());
-            case OPAQUE, OUTSIDE -> hypervisor.map(kind -> List.of("hypervisor", kind, "not in the cluster")).orElse(List.of("not in the cluster"));
-        };
-        return directory.node(id).isEmpty() ? role : Stream.concat(role.stream(), directory.address(id).stream()).toList();
+        if (node.isEmpty()) {
+            return hypervisor.map(kind -> List.of("hypervisor", kind, "not in the cluster")).orElse(List.of("not in the cluster"));
+        }
+        List<String> parts = new ArrayList<>(directory.roleAndVotes(node.get()));
+        directory.address(id).ifPresent(parts::add);
+        hypervisor.ifPresent(parts::add);
+        return parts;
     }
 }

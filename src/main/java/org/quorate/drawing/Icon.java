@@ -23,6 +23,8 @@ public enum Icon {
     FENCE_DEVICE("shield-outline", 0xF0499),
     FENCING_WORKS("shield-check-outline", 0xF0CC8),
     FENCING_LIMITED("shield-alert-outline", 0xF0ECD),
+    NO_FENCING("shield-off-outline", 0xF099C),
+    QUESTION("help", 0xF02D6),
     QUORUM_DEVICE("scale-balance", 0xF05D1),
     LOCATION("pin-outline", 0xF0931),
     TICKET("ticket-outline", 0xF0913),

@@ -9,13 +9,12 @@ import org.quorate.analysis.Drift;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Verdict;
 import org.quorate.finding.Severity;
+import org.quorate.layout.Lead;
 import org.quorate.layout.Rect;
 import org.quorate.model.Diagram.Point;
-import org.quorate.model.Host;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
-import org.quorate.model.VirtualMachine;
 
 /// What the signs of a drawing mean.
 ///
@@ -51,32 +50,33 @@ public record Legend(String title, String remark, List<Entry> entries) {
             case CLUSTER_NODE -> scene.facts().nodes().of(Node.Kind.CLUSTER).findAny().isPresent();
             case REMOTE_NODE -> scene.facts().nodes().of(Node.Kind.REMOTE).findAny().isPresent();
             case GUEST_NODE -> scene.facts().nodes().of(Node.Kind.GUEST).findAny().isPresent();
-            case MACHINE -> topology.all(VirtualMachine.class).findAny().isPresent();
+            case CABLE -> hasPort(scene, lead -> lead.to().isPresent());
+            case OPEN_PORT -> hasPort(scene, lead -> lead.to().isEmpty());
             case SERVICE -> topology.all(Primitive.class).anyMatch(Drift::isService);
             case PROMOTED -> scene.arrangement().boxes().stream().anyMatch(placed -> scene.arrangement().isPromoted(placed.id()));
-            case FENCE_DEVICE -> topology.fenceDevices().findAny().isPresent();
-            case CONTROLLER ->
-                    scene.facts().nodes().all().stream().anyMatch(node -> scene.facts().fencing().askedController(node.name()).isPresent())
-                            || topology.all(Host.class).anyMatch(host -> host.controller().isPresent());
+            case SHIELD -> scene.facts().nodes().all().stream().anyMatch(node -> node.kind() != Node.Kind.GUEST);
             case FEED -> topology.all(PowerFeed.class).findAny().isPresent();
             case ERROR -> isMarked;
         });
     }
 
-    private enum Kind { CLUSTER_NODE, REMOTE_NODE, GUEST_NODE, MACHINE, SERVICE, PROMOTED, FENCE_DEVICE, CONTROLLER, FEED, ERROR }
+    private static boolean hasPort(Scene scene, Predicate<Lead> wanted) {
+        return scene.arrangement().boxes().stream().flatMap(placed -> placed.box().cabling().ports().stream()).anyMatch(wanted);
+    }
+
+    private enum Kind { CLUSTER_NODE, REMOTE_NODE, GUEST_NODE, CABLE, OPEN_PORT, SERVICE, PROMOTED, SHIELD, FEED, ERROR }
 
     private static Legend general(Predicate<Kind> isThere) {
         return new Legend("Legend", "", Stream.of(
                 Map.entry(Kind.CLUSTER_NODE, entry(pen -> pen.icon(11, 0, 18, Icon.HOST, Token.MEMBER), "cluster node")),
-                Map.entry(Kind.CLUSTER_NODE, block(Token.MEMBER, "1", "votes")),
                 Map.entry(Kind.REMOTE_NODE, entry(pen -> pen.icon(11, 0, 18, Icon.REMOTE_HOST, Token.REMOTE), "remote node")),
                 Map.entry(Kind.GUEST_NODE, entry(pen -> pen.icon(12, 1, 16, Icon.VM, Token.GUEST), "guest node")),
-                Map.entry(Kind.MACHINE, entry(pen -> pen.brackets(Token.VM_LINE, 6, 1), "predicted placement")),
                 Map.entry(Kind.SERVICE, entry(pen -> pen.icon(12, 1, 16, Icon.SERVICE, Token.SVC), "service")),
                 Map.entry(Kind.PROMOTED, promoted()),
-                Map.entry(Kind.FENCE_DEVICE, entry(pen -> pen.icon(12, 1, 16, Icon.FENCE_DEVICE, Token.FENCE), "fence device")),
-                Map.entry(Kind.CONTROLLER,
-                        entry(pen -> pen.outlined(3, 1, 34, 16, Token.MGMT, "BMC", 10, Token.MGMT), "BMC (IPMI)")),
+                Map.entry(Kind.CABLE, trunk()),
+                Map.entry(Kind.OPEN_PORT, arrow(LinkKind.OPEN_PORT, Link.End.QUESTION, "switch not stated")),
+                Map.entry(Kind.SHIELD, shield(Shield.State.WORKS, "fencing levels")),
+                Map.entry(Kind.SHIELD, shield(Shield.State.LIMITED, "fencing is limited")),
                 Map.entry(Kind.FEED, block(Token.POWER_A, "A", "power feed")), Map.entry(Kind.ERROR, finding(Severity.ERROR, "error")))
                 .filter(each -> isThere.test(each.getKey())).map(Map.Entry::getValue).toList());
     }
@@ -106,14 +106,14 @@ public record Legend(String title, String remark, List<Entry> entries) {
     }
 
     public static Legend quorum() {
-        return new Legend("Quorum", "votes per node", List.of(block(Token.MEMBER, "1", "cluster node with its votes"),
-                entry(pen -> pen.outlined(12, 1, 16, 16, Token.DIM, "0", 10.5, Token.MUTED), "remote node: no vote"),
-                block(Token.QDEVICE, "1", "quorum device: breaks a tie")));
+        return new Legend("Quorum", "votes per node", List.of(
+                entry(pen -> pen.icon(11, 0, 18, Icon.HOST, Token.MEMBER), "cluster node: votes"),
+                entry(pen -> pen.icon(11, 0, 18, Icon.REMOTE_HOST, Token.REMOTE), "remote node: no vote"),
+                entry(pen -> pen.icon(11, 0, 18, Icon.QUORUM_DEVICE, Token.QDEVICE), "quorum device: breaks a tie")));
     }
 
     public static Legend placement() {
         return new Legend("Placement", "where resources start", List.of(
-                entry(pen -> pen.brackets(Token.VM_LINE, 6, 1), "predicted placement"),
                 entry(pen -> pen.icon(13, 2, 14, Icon.LOCATION, Token.MUTED), "prefers this node"),
                 entry(pen -> pen.icon(13, 2, 14, Icon.CONFINED, Token.MUTED), "restricted to this node"),
                 line(LinkKind.LOCATION, false, "prefers or avoids a node")));
@@ -136,6 +136,20 @@ public record Legend(String title, String remark, List<Entry> entries) {
         Pen pen = new Pen(View.at(1), FONTS, new Rect(0, 0, WIDTH, HEIGHT));
         sample.accept(pen);
         return new Entry(pen.shapes(), text);
+    }
+
+    private static Entry shield(Shield.State state, String text) {
+        return entry(pen -> pen.icon(12, 1, 16, NodeShield.icon(state), state.ink), text);
+    }
+
+    private static Entry trunk() {
+        return entry(pen -> {
+            Point dot = new Point(WIDTH - 8, HEIGHT / 2);
+            pen.shapes().add(Shape.Line.solid(dot.x(), 0, dot.x(), HEIGHT, Token.TRUNK, LinkKind.TRUNK.px()));
+            pen.shapes().add(Shape.Line.solid(4, dot.y(), dot.x(), dot.y(), Token.NET_BLUE, LinkKind.CABLE.px()));
+            pen.fill(1, dot.y() - 3.5, 7, 7, Token.NET_BLUE);
+            LinkLook.end(Link.End.JOINT, new Point(0, dot.y()), dot, Token.NET_BLUE, 1, pen.shapes());
+        }, "port, cabled to the trunk of a switch");
     }
 
     private static Entry promoted() {

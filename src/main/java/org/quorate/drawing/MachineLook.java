@@ -1,15 +1,24 @@
 package org.quorate.drawing;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.analysis.MachineRole;
+import org.quorate.analysis.Node;
 import org.quorate.drawing.Font.Weight;
 import org.quorate.layout.Box;
 import org.quorate.layout.Placed;
+import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.Port;
 import org.quorate.model.Primitive;
+import org.quorate.model.VirtualMachine;
 
-/// A virtual machine. Brackets instead of a border say that it stands where the cluster would start it.
+/// A virtual machine. Its ports are named on its card, and have no cables.
 final class MachineLook implements Look {
+
+    private static final double TEXT = 32;
+    private static final Font DETAIL = Font.text(10, Weight.REGULAR);
 
     private final Scene scene;
     private final Directory directory;
@@ -27,7 +36,6 @@ final class MachineLook implements Look {
     public void draw(Placed placed, Pen pen) {
         ElementId id = placed.id().element().orElseThrow();
         MachineRole role = role(id);
-        boolean managed = role.isManaged();
         boolean square = !pen.view().isFull() && pen.width() <= Pixels.SQUARE + 1;
         boolean crowned = crowns.isOn(placed, pen.view());
         if (square && crowned) {
@@ -39,8 +47,7 @@ final class MachineLook implements Look {
             pen.icon(2, 2, pen.width() - 4, sign(placed.box()), Token.HOST);
             return;
         }
-        pen.fill(0, 0, pen.width(), pen.height(), role == MachineRole.OUTSIDE ? Token.HOVER : Token.VM);
-        border(placed, managed, pen);
+        pen.ground(role == MachineRole.OUTSIDE ? Token.HOVER : Token.VM, border(placed));
         if (pen.view().isFull()) {
             full(placed, id, role, pen);
         } else if (pen.height() >= Pixels.LINE - 1) {
@@ -82,54 +89,64 @@ final class MachineLook implements Look {
         return role == MachineRole.OUTSIDE ? Token.DIM : HostLook.color(role);
     }
 
-    private void border(Placed placed, boolean managed, Pen pen) {
+    private Token border(Placed placed) {
         boolean nowhere = scene.arrangement().find(placed.parent()).filter(parent -> parent.kind() == Box.Kind.TRAY).isPresent();
-        if (nowhere) {
-            pen.frame(0, 0, pen.width(), pen.height(), Token.WARNING, 1);
-        } else if (managed) {
-            pen.brackets(Token.VM_LINE, pen.view().isFull() ? placed.compact() ? 9 : 12 : 6, pen.view().isFull() ? 2 : 1);
-        } else {
-            pen.frame(0, 0, pen.width(), pen.height(), Token.VM_LINE, 1);
-        }
+        return nowhere ? Token.WARNING : Token.VM_LINE;
     }
 
     private void full(Placed placed, ElementId id, MachineRole role, Pen pen) {
-        Token kind = color(role);
-        double down = placed.compact() ? -3 : 0;
-        pen.fill(6, 8 + down, 3, 18 + down / 1.5, kind);
-        pen.icon(14, 9 + down, 16, role == MachineRole.OPAQUE ? Icon.OPAQUE_VM : Icon.VM, kind);
-        double right = marks(id, role, 8 + down, pen);
+        Optional<Node> voter = directory.node(id).filter(node -> node.kind() != Node.Kind.GUEST);
+        boolean hasTwoRows = !placed.compact() && (voter.isPresent() || !ports(id).isEmpty() || directory.address(id).isPresent());
+        double middle = placed.compact() ? pen.height() / 2 : hasTwoRows ? 12 : 18;
+        pen.icon(9, placed.compact() ? middle - 8 : 10, 16, role == MachineRole.OPAQUE ? Icon.OPAQUE_VM : Icon.VM, color(role));
+        Optional<NodeShield> shield = voter.flatMap(node -> NodeShield.of(placed, node, scene.facts()));
+        double right = shield.map(found -> found.draw(pen) - 4).orElseGet(() -> pin(id, pen.right() - 8, middle - 9, pen));
         if (crowns.isOn(placed, pen.view())) {
-            Crowns.draw(right - 14, 10 + down, 14, pen);
+            Crowns.draw(right - 14, middle - 7, 14, pen);
             right -= 18;
         }
-        double x = names.write(placed, 36, 21.5 + down, Font.text(12.5, Weight.SEMI_BOLD), right, pen) + 7;
+        double x = names.write(placed, TEXT, middle + 4.3, Font.text(12.5, Weight.SEMI_BOLD), right, pen) + 7;
         if (placed.compact()) {
-            content(placed.box(), x, 18.4, right, 11.5, pen);
+            content(placed.box(), x, middle + 4.3, right, 11.5, pen);
             return;
         }
-        x = pen.whole(x, 21.2, otherName(placed).map("resource "::concat).orElse(word(role)), Font.text(10.5, Weight.MEDIUM), kind, right);
-        address(id, x + 8, right, pen);
+        double second = 29.5 + (pen.view().text(10) - 10) / 2;
+        if (voter.isPresent()) {
+            List<String> parts = Stream.concat(directory.roleAndVotes(voter.get()).stream(), directory.address(id).stream()).toList();
+            pen.parts(TEXT, second, parts, DETAIL, Token.MUTED, pen.width() - 6);
+            ports(id, 10, pen.height() - 9, pen);
+            return;
+        }
+        if (pen.textEnd(right, middle + 4, otherName(placed).map("resource "::concat).orElse(role.term()), DETAIL, Token.MUTED, x) == right) {
+            pen.textEnd(right, middle + 4, word(role), DETAIL, Token.MUTED, x);
+        }
+        double end = ports(id, TEXT, second, pen);
+        directory.address(id).ifPresent(address -> pen.whole(end, second, address, DETAIL, Token.MUTED, pen.width() - 6));
     }
 
-    /// Votes of a member, 0 of a remote node, pin or lock of a managed one.
+    private List<Port> ports(ElementId id) {
+        return scene.topology().find(id, VirtualMachine.class).map(VirtualMachine::ports).orElse(List.of());
+    }
+
+    /// Names the network of each port, and counts those that do not fit.
     ///
-    /// @return where they begin
-    private double marks(ElementId id, MachineRole role, double top, Pen pen) {
-        double right = pen.right() - 8;
-        return switch (role) {
-            case MEMBER -> {
-                pen.block(right - 18, top, 18, 18, Token.MEMBER, directory.node(id).map(node -> Integer.toString(directory.votes(node))).orElse("0"),
-                        11, Token.HOST);
-                yield right - 24;
+    /// @return where they end
+    private double ports(ElementId id, double left, double baseline, Pen pen) {
+        List<Port> ports = ports(id);
+        Font font = Font.text(10, Weight.MEDIUM);
+        double x = left;
+        for (int i = 0; i < ports.size(); i++) {
+            ElementId network = ports.get(i).network();
+            Token colour = directory.colours().of(Optional.of(network));
+            String name = scene.topology().find(network).map(Element::name).orElse("?");
+            double end = pen.text(x + 9, baseline, name, font, colour, pen.width() - (i == ports.size() - 1 ? 6 : 30));
+            if (end == x + 9) {
+                return pen.whole(x, baseline, "+" + (ports.size() - i), font, Token.MUTED, pen.width()) + 7;
             }
-            case REMOTE -> {
-                pen.outlined(right - 16, top, 16, 16, Token.DIM, "0", 10.5, Token.MUTED);
-                yield right - 22;
-            }
-            case GUEST, OPAQUE -> pin(id, right, top, pen);
-            case OUTSIDE -> right;
-        };
+            pen.fill(x, baseline - 6.5, 6, 6, colour);
+            x = end + 7;
+        }
+        return x;
     }
 
     private double pin(ElementId id, double right, double top, Pen pen) {
@@ -140,18 +157,6 @@ final class MachineLook implements Look {
         }
         pen.icon(right - 12, top + 3, 12, confined ? Icon.CONFINED : Icon.LOCATION, Token.MUTED);
         return right - 18;
-    }
-
-    private void address(ElementId id, double left, double right, Pen pen) {
-        directory.address(id).ifPresent(address -> {
-            // at this size the dotted zero of the mono face reads as an eight
-            Font font = Font.text(10, Weight.REGULAR);
-            double start = pen.textEnd(right, 21.2, address, font, Token.MUTED, left);
-            int dot = address.lastIndexOf('.');
-            if (start == right && dot >= 0) {
-                pen.textEnd(right, 21.2, address.substring(dot), font, Token.MUTED, left);
-            }
-        });
     }
 
     /// What is inside of a machine that is drawn as one row: the first service and how many more, else how many.

@@ -98,7 +98,7 @@ record NetworkLook(Scene scene, NetworkColours colours, BoxNames names) implemen
     private void listed(Placed placed, Network network, Pen pen) {
         pen.ground(Token.HOST, Token.SITE_LINE);
         double scale = pen.view().isFull() ? 1 : pen.view().zoom();
-        pen.fill(10 * scale, pen.height() / 2 - 4 * scale, 20 * scale, 8 * scale, colours.of(placed.id().element()));
+        pen.pill(10 * scale, pen.height() / 2 - 4 * scale, 20 * scale, 8 * scale, 2 * scale, colours.of(placed.id().element()));
         if (pen.height() >= Pixels.LINE - 3) {
             double baseline = pen.height() / 2 + pen.view().text(10.5) * 0.36;
             double end = names.write(placed, NetworkBoxes.SWATCH * scale, baseline, pen.view().isFull() ? NAME : SMALL_NAME,

@@ -76,7 +76,7 @@ final class PduLook implements Look {
             pen.fill(0, 0, pen.width(), pen.height(), color);
             return;
         }
-        pen.ground(Token.SERVICE, color);
+        pen.ground(Token.SERVICE, pen.view().isFull() ? Token.SERVICE_LINE : color);
         if (pen.view().isFull()) {
             full(pdu, feed, color, pen.right() - CardPorts.room(placed) - 6, pen);
             return;
@@ -102,7 +102,7 @@ final class PduLook implements Look {
     }
 
     private static void full(Pdu pdu, Optional<PowerFeed> feed, Token color, double right, Pen pen) {
-        pen.block(0, 0, 22, pen.height(), color, Directory.letter(feed), 10.5, Token.HOST);
+        pen.block(5, 4, 18, pen.height() - 8, color, Directory.letter(feed), 10.5, Token.HOST);
         double left = 30;
         if (feed.filter(PowerFeed::ups).isPresent()) {
             pen.icon(left - 2, 6, 12, Icon.PLUG, color);

@@ -224,13 +224,13 @@ final class Pen {
 
     /// A filled square (or oblong) with a sign in it.
     void block(double x, double y, double width, double height, Ink ground, String sign, double size, Ink ink) {
-        fill(x, y, width, height, ground);
+        pill(x, y, width, height, radius() / 2, ground);
         sign(x, y, width, height, sign, size, ink);
     }
 
     /// An outlined square (or oblong) with a sign in it.
     void outlined(double x, double y, double width, double height, Ink line, String sign, double size, Ink ink) {
-        frame(x, y, width, height, line, 1);
+        shapes.add(new Shape.Frame(at(x, y, width, height), line, 1, radius() / 2));
         sign(x, y, width, height, sign, size, ink);
     }
 

@@ -78,7 +78,6 @@ final class ServiceLook implements Look {
 
     private void group(Placed placed, Pen pen) {
         pen.ground(Token.SERVICE, border(placed));
-        pen.bar(3, Token.SVC);
         Element group = element(placed);
         Optional<Bundle> bundle = Optional.of(group).filter(Bundle.class::isInstance).map(Bundle.class::cast);
         pen.icon(9, 4, 14, bundle.isPresent() ? Icon.BUNDLE : Icon.GROUP, Token.SVC);
@@ -91,10 +90,9 @@ final class ServiceLook implements Look {
         Optional<Box> group = scene.arrangement().find(placed.parent()).map(Placed::box).filter(box -> box.kind() == Box.Kind.GROUP);
         boolean numbered = group.flatMap(box -> box.id().element()).flatMap(scene.topology()::find).filter(Bundle.class::isInstance).isEmpty();
         if (group.isPresent()) {
-            pen.rule(3, pen.width(), 0, Token.LINE);
+            pen.rule(2, pen.width() - 2, 0, Token.LINE);
         } else {
             pen.ground(Token.SERVICE, border(placed));
-            pen.bar(3, Token.SVC);
         }
         Element element = element(placed);
         if (crowns.isOn(placed, pen.view())) {

@@ -5,6 +5,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.quorate.analysis.Part;
 import org.quorate.drawing.StandingTags.Style;
 import org.quorate.layout.Box;
 import org.quorate.layout.Placed;
@@ -40,7 +41,7 @@ final class StandingLook {
         Pen pen = new Pen(view, measure, placed.bounds());
         // a management controller outlives the crash of its host, which is fenced through it
         boolean answers = placed.kind() == Box.Kind.HOST && !prospect.now().dark().contains(placed.id());
-        group.shapes().forEach(shape -> pen.shapes().add(state.isOut() && !(answers && isOfController(shape)) ? faded(shape, placed.bounds()) : grounded(shape, placed.bounds(), state)));
+        group.shapes().forEach(shape -> pen.shapes().add(state.isOut() && !(answers && isOfController(shape, placed)) ? faded(shape, placed.bounds()) : grounded(shape, placed.bounds(), state)));
         switch (state) {
             case DEAD, FENCED, UNFENCEABLE -> {
                 hatch(pen, placed);
@@ -60,8 +61,8 @@ final class StandingLook {
         return new Group(group.id(), group.name() + ", " + now.words(), group.layer(), group.bounds(), pen.shapes());
     }
 
-    private static boolean isOfController(Shape shape) {
-        return shape.inked(_ -> Token.MGMT).equals(shape);
+    private static boolean isOfController(Shape shape, Placed host) {
+        return host.id().element().filter(id -> CardPorts.isOfPort(shape, host, Part.controller(id))).isPresent();
     }
 
     private Group outlined(Placed placed, Group group, Standing then, View view) {
@@ -95,9 +96,10 @@ final class StandingLook {
             case ROOT, SWITCH, SITE_LINK, NETWORK, GROUP, SERVICE, QUORUM_DEVICE, PDU, FENCE_STRIP, FENCE_DEVICE, TRAY, NOTE -> pen.height();
         };
         double step = Math.max(HATCH_PX, pen.px(HATCH_PX));
-        double foot = placed.kind() == Box.Kind.HOST && pen.view().isFull() ? Sizes.PORT_ROW + pen.px(Pixels.BADGE_MARGIN) : 2;
+        double foot = placed.box().hasFoot() && pen.view().isFull() ? Sizes.PORT_ROW + pen.px(Pixels.BADGE_MARGIN) : 2;
+        double right = pen.width() - (pen.view().isFull() ? CardPorts.room(placed) : 0) - pen.px(3);
         for (double y = top + step; y < pen.height() - foot; y += step) {
-            pen.rule(pen.px(3), pen.width() - pen.px(3), y, Ink.faded(Token.DIM, Token.FAILED, 0.45));
+            pen.rule(pen.px(3), right, y, Ink.faded(Token.DIM, Token.FAILED, 0.45));
         }
     }
 

@@ -130,10 +130,10 @@ final class StandingTags {
             double height = Math.min((Pixels.SPARE_ROW - 2) * view.unit(), box.height() / 2);
             return new Rect(box.x() + 5 * view.unit(), box.bottom() - height - view.unit(), box.width() - 7 * view.unit(), height);
         }
-        if (placed.isClosed() || placed.box().rows() == 0 && !placed.box().children().isEmpty()) {
-            return new Rect(box.x() + 39, box.y() + Sizes.HOST_HEADER - 17.5, box.width() - 45, 17);
+        if (placed.isClosed() || placed.box().rows() == 0) {
+            return new Rect(box.x() + 36, box.y() + Sizes.HOST_HEADER - 17.5, box.width() - CardPorts.room(placed) - 42, 17);
         }
-        return new Rect(box.x() + 10, box.bottom() - Sizes.PORT_ROW - 28, box.width() - 20, 22);
+        return new Rect(box.x() + 10, box.bottom() - Sizes.foot(placed.box()) - 28, box.width() - CardPorts.room(placed) - 20, 22);
     }
 
     /// Narrows a tag so that it leaves a resource's name free. Without room for words, the sign remains.

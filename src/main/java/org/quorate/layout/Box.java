@@ -9,22 +9,27 @@ import java.util.stream.Stream;
 /// @param rows   rows of text beside the children: volumes of a storage, lines of a note, rows that a host keeps free for
 ///               a guest that may arrive
 /// @param folded whether its children are hidden
-public record Box(BoxId id, Kind kind, List<Box> children, int rows, boolean folded, Cabling cabling) {
+/// @param hasFoot whether a host has a row for its power supplies and its memory
+public record Box(BoxId id, Kind kind, List<Box> children, int rows, boolean folded, Cabling cabling, boolean hasFoot) {
 
     public Box {
         children = List.copyOf(children);
     }
 
     public Box(BoxId id, Kind kind, List<Box> children, int rows, boolean folded) {
-        this(id, kind, children, rows, folded, Cabling.NONE);
+        this(id, kind, children, rows, folded, Cabling.NONE, false);
     }
 
     public Box withChildren(List<Box> others) {
-        return new Box(id, kind, others, rows, folded, cabling);
+        return new Box(id, kind, others, rows, folded, cabling, hasFoot);
     }
 
     Box with(Cabling other) {
-        return new Box(id, kind, children, rows, folded, other);
+        return new Box(id, kind, children, rows, folded, other, hasFoot);
+    }
+
+    Box withRows(int others) {
+        return new Box(id, kind, children, others, folded, cabling, hasFoot);
     }
 
     /// Whether it is the canvas, or a site or rack that shows its contents.

@@ -13,6 +13,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.MachineRole;
 import org.quorate.analysis.Node;
 import org.quorate.layout.Box.Kind;
+import org.quorate.model.Bundle;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -20,6 +21,7 @@ import org.quorate.model.Host;
 import org.quorate.model.Network;
 import org.quorate.model.Note;
 import org.quorate.model.Pdu;
+import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Rack;
 import org.quorate.model.RemoteNodeEntry;
@@ -92,20 +94,43 @@ final class ContainmentBuilder {
 
     /// Hosts, and the nodes of which no machine is known.
     private void addHosts() {
-        topology.all(Host.class).forEach(host ->
-                add(host.id(), Kind.HOST, place(host.place()), facts.nodes().role(host.id()) == MachineRole.MEMBER ? 1 : 0));
+        int spareRows = hasMovableResources() ? 1 : 0;
+        for (Host host : topology.all(Host.class).toList()) {
+            add(host.id(), Kind.HOST, place(host.place()), facts.nodes().role(host.id()) == MachineRole.MEMBER ? spareRows : 0);
+            if (!host.supplies().isEmpty() || host.memory().isPresent()) {
+                family.addFoot(BoxId.of(host.id()));
+            }
+        }
         for (Node node : facts.nodes().all()) {
             if (node.kind() != Node.Kind.GUEST && node.machine().filter(this::isMachine).isEmpty()) {
-                add(node.element(), Kind.HOST, BoxId.ROOT, node.isClusterNode() ? 1 : 0);
+                add(node.element(), Kind.HOST, BoxId.ROOT, node.isClusterNode() ? spareRows : 0);
                 nodeBoxes.putIfAbsent(node.name(), BoxId.of(node.element()));
             }
         }
     }
 
+    /// Without them, nothing can arrive on a host in a what-if.
+    private boolean hasMovableResources() {
+        return topology.all(Primitive.class).count() > facts.fencing().devices().size() || topology.all(Bundle.class).findAny().isPresent();
+    }
+
+    /// A node that is a VM names its ports in a row of their own.
+    private int rows(VirtualMachine vm) {
+        return vm.isInZone() || !vm.ports().isEmpty() && facts.nodes().role(vm.id()) != MachineRole.OUTSIDE ? 1 : 0;
+    }
+
+    /// A row for each volume, for the mirrors of a volume, and for each mirror of another storage's volume.
+    private int rows(SharedStorage storage) {
+        long mirrored = storage.luns().stream().filter(lun -> !lun.mirrors().isEmpty()).count();
+        long mirrors = topology.all(SharedStorage.class).flatMap(other -> other.luns().stream())
+                .filter(lun -> lun.mirrors().contains(storage.id())).count();
+        return storage.luns().size() + (int) (mirrored + mirrors);
+    }
+
     /// Virtual machines that the cluster does not move, and the nodes on machines.
     private void addFixedMachines() {
         topology.all(VirtualMachine.class).filter(vm -> !facts.nodes().role(vm.id()).isManaged()).forEach(vm ->
-                add(vm.id(), Kind.VM, vm.place().map(BoxId::of).filter(family::contains).orElse(BoxId.ROOT), vm.isInZone() ? 1 : 0));
+                add(vm.id(), Kind.VM, vm.place().map(BoxId::of).filter(family::contains).orElse(BoxId.ROOT), rows(vm)));
         for (Node node : facts.nodes().all()) {
             node.machine().filter(this::isMachine).ifPresent(machine -> {
                 nodeBoxes.putIfAbsent(node.name(), BoxId.of(machine));
@@ -119,7 +144,7 @@ final class ContainmentBuilder {
     }
 
     private void addEquipment() {
-        topology.all(SharedStorage.class).forEach(storage -> add(storage.id(), Kind.STORAGE, place(storage.place()), storage.luns().size()));
+        topology.all(SharedStorage.class).forEach(storage -> add(storage.id(), Kind.STORAGE, place(storage.place()), rows(storage)));
         topology.all(Pdu.class).forEach(pdu -> add(pdu.id(), Kind.PDU, place(pdu.rack()), 0));
     }
 

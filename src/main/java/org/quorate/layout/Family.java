@@ -19,6 +19,7 @@ final class Family {
     private final Map<BoxId, Member> members = new LinkedHashMap<>();
     private final Map<BoxId, List<Member>> children = new HashMap<>();
     private final Set<ElementId> folded;
+    private final Set<BoxId> withFoot = new HashSet<>();
 
     private record Member(BoxId id, Kind kind, int rows, @Nullable BoxId parent) {
     }
@@ -39,6 +40,10 @@ final class Family {
             members.put(id, member);
             children.computeIfAbsent(parent, _ -> new ArrayList<>()).add(member);
         }
+    }
+
+    void addFoot(BoxId host) {
+        withFoot.add(host);
     }
 
     boolean contains(BoxId id) {
@@ -63,6 +68,6 @@ final class Family {
         List<Box> inside = children.getOrDefault(member.id, List.of()).stream()
                 .sorted(Comparator.comparing(Member::kind)).map(this::box).toList();
         boolean hidden = member.kind.isFoldable() && member.id.element().filter(folded::contains).isPresent();
-        return new Box(member.id, member.kind, inside, member.rows, hidden);
+        return new Box(member.id, member.kind, inside, member.rows, hidden, Cabling.NONE, withFoot.contains(member.id));
     }
 }

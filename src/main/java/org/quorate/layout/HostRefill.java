@@ -13,7 +13,7 @@ import org.quorate.layout.Laid.Child;
 /// @param seats the boxes that were in the host
 record HostRefill(Placed host, List<Placed> seats) {
 
-    private static final double TOP = Sizes.HOST_HEADER + 8;
+    private static final double TOP = Sizes.HOST_HEADER + 4;
     private static final double NARROWEST = 100;
 
     /// The VMs that are drawn as one row, without their services.
@@ -26,13 +26,13 @@ record HostRefill(Placed host, List<Placed> seats) {
         int present = Math.max(1, (int) (room() / (Sizes.VM_WIDTH + Sizes.VM_GAP)));
         return IntStream.rangeClosed(present, (int) (room() / (NARROWEST + Sizes.VM_GAP))).boxed()
                 .flatMap(count -> Stream.of(Compact.values()).map(compact -> columns(contents, count, count == present, compact)))
-                .filter(children -> bottom(children) <= host.bounds().height() - Sizes.PORT_ROW).findFirst()
+                .filter(children -> bottom(children) <= host.bounds().height() - Sizes.foot(contents)).findFirst()
                 .map(children -> laid(contents, children));
     }
 
     private Laid laid(Box contents, List<Child> children) {
-        int spareRows = (int) ((host.bounds().height() - Sizes.PORT_ROW - bottom(children)) / Sizes.SPARE_ROW);
-        return new Laid(new Box(contents.id(), contents.kind(), contents.children(), Math.min(contents.rows(), spareRows), false, contents.cabling()),
+        int spareRows = (int) ((host.bounds().height() - Sizes.foot(contents) - bottom(children)) / Sizes.SPARE_ROW);
+        return new Laid(contents.withRows(Math.min(contents.rows(), spareRows)),
                 host.footprint().width(), host.bounds().height(), children, false);
     }
 

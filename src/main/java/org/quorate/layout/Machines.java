@@ -12,7 +12,7 @@ record Machines(Pins pins) {
 
     /// from so many machines on one host on, they are drawn as one row each
     private static final int CROWD = 9;
-    private static final double CONTENT_TOP = Sizes.HOST_HEADER + 8;
+    private static final double CONTENT_TOP = Sizes.HOST_HEADER + 4;
 
     Laid host(Box host) {
         if (host.folded()) {
@@ -31,10 +31,16 @@ record Machines(Pins pins) {
                 : new Columns(Math.min(columns(free, gap), fittingColumns(host)), Sizes.VM_GAP, gap).place(free, Sizes.PADDING, CONTENT_TOP, fixed);
         double right = children.stream().mapToDouble(Child::right).max().orElse(0);
         double bottom = children.stream().mapToDouble(Child::bottom).max().orElse(Sizes.HOST_HEADER);
-        double height = bottom + 6 + host.rows() * Sizes.SPARE_ROW + Sizes.PORT_ROW;
+        int spareRows = canMakeRoom(inside) ? 0 : host.rows();
+        double height = bottom + 6 + spareRows * Sizes.SPARE_ROW + Sizes.foot(host);
         Size size = pins.size(host, Math.max(Sizes.HOST_WIDTH, right + 8) + host.cabling().width(),
-                Math.max(Math.max(Sizes.HOST_LEAST, host.cabling().height()), height));
-        return new Laid(host, size.width() + host.cabling().margin(), size.height(), children, false);
+                Math.max(Math.max(Sizes.FOLDED, host.cabling().height()), height));
+        return new Laid(host.withRows(spareRows), size.width() + host.cabling().margin(), size.height(), children, false);
+    }
+
+    /// A VM that shows its services frees a row when [HostRefill] draws it as one row.
+    private static boolean canMakeRoom(List<Laid> inside) {
+        return inside.stream().anyMatch(laid -> laid.box().kind() == Kind.VM && !laid.children().isEmpty());
     }
 
     /// A box without visible children, with room for its ports and their lines.
@@ -86,7 +92,7 @@ record Machines(Pins pins) {
         List<Laid> inside = vm.children().stream().map(child -> inMachine(child, width - 16, true)).toList();
         List<Child> children = new Columns(1, 0, Sizes.SERVICE_GAP).place(inside, 8, Sizes.VM_HEADER, List.of());
         double bottom = children.stream().mapToDouble(Child::bottom).max().orElse(Sizes.VM_HEADER - 4);
-        return new Laid(vm, width, bottom + 10 + vm.rows() * Sizes.PORT_ROW, children, false);
+        return new Laid(vm, width, bottom + 8 + vm.rows() * Sizes.PORT_ROW, children, false);
     }
 
     private static Laid group(Box group, double width) {

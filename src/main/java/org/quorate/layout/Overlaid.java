@@ -108,7 +108,7 @@ public record Overlaid(Arrangement arrangement, Set<BoxId> gone, Map<BoxId, BoxI
             if (STANDING.contains(child.kind()) && !place.equals(parents.get(child.id())) && earlier.id().equals(place)) {
                 BoxId spot = child.id().part("was here");
                 moved.put(spot, child.id());
-                return Optional.of(new Box(spot, child.kind(), List.of(), 0, false, child.cabling().withoutLines()));
+                return Optional.of(new Box(spot, child.kind(), List.of(), 0, false, child.cabling().withoutLines(), false));
             }
             return Optional.empty();
         }

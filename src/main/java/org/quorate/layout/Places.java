@@ -42,7 +42,8 @@ final class Places {
         }
         Laid laid = container(site, new Frame(Sizes.PADDING, Sizes.HEADER + Sizes.PADDING, Sizes.PADDING, Sizes.RACK_GAP, shape));
         double least = site.children().isEmpty() ? Sizes.SITE_WIDTH : Sizes.SITE_NARROWEST;
-        Size size = pins.size(site, Math.max(least, laid.width()), Math.max(Sizes.SITE_LEAST, laid.height()));
+        boolean hasOnlyQuorumDevice = site.children().size() == 1 && site.children().getFirst().kind() == Kind.QUORUM_DEVICE;
+        Size size = pins.size(site, Math.max(least, laid.width()), Math.max(hasOnlyQuorumDevice ? 0 : Sizes.SITE_LEAST, laid.height()));
         return new Laid(site, size.width() + site.cabling().margin(), size.height(), laid.children(), false, laid.top());
     }
 
@@ -246,8 +247,8 @@ final class Places {
         return switch (box.kind()) {
             case HOST -> machines.host(box);
             case VM, GROUP, SERVICE -> Machines.inMachine(box, Sizes.VM_WIDTH, false);
-            case STORAGE -> Machines.card(box, Sizes.STORAGE_HEADER + (box.rows() == 0 ? 0 : box.rows() * Sizes.LUN_ROW + 16));
-            case QUORUM_DEVICE -> Laid.leaf(box, 168, 64);
+            case STORAGE -> Machines.card(box, Sizes.STORAGE_HEADER + box.rows() * Sizes.LUN_ROW + 2);
+            case QUORUM_DEVICE -> Laid.leaf(box, Sizes.VM_WIDTH, 48);
             case FENCE_DEVICE -> Laid.leaf(box, 134, 42);
             case PDU -> Laid.leaf(box, Machines.card(box, 0).width(), Sizes.BAR);
             case SWITCH -> SwitchRow.laid(box);

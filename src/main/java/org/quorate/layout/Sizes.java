@@ -3,7 +3,7 @@ package org.quorate.layout;
 /// Sizes and distances of the drawing, in world units. `org.quorate.drawing` draws by the same.
 public final class Sizes {
 
-    /// padding of sites, racks and (left, behind its bar) hosts
+    /// padding of sites, racks and hosts
     public static final double PADDING = 12;
     /// left of the hosts of a rack: for links and nothing else
     public static final double GUTTER = 46;
@@ -23,8 +23,7 @@ public final class Sizes {
     public static final double RACK_LEAST = 180;
     public static final double HOST_WIDTH = 240;
     public static final double HOST_HEADER = 42;
-    public static final double HOST_LEAST = 102;
-    /// the lowest part of a host: supplies, memory, controller
+    /// the lowest part of a host: supplies and memory
     public static final double PORT_ROW = 20;
     /// a row that a host keeps free for a guest that may arrive
     public static final double SPARE_ROW = 34;
@@ -51,5 +50,10 @@ public final class Sizes {
     static final double SERVICE_GAP = 4;
 
     private Sizes() {
+    }
+
+    /// The height that a host keeps below its contents.
+    public static double foot(Box host) {
+        return host.hasFoot() ? PORT_ROW : 3;
     }
 }

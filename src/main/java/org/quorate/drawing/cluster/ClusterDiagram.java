@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
+import org.quorate.drawing.Shield;
 import org.quorate.drawing.sketch.LaidOut;
 import org.quorate.drawing.sketch.Sketch;
 import org.quorate.finding.Finding;

@@ -10,6 +10,7 @@ import org.quorate.analysis.Remote;
 import org.quorate.drawing.Group;
 import org.quorate.drawing.Icon;
 import org.quorate.drawing.Shape;
+import org.quorate.drawing.Shield;
 import org.quorate.drawing.Token;
 import org.quorate.drawing.sketch.LegendRows;
 import org.quorate.layout.Rect;

@@ -5,6 +5,7 @@ import org.quorate.analysis.Node;
 import org.quorate.drawing.Icon;
 import org.quorate.drawing.Ink;
 import org.quorate.drawing.Shape;
+import org.quorate.drawing.Shield;
 import org.quorate.drawing.Token;
 import org.quorate.drawing.sketch.Sketch;
 import org.quorate.layout.Rect;

@@ -15,6 +15,7 @@ import org.quorate.Designs;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.drawing.Group;
+import org.quorate.drawing.Shield;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.layout.Rect;

@@ -1,11 +1,9 @@
-package org.quorate.drawing.cluster;
+package org.quorate.drawing;
 
 import java.util.List;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Nodes;
 import org.quorate.analysis.Verdict;
-import org.quorate.drawing.Icon;
-import org.quorate.drawing.Token;
 import org.quorate.simulate.whatif.playback.FencingProgress;
 
 /// The fencing state of a node.
@@ -19,9 +17,9 @@ public record Shield(State state, List<Level> levels, String reason) {
         UNKNOWN(Icon.UNKNOWN, Token.MUTED, "Unknown"),
         LIMITED(Icon.FENCING_LIMITED, Token.WARNING, "Limited"), NONE(Icon.ERROR, Token.ERROR, "No fencing");
 
-        final Icon icon;
-        final Token ink;
-        final String label;
+        public final Icon icon;
+        public final Token ink;
+        public final String label;
 
         State(Icon icon, Token ink, String label) {
             this.icon = icon;
@@ -37,7 +35,7 @@ public record Shield(State state, List<Level> levels, String reason) {
     /// A fencing level, or a device that is in none.
     public record Level(FencingMatrix.Way way, Mark mark) {
 
-        List<String> devices() {
+        public List<String> devices() {
             return way.cells().stream().map(FencingMatrix.Cell::device).toList();
         }
 
@@ -47,7 +45,7 @@ public record Shield(State state, List<Level> levels, String reason) {
         }
     }
 
-    static Shield of(FencingMatrix.Row row, Nodes nodes) {
+    public static Shield of(FencingMatrix.Row row, Nodes nodes) {
         Verdict verdict = row.verdict();
         if (row.isOfOnlyMember(nodes)) {
             return new Shield(State.SINGLE, List.of(), "no other cluster node exists that could fence the member");
@@ -70,19 +68,19 @@ public record Shield(State state, List<Level> levels, String reason) {
     }
 
     /// Returns the state of a guest whose host has this state. Limits are marked only at the host.
-    Shield ofGuest() {
+    public Shield ofGuest() {
         return new Shield(state == State.LIMITED ? State.WORKS : state, List.of(),
                 reason.isEmpty() ? "by stopping its VM or container, or by fencing its host" : reason);
     }
 
-    Shield at(FencingProgress progress, boolean settled) {
+    public Shield at(FencingProgress progress, boolean settled) {
         Mark current = settled ? Mark.SUCCEEDED : Mark.TRYING;
         return new Shield(state, levels.stream().map(level -> new Level(level.way(),
                 progress.current().filter(level.devices()::equals).isPresent() ? current
                         : progress.failed().contains(level.devices()) ? Mark.FAILED : level.mark())).toList(), reason);
     }
 
-    List<String> description() {
+    public List<String> description() {
         return levels.isEmpty() ? List.of("Fencing: " + reason) : levels.stream().map(Level::description).toList();
     }
 }
