@@ -14,7 +14,6 @@ import org.quorate.text.Names;
 /// The chips beside a machine, one for each way to fence it: a sign that says whether it works, and its number among the tries.
 final class Chips {
 
-    private static final Measures LARGE = new Measures(30, 18, 22, 6);
     private static final Measures MEDIUM = new Measures(22, 14, 16, 3);
     private static final Measures SMALL = new Measures(11, 11, 12, 1);
     /// what is free left of a machine that is in no place
@@ -23,11 +22,8 @@ final class Chips {
     private final TextMeasure measure;
     private final ZoomedArrangement seen;
     private final View view;
-    private final boolean overlay;
 
-    /// @param overlay whether they speak for themselves; else they are the ends of lines, and leave these room in the gutter
-    Chips(TextMeasure measure, ZoomedArrangement seen, View view, boolean overlay) {
-        this.overlay = overlay;
+    Chips(TextMeasure measure, ZoomedArrangement seen, View view) {
         this.measure = measure;
         this.seen = seen;
         this.view = view;
@@ -41,10 +37,7 @@ final class Chips {
     private Measures measures(Placed machine, int count) {
         double free = free(machine) / view.unit();
         double height = machine.bounds().height() / view.unit();
-        if (view.isFull() && free >= LARGE.width + LARGE.gap && count * LARGE.step <= height + LARGE.step) {
-            return LARGE;
-        }
-        boolean outside = free >= (overlay ? 25 : 36);
+        boolean outside = free >= 25;
         boolean astride = view.isFull() && free + inset(machine) > MEDIUM.width;
         return (outside || astride) && count * MEDIUM.step <= height + (outside ? MEDIUM.step : 0) ? MEDIUM : SMALL;
     }
@@ -60,7 +53,7 @@ final class Chips {
 
     /// How far chips may reach into a machine without covering a text or a sign.
     private double inset(Placed machine) {
-        return view.isFull() && machine.kind() == Kind.HOST ? Sizes.PADDING - 1 : 5;
+        return view.isFull() && machine.kind() == Kind.HOST ? Sizes.PADDING - 2 : 5;
     }
 
     /// Whether they have room. Those of a VM, or of a host seen from afar, would run into the chips of the next one.
@@ -69,13 +62,14 @@ final class Chips {
                 || count * SMALL.step * view.unit() <= machine.bounds().height() + view.unit();
     }
 
-    /// Where a chip lies: left of the machine, or on its left border where the gap is too narrow.
+    /// Where a chip lies: on the left border of a host, which leaves the gutter to the lines. From afar it is left of it, if there is room.
     Rect place(Placed machine, int index, int count) {
         Measures measures = measures(machine, count);
         double unit = view.unit();
         Rect box = machine.bounds();
-        double right = Math.clamp(measures.width + 1 - free(machine) / unit, -measures.gap, inset(machine));
-        double top = Math.min((view.isFull() ? Sizes.HOST_HEADER + 6 : Pixels.HOST_HEADER) * unit,
+        double right = view.isFull() && machine.kind() == Kind.HOST ? inset(machine)
+                : Math.clamp(measures.width + 1 - free(machine) / unit, -measures.gap, inset(machine));
+        double top = Math.min((view.isFull() ? 6 : Pixels.HOST_HEADER) * unit,
                 (box.height() - (count * measures.step - 4) * unit) / 2);
         return new Rect(box.x() + (right - measures.width) * unit, box.y() + Math.max(0, top) + index * measures.step * unit,
                 measures.width * unit,
@@ -101,14 +95,12 @@ final class Chips {
     /// A chip with a number in a part of a pen's box.
     static void sign(Verdict.Kind kind, String number, Rect room, Pen pen) {
         Token ink = ink(kind);
-        boolean large = room.width() >= 30;
-        double sign = large ? 12 : 10;
-        double size = large ? 11 : 10;
+        double sign = 10;
+        double size = 10;
         pen.fill(room.x(), room.y(), room.width(), room.height(), ground(kind));
         pen.frame(room.x(), room.y(), room.width(), room.height(), ink, 1);
-        pen.icon(room.x() + (large ? 4 : 2), room.centerY() - sign / 2, sign, icon(kind), ink);
-        pen.textMiddle(room.right() - (large ? 8 : 5.5), room.centerY() + pen.view().text(size) * 0.36, number,
-                Font.text(size, Weight.BOLD), ink);
+        pen.icon(room.x() + 2, room.centerY() - sign / 2, sign, icon(kind), ink);
+        pen.textMiddle(room.right() - 5.5, room.centerY() + pen.view().text(size) * 0.36, number, Font.text(size, Weight.BOLD), ink);
     }
 
     private static Token ink(Verdict.Kind kind) {

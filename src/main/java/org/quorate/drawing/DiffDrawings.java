@@ -26,16 +26,17 @@ public record DiffDrawings(Drawing over, Drawing before, Drawing after) {
 
     /// @param changed the elements of which the two say different things
     public static DiffDrawings of(Scene before, Scene after, Collection<ElementId> changed, TextMeasure measure) {
-        Overlaid overlaid = Overlaid.of(before.arrangement(), before.design().diagram(), after.arrangement(), after.design().diagram());
+        Overlaid overlaid = Overlaid.of(before.whole(), before.design().diagram(), after.whole(), after.design().diagram());
         Map<BoxId, Difference> signs = signs(before.topology(), overlaid, changed);
         return new DiffDrawings(over(before, after, overlaid, signs, measure),
-                alone(before, overlaid.earlier(before.arrangement(), before.design().diagram()), signs, measure),
-                alone(after, overlaid.later(after.arrangement(), after.design().diagram()), signs, measure));
+                alone(before, overlaid.earlier(before.whole(), before.design().diagram()), signs, measure),
+                alone(after, overlaid.later(after.whole(), after.design().diagram()), signs, measure));
     }
 
     private static Drawing alone(Scene scene, org.quorate.layout.Arrangement arrangement, Map<BoxId, Difference> signs,
             TextMeasure measure) {
-        return new Drawing(new Scene(scene.design(), scene.facts(), arrangement, List.of()), measure, DiffMarks.of(signs, measure));
+        return new Drawing(new Scene(scene.design(), scene.facts(), arrangement, List.of()).showing(marked(signs)), measure,
+                DiffMarks.of(signs, measure));
     }
 
     private static Drawing over(Scene before, Scene after, Overlaid overlaid, Map<BoxId, Difference> signs, TextMeasure measure) {
@@ -45,8 +46,13 @@ public record DiffDrawings(Drawing over, Drawing before, Drawing after) {
         List<Standings.Move> moves = overlaid.moved().entrySet().stream()
                 .map(move -> new Standings.Move(name(after.topology(), move.getValue()), move.getKey(), move.getValue())).toList();
         DiffMarks traces = new DiffMarks(signs, Optional.of(new Drawing(before, measure)), gone, moves, measure);
-        return new Drawing(new Scene(both(before, after, overlaid.gone()), after.facts(), overlaid.arrangement(), List.of()), measure,
-                traces);
+        return new Drawing(new Scene(both(before, after, overlaid.gone()), after.facts(), overlaid.arrangement(), List.of())
+                .showing(marked(signs)), measure, traces);
+    }
+
+    /// A fence device that differs is not hidden.
+    private static ShownDevices marked(Map<BoxId, Difference> signs) {
+        return new ShownDevices(signs.keySet().stream().flatMap(box -> box.element().stream()).collect(Collectors.toSet()), false);
     }
 
     private static String name(Topology topology, BoxId box) {

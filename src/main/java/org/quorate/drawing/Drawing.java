@@ -96,6 +96,20 @@ public final class Drawing {
         return new Drawing(scene.marking(found), measure, prospect, directory, lights, traces);
     }
 
+    /// The same with these fence devices, beside those that have a finding or no target.
+    public Drawing showing(ShownDevices devices) {
+        return of(scene.showing(devices));
+    }
+
+    /// The same with the fence devices that some links need, too.
+    public Drawing showing(LinkSet wanted) {
+        return of(scene.showing(wanted));
+    }
+
+    private Drawing of(Scene other) {
+        return other == scene ? this : new Drawing(other, measure, prospect, directory, lights, traces);
+    }
+
     /// Whether the two differ in nothing but what was found.
     public boolean hasBoxesOf(Drawing other) {
         return scene.hasBoxesOf(other.scene) && prospect == other.prospect && lights.equals(other.lights) && traces == other.traces;
@@ -128,6 +142,10 @@ public final class Drawing {
 
     /// Everything, in the order in which it is painted.
     public DisplayList list(View asked, LinkSet wanted) {
+        Drawing complete = showing(wanted);
+        if (complete != this) {
+            return complete.list(asked, wanted);
+        }
         View view = asked.withSpare(prospect.reservesRow() && !prospect.isUndisturbed());
         List<Group> groups = new ArrayList<>();
         for (Placed placed : scene.seen(view).boxes()) {
@@ -225,7 +243,7 @@ public final class Drawing {
         return placed.kind() == Box.Kind.RACK && !view.isFull() || strips.isOne(placed, view) ? scene.worstInside(placed.box()) : scene.worst(placed.id());
     }
 
-    /// The links of a view: network cables always, others as asked for.
+    /// The links of a view: network cables always, others as asked for. Fencing lines lead to the devices that are shown.
     public List<Link> lines(View view, LinkSet wanted) {
         ZoomedArrangement seen = scene.seen(view);
         return new MoveLinks(seen, view, !prospect.isUndisturbed())

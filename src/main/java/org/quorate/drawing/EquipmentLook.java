@@ -107,7 +107,7 @@ final class EquipmentLook implements Look {
         for (SharedStorage other : scene.topology().all(SharedStorage.class).toList()) {
             for (Lun lun : other.luns()) {
                 if (lun.mirrors().contains(storage.id())) {
-                    volume(lun, List.of("mirror", "from " + other.name()), y, width, pen);
+                    volume(lun, List.of("mirror of " + other.name()), y, width, pen);
                     y += Sizes.LUN_ROW;
                 }
             }

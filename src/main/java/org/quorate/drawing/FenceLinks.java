@@ -2,6 +2,7 @@ package org.quorate.drawing;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,10 +60,12 @@ final class FenceLinks {
     }
 
     /// @param strong  whose links are wanted also where lanes lie so close that a bundle of them says nothing; their chips say the rest
-    /// @param overlay whether all machines have chips
-    List<Link> links(View view, Set<BoxId> strong, boolean overlay) {
+    List<Link> links(View view, Set<BoxId> strong) {
+        if (scene.arrangement().boxes().stream().noneMatch(placed -> placed.kind() == Kind.FENCE_DEVICE)) {
+            return List.of();
+        }
         ZoomedArrangement seen = scene.seen(view);
-        Chips chips = new Chips(measure, seen, view, overlay);
+        Chips chips = new Chips(measure, seen, view);
         Map<BoxId, List<Wire>> groups = new LinkedHashMap<>();
         rows().forEach(row -> machine(row, seen).ifPresent(machine -> {
             for (int i = 0; i < row.ways().size(); i++) {
@@ -70,7 +73,7 @@ final class FenceLinks {
                         : chips.place(machine, i, row.ways().size());
                 int level = i + 1;
                 Optional<FencingLevel> stated = row.ways().get(i).level();
-                BoxId group = isFoldedPlace(machine) ? machine.id() : machine.parent();
+                BoxId group = isFoldedPlace(machine) ? machine.id() : gutter(machine, seen);
                 int[] count = new int[1];
                 ends(row.ways().get(i), seen).forEach((end, devices) -> groups.computeIfAbsent(group, _ -> new ArrayList<>())
                         .add(new Wire(row.node().name(), machine, chip, level, stated, end, devices,
@@ -85,6 +88,14 @@ final class FenceLinks {
                         : laid(wires.stream().filter(wire -> !crowded || ends(wire).stream().anyMatch(strong::contains)).toList(), seen,
                                 view).stream())
                 .toList();
+    }
+
+    /// Racks above each other share their lanes. The uppermost one stands for them.
+    private static BoxId gutter(Placed machine, ZoomedArrangement seen) {
+        Optional<Placed> rack = seen.find(machine.parent()).filter(parent -> parent.kind() == Kind.RACK);
+        return rack.flatMap(own -> seen.beside(own).stream()
+                .filter(other -> other.kind() == Kind.RACK && other.bounds().x() == own.bounds().x()).findFirst()).map(Placed::id)
+                .orElse(machine.parent());
     }
 
     private static boolean isFoldedPlace(Placed placed) {
@@ -148,7 +159,7 @@ final class FenceLinks {
             links.add(new Link(wire.machine.id().part(wire.line), LinkKind.FENCING,
                     Names.listed(wire.devices) + (wire.devices.size() == 1 ? " fences " : " fence ") + wire.node
                             + (wire.stated.isPresent() ? ", level " + wire.level : ""),
-                    ends(wire), states(wire), route(entries.get(i), i, entries.size(), seen, view), Link.End.BAR,
+                    ends(wire), states(wire), route(entries.get(i), i, entries.size(), seen, view), Link.End.NONE,
                     Link.End.SQUARE, ""));
         }
         return links;
@@ -159,7 +170,7 @@ final class FenceLinks {
     }
 
     private static double left(Wire wire, ZoomedArrangement seen, View view) {
-        return rack(wire, seen).map(Rect::x).orElse(wire.chip.x() - 16 * view.unit()) + (view.isFull() ? 5 : 3) * view.unit();
+        return rack(wire, seen).map(Rect::x).orElse(wire.chip.x() - 16 * view.unit()) + (view.isFull() ? 4 : 3) * view.unit();
     }
 
     private static Optional<Rect> rack(Wire wire, ZoomedArrangement seen) {
@@ -169,12 +180,14 @@ final class FenceLinks {
     /// From one lane to the next.
     private static double pitch(Wire wire, double left, int count, View view) {
         return Math.min(LANE * view.unit(),
-                Math.max(0, wire.chip.x() - (view.isFull() ? 6 : 4) * view.unit() - left) / Math.max(1, count - 1));
+                Math.max(0, wire.chip.x() - 4 * view.unit() - left) / Math.max(1, count - 1));
     }
 
     private static Set<BoxId> ends(Wire wire) {
-        return Stream.concat(Stream.of(wire.machine.id(), wire.end.id()), wire.stated.map(FencingLevel::id).map(BoxId::of).stream())
-                .collect(Collectors.toSet());
+        Set<BoxId> ends = new HashSet<>(List.of(wire.machine.id(), wire.end.id()));
+        wire.end.box().children(Kind.FENCE_DEVICE).forEach(device -> ends.add(device.id()));
+        wire.stated.ifPresent(level -> ends.add(BoxId.of(level.id())));
+        return ends;
     }
 
     private static Statement states(Wire wire) {
@@ -189,7 +202,7 @@ final class FenceLinks {
         double left = left(wire, seen, view);
         double pitch = pitch(wire, left, count, view);
         double lane = Math.min(left + number * pitch, wire.chip.x() - 4 * unit);
-        double below = rack.map(Rect::bottom).orElse(wire.machine.bounds().bottom());
+        double below = bandTop(wire.end, seen).or(() -> rack.map(Rect::bottom)).orElse(wire.machine.bounds().bottom());
         double room = Math.max(6 * unit, wire.end.bounds().y() - below);
         double step = Math.min(LANE * unit, Math.min(room, 46 * unit) / (count + 1));
         double corridor = below + (count - number) * step;
@@ -200,6 +213,12 @@ final class FenceLinks {
                 new Point(gap.orElse(lane), corridor),
                 new Point(entry.x, corridor), new Point(entry.x, end)).map(point -> new Point(Math.floor(point.x()), Math.floor(point.y())))
                 .distinct().toList();
+    }
+
+    /// Where the corridor above a device begins; empty if the device has a stored position.
+    private static Optional<Double> bandTop(Placed end, ZoomedArrangement seen) {
+        Optional<Placed> parent = seen.find(end.parent()).filter(around -> around.kind() == Kind.FENCE_STRIP);
+        return parent.isPresent() ? bandTop(parent.get(), seen) : Optional.of(end.bounds().y()).filter(_ -> end.kind() == Kind.FENCE_STRIP);
     }
 
     /// A lane straight down from the chip, where the way to the gutter would lead behind another host and seem to come from that one.
@@ -234,7 +253,7 @@ final class FenceLinks {
     /// @param wanted empty: all
     Stream<Group> chips(View view, Optional<Set<BoxId>> wanted) {
         ZoomedArrangement seen = scene.seen(view);
-        Chips chips = new Chips(measure, seen, view, wanted.isEmpty());
+        Chips chips = new Chips(measure, seen, view);
         return view.level() == Level.MAP ? Stream.empty() : rows().flatMap(row -> machine(row, seen).stream()
                 .filter(machine -> !machine.isClosed() && (machine.kind() == Kind.HOST || machine.kind() == Kind.VM)
                         && chips.areShown(machine, row.ways().size()))

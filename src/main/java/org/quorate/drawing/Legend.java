@@ -173,7 +173,7 @@ public record Legend(String title, String remark, List<Entry> entries) {
     }
 
     private static Entry chip(Verdict.Kind kind, String text) {
-        return entry(pen -> Chips.sign(kind, "n", new Rect(5, 0, 30, HEIGHT), pen), text);
+        return entry(pen -> Chips.sign(kind, "n", new Rect(9, 2, 22, 14), pen), text);
     }
 
     private static Entry finding(Severity severity, String text) {

@@ -60,12 +60,17 @@ final class Links {
         List<Family> families = List.of(new Family(Overlay.POWER.kinds(), bundled ? power::bundled : power::all),
                 new Family(Overlay.NETWORK.kinds(), () -> !overlay ? Stream.empty() : new AccessLinks(scene, directory, seen, view).all()),
                 new Family(Set.of(LinkKind.STORAGE), () -> equipment.storage(view)),
-                new Family(Set.of(LinkKind.FENCING), () -> fencing.links(view, selected, overlay).stream()),
+                new Family(Set.of(LinkKind.FENCING), () -> overlay ? fencing.links(view, selected).stream() : Stream.empty()),
                 new Family(Set.of(LinkKind.ORDER, LinkKind.COLOCATION, LinkKind.APART, LinkKind.LOCATION), () -> new ConstraintLinks(scene, directory, seen, routes).all()));
         families.stream().filter(family -> overlay ? family.kinds.stream().anyMatch(wanted.kinds()::contains) : !selected.isEmpty())
                 .flatMap(family -> family.links.get()).filter(link -> link.route().size() > 1)
                 .filter(link -> overlay ? wanted.kinds().contains(link.kind()) && (isShownForAll(link.kind(), view) || isOf(link, selected)) : isOf(link, selected))
                 .forEach(link -> links.add(link.withFaint(!isOf(link, selected))));
+        if (!overlay && view.level().compareTo(Level.NAMES) >= 0) {
+            // A fence device that is shown has its lines.
+            fencing.links(view, selected).stream().filter(link -> link.route().size() > 1)
+                    .forEach(link -> links.add(link.withFaint(!isOf(link, selected))));
+        }
         Predicate<Link> isCable = link -> CABLES.contains(link.kind()) && wanted.kinds().contains(link.kind());
         if (links.stream().filter(isCable).flatMap(link -> link.ends().stream()).filter(selected::contains).noneMatch(this::isElement)) {
             links.replaceAll(link -> isCable.test(link) ? link.withFaint(false) : link);

@@ -32,17 +32,32 @@ public final class Scene {
     private final Design design;
     private final Facts facts;
     private final Map<BoxId, Optional<Map.Entry<Severity, Integer>>> worstInside = new ConcurrentHashMap<>();
+    /// with all fence devices
+    private final Arrangement whole;
     private final Arrangement arrangement;
+    private final List<Finding> marked;
+    /// the fence devices that the viewer has asked for
+    private final ShownDevices asked;
+    private final ShownDevices devices;
     private final Map<BoxId, List<Finding>> findings = new HashMap<>();
     private volatile ZoomedArrangement seen;
 
     /// @param facts    of the design's topology
     /// @param findings to be marked, each at the visible boxes of its subjects
     public Scene(Design design, Facts facts, Arrangement arrangement, List<Finding> findings) {
+        this(design, facts, arrangement, findings, ShownDevices.NONE, Optional.empty());
+    }
+
+    /// @param earlier a scene of the same arrangement
+    private Scene(Design design, Facts facts, Arrangement whole, List<Finding> findings, ShownDevices asked, Optional<Scene> earlier) {
         this.design = design;
         this.facts = facts;
-        this.arrangement = arrangement;
-        this.seen = ZoomedArrangement.of(arrangement);
+        this.whole = whole;
+        this.marked = List.copyOf(findings);
+        this.asked = asked;
+        this.devices = asked.with(findings, facts);
+        this.arrangement = earlier.filter(other -> other.devices.equals(devices)).map(Scene::arrangement).orElseGet(() -> devices.filter(whole));
+        this.seen = earlier.map(other -> other.seen).orElseGet(() -> ZoomedArrangement.of(whole)).with(arrangement);
         for (Finding finding : findings) {
             finding.subjects().stream().flatMap(subject -> arrangement.show(subject).stream()).map(Placed::id).distinct()
                     .forEach(box -> this.findings.computeIfAbsent(box, _ -> new ArrayList<>()).add(finding));
@@ -68,19 +83,32 @@ public final class Scene {
 
     /// The same with each resource on the node that it has at a what-if step.
     public Scene at(Snapshot step) {
-        return new Scene(design, facts, InstanceBoxes.relocated(arrangement, step), List.of());
+        return new Scene(design, facts, InstanceBoxes.relocated(whole, step), List.of());
     }
 
     /// The same with what was found marked.
     public Scene marking(List<Finding> found) {
-        Scene marked = new Scene(design, facts, arrangement, found);
-        marked.seen = seen;
-        return marked;
+        return new Scene(design, facts, whole, found, asked, Optional.of(this));
+    }
+
+    /// The same with these fence devices, beside those that have a finding or no target.
+    public Scene showing(ShownDevices wanted) {
+        return wanted.equals(asked) ? this : new Scene(design, facts, whole, marked, wanted, Optional.of(this));
+    }
+
+    /// The same with the fence devices that some links need, too.
+    public Scene showing(LinkSet links) {
+        return showing(asked.with(ShownDevices.of(links, facts)));
+    }
+
+    /// With the fence devices that are behind a shield.
+    Arrangement whole() {
+        return whole;
     }
 
     /// Whether the two differ in nothing but what was found.
     boolean hasBoxesOf(Scene other) {
-        return design == other.design && facts == other.facts && arrangement == other.arrangement;
+        return design == other.design && facts == other.facts && whole == other.whole && devices.equals(other.devices);
     }
 
     public Design design() {
@@ -95,6 +123,7 @@ public final class Scene {
         return facts;
     }
 
+    /// The boxes that are drawn.
     public Arrangement arrangement() {
         return arrangement;
     }

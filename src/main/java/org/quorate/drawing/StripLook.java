@@ -3,11 +3,10 @@ package org.quorate.drawing;
 import java.util.List;
 import org.quorate.drawing.Font.Weight;
 import org.quorate.layout.Box;
-import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
 import org.quorate.model.Term;
 
-/// The headings over the fence devices of a site and over what runs nowhere.
+/// The headings over the fence devices and over what runs nowhere.
 final class StripLook implements Look {
 
     private final Scene scene;
@@ -58,7 +57,7 @@ final class StripLook implements Look {
             if (pen.view().level() == Level.SQUARES) {
                 // links end here
                 double width = pen.textWidth(Term.FENCE_DEVICE.counted(count), Font.text(10.5, Weight.SEMI_BOLD)) + 5;
-                pen.fill(0, pen.height() / 2 - 6, Math.min(width, pen.width()), 12, band.parent().equals(BoxId.ROOT) ? Token.CANVAS : Token.SITE);
+                pen.fill(0, pen.height() / 2 - 6, Math.min(width, pen.width()), 12, Token.CANVAS);
             }
             heading(Term.FENCE_DEVICE.counted(count), "", Icon.FENCE_DEVICE, Token.FENCE,
                     pen.view().level() == Level.SQUARES ? pen.height() / 2 + 4 : pen.height(), pen);
@@ -69,8 +68,7 @@ final class StripLook implements Look {
     private static void asOne(long count, Pen pen) {
         double middle = pen.height() / 2;
         // without a ground: links run along its head
-        pen.frame(0, 0, pen.width(), pen.height(), Token.FENCE, 1);
-        pen.bar(3, Token.FENCE);
+        pen.border(Token.FENCE);
         pen.icon(8, middle - 7, 14, Icon.FENCE_DEVICE, Token.FENCE);
         pen.whole(26, middle + 3.8, Term.FENCE_DEVICE.counted(count), Font.text(10.5, Weight.SEMI_BOLD), Token.INK, pen.right() - 4);
     }
@@ -91,7 +89,7 @@ final class StripLook implements Look {
         if (pen.view().level().compareTo(Level.OVERVIEW) < 0) {
             return;
         }
-        pen.frame(0, 0, pen.width(), pen.height(), Token.FENCE, 1);
+        pen.border(Token.FENCE);
         double unit = pen.view().unit();
         for (int i = 1; i < devices.size(); i++) {
             double gap = (devices.get(i).bounds().x() - devices.get(i - 1).bounds().right()) / unit;

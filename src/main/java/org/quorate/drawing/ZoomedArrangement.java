@@ -35,13 +35,22 @@ public final class ZoomedArrangement {
 
     /// As it is at 100 %.
     public static ZoomedArrangement of(Arrangement arrangement) {
+        return of(arrangement, new RoutedCables(arrangement));
+    }
+
+    /// The same cables between the boxes of [Arrangement#showing], at 100 %.
+    public ZoomedArrangement with(Arrangement shown) {
+        return shown == arrangement ? this : of(shown, cables);
+    }
+
+    private static ZoomedArrangement of(Arrangement arrangement, Supplier<List<CableLine>> cables) {
         Map<BoxId, List<Placed>> children = new LinkedHashMap<>();
         for (Placed placed : arrangement.boxes()) {
             if (placed.kind() != Kind.ROOT) {
                 children.computeIfAbsent(placed.parent(), _ -> new ArrayList<>()).add(placed);
             }
         }
-        return new ZoomedArrangement(arrangement, children, View.at(1), new RoutedCables(arrangement));
+        return new ZoomedArrangement(arrangement, children, View.at(1), cables);
     }
 
     /// The same at another zoom.

@@ -33,13 +33,13 @@ public record HardwarePicture(Optional<Snapshot> step) implements ViewPicture {
     @Override
     public Drawn draw(Design design, Facts facts, ExportOptions options) {
         Scene normal = Scene.of(design, facts, Placement.estimate(facts));
-        Scene scene = step.map(normal::at).orElse(normal).marking(options.look().marks());
+        Overlay overlay = options.look().overlay();
+        LinkSet links = new LinkSet(Set.copyOf(options.select()), overlay.kinds());
+        Scene scene = step.map(normal::at).orElse(normal).marking(options.look().marks()).showing(links);
         Drawing drawing = step
                 .map(now -> new Drawing(scene, new BundledFonts(),
                         new Prospect(StandingsReading.at(scene.arrangement(), now), Optional.empty())))
                 .orElseGet(() -> new Drawing(scene, new BundledFonts()));
-        Overlay overlay = options.look().overlay();
-        LinkSet links = new LinkSet(Set.copyOf(options.select()), overlay.kinds());
         View view = View.at(Math.min(1, options.look().scale())).withSpare(step.isPresent());
         DisplayList list = selected(drawing.lighting(overlay.lit(drawing)).list(view, links), scene.seen(view), options);
         return new Drawn(

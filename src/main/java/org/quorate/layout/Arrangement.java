@@ -1,7 +1,6 @@
 package org.quorate.layout;
 
 import java.util.Collection;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +16,6 @@ import org.quorate.simulate.Placement;
 /// Where every visible box lies.
 public final class Arrangement {
 
-    private static final Set<Kind> FEET = EnumSet.of(Kind.FENCE_STRIP, Kind.TRAY);
     private static final double ENDLESS = 1e9;
 
     private final Containment containment;
@@ -48,6 +46,15 @@ public final class Arrangement {
     /// Of everything visible.
     public Rect bounds() {
         return bounds;
+    }
+
+    /// The same without the fence devices that are behind a shield. No other box moves.
+    ///
+    /// @param shown the devices that are shown anyway
+    public Arrangement showing(Set<ElementId> shown, boolean listsNetworks) {
+        Map<BoxId, Placed> kept = new DeviceFilter(this, shown).boxes();
+        kept.values().removeIf(placed -> placed.kind() == Kind.NETWORK && !listsNetworks);
+        return kept.size() == boxes.size() ? this : new Arrangement(containment, kept, hidden, tops);
     }
 
     /// Where resources are drawn in normal operation.
@@ -109,7 +116,7 @@ public final class Arrangement {
         }
         Rect bounds = around.bounds();
         double top = Math.max(top(container), bounds.y() + Sizes.HEADER);
-        double foot = children(container).stream().filter(child -> FEET.contains(child.kind()) || child.kind() == Kind.PDU && around.kind() == Kind.RACK).mapToDouble(child -> child.bounds().y() - Sizes.BAR_GAP)
+        double foot = children(container).stream().filter(child -> child.kind() == Kind.TRAY || child.kind() == Kind.PDU && around.kind() == Kind.RACK).mapToDouble(child -> child.bounds().y() - Sizes.BAR_GAP)
                 .min().orElse(bounds.bottom() - Sizes.PADDING);
         double left = around.kind() == Kind.RACK ? Sizes.GUTTER : Sizes.PADDING;
         return new Rect(bounds.x() + left, top, bounds.width() - left - Sizes.PADDING, foot - top);

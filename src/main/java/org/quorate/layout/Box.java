@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /// A box of the drawing with the boxes inside it.
 ///
 /// @param rows   rows of text beside the children: volumes of a storage, lines of a note, rows that a host keeps free for
-///               a guest that may arrive
+///               a guest that may arrive; for a fence device, the nodes whose shield stands for it
 /// @param folded whether its children are hidden
 /// @param hasFoot whether a host has a row for its power supplies and its memory
 public record Box(BoxId id, Kind kind, List<Box> children, int rows, boolean folded, Cabling cabling, boolean hasFoot) {
@@ -46,7 +46,7 @@ public record Box(BoxId id, Kind kind, List<Box> children, int rows, boolean fol
         SITE_LINK,
         /// an entry of the list of networks
         NETWORK, SITE, RACK, HOST, VM, GROUP, SERVICE, STORAGE, QUORUM_DEVICE, PDU,
-        /// the strip of fence devices at a site's foot
+        /// the band of fence devices below the diagram, and the groups in it
         FENCE_STRIP, FENCE_DEVICE,
         /// what the cluster cannot start anywhere
         TRAY, NOTE;

@@ -2,16 +2,20 @@ package org.quorate.layout;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.Laid.Child;
 
-/// The band of fence devices at the foot of a site: a corridor for links, below it the devices, each below the rack of what it
-/// fences, and a heading.
+/// The band of fence devices below the diagram: a corridor for links, below it the devices, each below the rack of what it
+/// fences, and a heading. Nothing is below the band, so hiding devices moves nothing and leaves no gap.
 final class FenceBand {
+
+    static final BoxId ID = BoxId.ROOT.part("fence devices");
 
     private static final double DEVICE_WIDTH = 118;
     private static final double WIDEST = 146;
@@ -23,22 +27,38 @@ final class FenceBand {
     private FenceBand() {
     }
 
-    /// @param left  x of the band in the site
-    /// @param above what stands in the site above the band
+    /// @param left  x of the band
+    /// @param above what stands on the canvas
     static Laid of(Box band, double left, double width, List<Child> above, PreviousPositions seats) {
         List<Child> groups = new ArrayList<>();
         double right = 0;
-        for (Box group : band.children()) {
-            Optional<Child> rack = above.stream()
-                    .filter(child -> child.laid().box().id().isElement() && child.laid().box().id().element().equals(group.id().element())
-                            && child.laid().box().kind() == Kind.RACK).findFirst();
-            double x = rack.map(child -> child.x() - left).orElse(right + GAP + DEVICE_WIDTH <= width ? right + (right > 0 ? GAP : 0) : 0);
-            Laid laid = group(group, rack.map(child -> child.laid().width()).orElse(Math.max(DEVICE_WIDTH + GAP, width - x)), seats);
+        Map<BoxId, Rect> places = new HashMap<>();
+        collect(above, -left, 0, places);
+        Function<Box, Optional<Rect>> place = group -> group.id().element().map(BoxId::of).map(places::get);
+        // The devices of racks come before those of a whole site, and upper racks before lower ones.
+        Comparator<Box> order = Comparator.comparingDouble(group -> place.apply(group).map(Rect::bottom).orElse(Double.MAX_VALUE));
+        for (Box group : band.children().stream().sorted(order).toList()) {
+            Rect over = place.apply(group).orElse(new Rect(0, 0, width, 0));
+            double x = over.x();
+            Laid laid = group(group, Math.max(DEVICE_WIDTH + GAP, over.width()), seats);
             groups.add(below(new Child(laid, x, Sizes.CORRIDOR), groups));
             right = Math.max(right, x + laid.width());
         }
         double bottom = groups.stream().mapToDouble(Child::bottom).max().orElse(Sizes.CORRIDOR);
         return new Laid(band, Math.max(width, right), bottom + Sizes.STRIP_HEADER, groups, false);
+    }
+
+    /// Finds the sites and racks. A rack in a collapsed site is where that site is.
+    private static void collect(List<Child> boxes, double x, double y, Map<BoxId, Rect> places) {
+        for (Child child : boxes) {
+            Box box = child.laid().box();
+            if (box.kind() == Kind.SITE || box.kind() == Kind.RACK) {
+                Rect bounds = child.rect().moved(x, y);
+                places.put(box.id(), bounds);
+                box.children(Kind.RACK).forEach(rack -> places.put(rack.id(), bounds));
+                collect(child.laid().children(), bounds.x(), bounds.y(), places);
+            }
+        }
     }
 
     private static Child below(Child group, List<Child> others) {

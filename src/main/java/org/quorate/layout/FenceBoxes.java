@@ -2,7 +2,10 @@ package org.quorate.layout;
 
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -10,13 +13,15 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Fencing;
+import org.quorate.analysis.Node;
 import org.quorate.layout.Box.Kind;
 import org.quorate.model.Diagram;
 import org.quorate.model.Diagram.Spot;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 
-/// Adds the fence devices: below the rack of their targets, those that must succeed together in one frame.
+/// Adds the fence devices to the band below the diagram, by the rack of their targets. Those that must succeed together are in one frame.
+/// A device with a stored position is in its site.
 ///
 /// @param common the site of what belongs to no site
 record FenceBoxes(Facts facts, Diagram diagram, ContainmentBuilder builder, BoxId common) {
@@ -25,22 +30,40 @@ record FenceBoxes(Facts facts, Diagram diagram, ContainmentBuilder builder, BoxI
 
     void add() {
         List<List<String>> teams = teams();
+        Map<String, Integer> shields = shields();
         for (FenceDevice device : facts.fencing().devices()) {
             ElementId id = device.primitive().id();
             BoxId site = siteOf(device);
+            int rows = shields.getOrDefault(device.name(), 0);
             if (diagram.spot(id).flatMap(Spot::at).isPresent()) {
-                builder.add(id, Kind.FENCE_DEVICE, site, 0);
+                builder.add(id, Kind.FENCE_DEVICE, site, rows);
                 continue;
             }
-            BoxId band = site.part("fence devices");
-            builder.family().add(band, Kind.FENCE_STRIP, site);
+            builder.family().add(FenceBand.ID, Kind.FENCE_STRIP, BoxId.ROOT);
             Optional<List<String>> team = teams.stream().filter(names -> names.contains(device.name())).findFirst();
             BoxId home = rack(team.orElse(List.of(device.name()))).filter(rack -> site(rack).equals(site)).orElse(site)
                     .part("fence devices here");
-            builder.family().add(home, Kind.FENCE_STRIP, band);
+            builder.family().add(home, Kind.FENCE_STRIP, FenceBand.ID);
             team.ifPresent(names -> builder.family().add(home.part("together " + String.join(" ", names)), Kind.FENCE_STRIP, home));
-            builder.add(id, Kind.FENCE_DEVICE, team.map(names -> home.part("together " + String.join(" ", names))).orElse(home), 0);
+            builder.add(id, Kind.FENCE_DEVICE, team.map(names -> home.part("together " + String.join(" ", names))).orElse(home), rows);
         }
+    }
+
+    /// Counts for each device the nodes whose shield stands for it.
+    private Map<String, Integer> shields() {
+        Map<String, Integer> shields = new HashMap<>();
+        for (Node node : facts.nodes().all()) {
+            if (node.kind() == Node.Kind.GUEST) {
+                continue;
+            }
+            Set<String> devices = new HashSet<>();
+            facts.fencing().steps(node.name()).forEach(step -> devices.addAll(step.devices()));
+            if (facts.fencing().isByWatchdog(node)) {
+                devices.add(Fencing.WATCHDOG);
+            }
+            devices.forEach(device -> shields.merge(device, 1, Integer::sum));
+        }
+        return shields;
     }
 
     /// Devices of one level, which must all succeed. A device is in one frame only.
@@ -65,7 +88,7 @@ record FenceBoxes(Facts facts, Diagram diagram, ContainmentBuilder builder, BoxI
 
     private Stream<String> targets(String device) {
         Set<String> named = facts.fencing().device(device).map(FenceDevice::targets).orElse(Set.of());
-        return !named.isEmpty() ? named.stream() : facts.nodes().all().stream().map(org.quorate.analysis.Node::name)
+        return !named.isEmpty() ? named.stream() : facts.nodes().all().stream().map(Node::name)
                 .filter(node -> facts.fencing().steps(node).stream().anyMatch(step -> step.devices().contains(device)));
     }
 

@@ -94,14 +94,11 @@ public final class LayeredLayout {
         container.setProperty(CoreOptions.SPACING_COMPONENT_COMPONENT, gap);
     }
 
-    /// The room that power distribution units, fence devices and the tray take.
+    /// The room that power distribution units and the tray take.
     private double foot(Placed container) {
         return Sizes.PADDING + packed.children(container.id()).stream().mapToDouble(child -> switch (child.kind()) {
             case PDU, TRAY -> child.bounds().height() + Sizes.BAR_GAP;
-            // below each other where racks come to stand so
-            case FENCE_STRIP -> Sizes.CORRIDOR + Sizes.STRIP_HEADER + packed.children(child.id()).stream()
-                    .mapToDouble(group -> group.bounds().height() + Sizes.PADDING).sum();
-            case ROOT, SWITCH, SITE_LINK, NETWORK, SITE, RACK, HOST, VM, GROUP, SERVICE, STORAGE, QUORUM_DEVICE, FENCE_DEVICE, NOTE -> 0;
+            case ROOT, SWITCH, SITE_LINK, NETWORK, SITE, RACK, HOST, VM, GROUP, SERVICE, STORAGE, QUORUM_DEVICE, FENCE_STRIP, FENCE_DEVICE, NOTE -> 0;
         }).sum();
     }
 

@@ -60,7 +60,7 @@ final class Places {
     }
 
     /// Switches on top (of the canvas, where anything can stand anywhere, above all else), then racks (or sites) side by side and what
-    /// stands beside them, then fence devices, the tray and the list of networks.
+    /// stands beside them, then the tray, the list of networks, notes and fence devices.
     private Laid container(Box box, Frame frame) {
         SwitchRow row = new SwitchRow(box, pins.diagram());
         SwitchRow.Contents contents = row.contents(frame.top, top -> blocks(box, row.elsewhere(), frame, top));
@@ -76,9 +76,8 @@ final class Places {
         double right = Math.max(children.stream().mapToDouble(Child::right).reduce(contentsRight, Math::max), pins.size(box, 0, 0).width() - frame.edge);
         double width = right - left;
         double bottom = children.stream().mapToDouble(Child::bottom).max().orElse(top);
-        for (Box strip : box.children().stream().filter(child -> child.kind() == Kind.FENCE_STRIP || child.kind() == Kind.TRAY).toList()) {
-            Laid laid = strip.kind() == Kind.FENCE_STRIP ? FenceBand.of(strip, left, width, children, pins.seats()) : strip(strip, width);
-            Child child = new Child(laid, left, bottom + FOOT);
+        for (Box strip : box.children(Kind.TRAY).toList()) {
+            Child child = new Child(strip(strip, width), left, bottom + FOOT);
             children.add(child);
             bottom = child.bottom();
         }
@@ -87,6 +86,10 @@ final class Places {
             bottom = network.bottom();
         }
         bottom = addNotes(box, frame, bottom, children);
+        for (Box band : box.children(Kind.FENCE_STRIP).toList()) {
+            double lowest = children.stream().mapToDouble(Child::bottom).reduce(bottom, Math::max);
+            children.add(new Child(FenceBand.of(band, left, width, children, pins.seats()), left, lowest + FOOT));
+        }
         return new Laid(box, right + frame.edge, bottom + frame.edge, children, false, top);
     }
 
@@ -150,9 +153,9 @@ final class Places {
 
     /// About how high the strips at the foot become at a width.
     private static double strips(Box box, double width) {
-        return box.children().stream().filter(child -> child.kind() == Kind.FENCE_STRIP || child.kind() == Kind.TRAY).mapToDouble(strip -> {
+        return box.children(Kind.TRAY).mapToDouble(strip -> {
             double perRow = Math.max(1, Math.floor(width / Sizes.VM_WIDTH));
-            return Sizes.STRIP_HEADER + FOOT + (strip.kind() == Kind.TRAY ? Math.ceil(strip.children().size() / perRow) * 36 : Sizes.CORRIDOR + 112);
+            return Sizes.STRIP_HEADER + FOOT + Math.ceil(strip.children().size() / perRow) * 36;
         }).sum();
     }
 

@@ -7,7 +7,7 @@ public final class Sizes {
     public static final double PADDING = 12;
     /// left of the hosts of a rack: for links and nothing else
     public static final double GUTTER = 46;
-    /// below the racks of a site: for links and nothing else
+    /// above the band of fence devices: for links and nothing else
     public static final double CORRIDOR = 42;
     /// of a site or rack: name, tally
     public static final double HEADER = 28;

@@ -178,6 +178,7 @@ public final class CanvasView extends Region implements DesignView {
     @Override
     public void showFindings(List<Finding> found) {
         findings = List.copyOf(found);
+        model.mark(findings);
         if (model.probe().isEmpty()) {
             drawing = drawing.marking(findings);
             requestLayout();
@@ -376,6 +377,7 @@ public final class CanvasView extends Region implements DesignView {
             drawn = model.picture();
             drawing = draw(drawn);
         }
+        drawing = drawing.showing(model.devices());
         double scale = scale();
         LinkSet links = model.highlighted().isEmpty() ? new LinkSet(spokenOf(), model.overlay().kinds())
                 : new LinkSet(Set.of(), Set.of(), model.highlighted());
@@ -383,7 +385,8 @@ public final class CanvasView extends Region implements DesignView {
         drawingPainter.paint(lit, model.viewport(), model.view(), links, colours, scale, model.hasGrid());
         model.links().show(drawingPainter.lines());
         overlayPainter.paint(model, drawing, colours, scale, isFocusVisible());
-        signs.update(drawing, pointer.at().flatMap(at -> drawingPainter.chipAt(at.getX(), at.getY())));
+        signs.update(drawing, pointer.at().flatMap(at -> drawingPainter.chipAt(at.getX(), at.getY())
+                .or(() -> model.shieldAt(at.getX(), at.getY()).filter(_ -> model.probe().isEmpty()).map(shield -> shield.hint(model.view())))));
         locks.update();
     }
 
@@ -457,7 +460,7 @@ public final class CanvasView extends Region implements DesignView {
     /// Prints the whole drawing with what the overlay shows.
     @Override
     public void print(Dialogs dialogs, TitleBlock title) {
-        Drawing whole = draw(model.picture());
+        Drawing whole = draw(model.picture()).showing(new LinkSet(Set.of(), model.overlay().kinds()));
         new Printing(whole.lighting(model.overlay().lit(whole)), new LinkSet(Set.of(), model.overlay().kinds()), title)
                 .print(dialogs, getScene() == null ? null : getScene().getWindow());
     }

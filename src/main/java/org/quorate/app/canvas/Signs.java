@@ -64,7 +64,7 @@ final class Signs extends Pane {
 
     /// In a corner where it covers nothing; else at the foot, since names stand at the head of a drawing.
     private void placeUnfenced() {
-        Rect all = model.viewport().screen(model.picture().arrangement().bounds());
+        Rect all = model.viewport().screen(model.shown().bounds());
         Rect foot = new Rect(8, getHeight() - unfenced.getHeight() - 4 - model.covered(), unfenced.getWidth(), unfenced.getHeight());
         Rect head = new Rect(8, 4, foot.width(), foot.height());
         unfenced.relocate(8, foot.overlaps(all) && !head.overlaps(all) ? head.y() : foot.y());

@@ -41,10 +41,7 @@ record Miniature(Rect bounds, List<Shape> shapes) {
         DisplayList list = new Drawing(scene, new BundledFonts()).list(View.at(ZOOM), LinkSet.NONE);
         Stream<Shape> boxes = list.groups().stream().flatMap(group -> group.shapes().stream())
                 .filter(shape -> shape instanceof Shape.Fill || shape instanceof Shape.Frame);
-        // the drawing counts them in words at this zoom
-        Stream<Shape> devices = scene.arrangement().boxes().stream().filter(placed -> placed.kind() == Box.Kind.FENCE_DEVICE)
-                .map(placed -> new Shape.Frame(placed.bounds(), Token.FENCE, 1));
-        return new Miniature(list.bounds(), Stream.of(boxes, devices, guestsWithoutRoom(scene)).flatMap(each -> each).toList());
+        return new Miniature(list.bounds(), Stream.concat(boxes, guestsWithoutRoom(scene)).toList());
     }
 
     /// A host that holds little is too low for squares at this zoom.

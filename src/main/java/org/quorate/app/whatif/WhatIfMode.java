@@ -310,7 +310,7 @@ public final class WhatIfMode implements Mode {
     /// If the whole design is in view, the timeline leaves it room. The zoom stays.
     private void lend() {
         CanvasModel model = canvas.model();
-        Rect design = model.picture().arrangement().bounds();
+        Rect design = model.shown().bounds();
         boolean wasInView = views.shown() == canvas && model.shows(design);
         timeline.giveWay(0);
         open = frame.lend(bar, timeline, List.of(consequences, scenarios, status, why, combinations));

@@ -58,7 +58,8 @@ public final class DrawioExporter implements Exporter {
 
     @Override
     public ExportResult export(Design design, ExportOptions options) {
-        Scene scene = Scene.of(design, options.look().seen()).marking(options.look().marks());
+        Scene scene = Scene.of(design, options.look().seen()).marking(options.look().marks())
+                .showing(new LinkSet(Set.copyOf(options.select()), options.look().overlay().kinds()));
         Drawing drawing = new Drawing(scene, new BundledFonts());
         List<Link> links = drawing.lines(View.at(1), LinkSet.all());
         StringWriter text = new StringWriter();

@@ -36,7 +36,8 @@ public final class ConnectGesture implements Gesture {
 
     /// where the link may end; not shown where so much is in view that nobody could tell
     private List<Rect> targets() {
-        List<Placed> visible = model.picture().in(model.viewport().visible()).stream().filter(placed -> placed.id().isElement()).toList();
+        List<Placed> visible = model.picture().in(model.viewport().visible()).stream()
+                .filter(placed -> placed.id().isElement() && model.shown().find(placed.id()).isPresent()).toList();
         return visible.size() > MOST_TARGETS ? List.of()
                 : visible.stream().filter(placed -> verdict(placed) instanceof Verdict.Offers).map(Placed::bounds).toList();
     }

@@ -29,7 +29,8 @@ public final class Movable {
     /// Whether a box keeps the position that somebody gives it; others stand where they belong. A locked one does not.
     static boolean isFree(Picture picture, Placed placed) {
         boolean isInMachine = picture.around(placed).filter(around -> !around.box().isOpenPlace()).isPresent();
-        return hasPosition(placed) && !isInMachine && placed.id().element().flatMap(picture.design().diagram()::spot).filter(Spot::locked).isEmpty();
+        boolean isInBand = picture.arrangement().find(placed.parent()).filter(parent -> parent.kind() == Box.Kind.FENCE_STRIP).isPresent();
+        return hasPosition(placed) && !isInMachine && !isInBand && placed.id().element().flatMap(picture.design().diagram()::spot).filter(Spot::locked).isEmpty();
     }
 
     private static boolean hasPosition(Placed placed) {

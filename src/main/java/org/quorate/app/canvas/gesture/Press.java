@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.app.canvas.state.CanvasModel;
 import org.quorate.drawing.Level;
+import org.quorate.drawing.NodeShield;
 import org.quorate.layout.Box;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Sizes;
@@ -64,9 +65,20 @@ public final class Press implements Gesture {
         Optional<ElementId> folded = hit.stream().findFirst().filter(this::isOnChevron).flatMap(placed -> placed.id().element());
         if (folded.isPresent()) {
             model.session().commit(Spots.fold(model.session().design(), List.of(folded.get())));
-        } else {
+        } else if (!selectsFenceDevices(pointer)) {
             select(pointer);
         }
+    }
+
+    /// A click on a shield selects the fence devices behind it, which shows them.
+    private boolean selectsFenceDevices(Pointer pointer) {
+        List<ElementId> devices = model.shieldAt(start.x(), start.y()).map(NodeShield::devices).orElse(List.of());
+        if (devices.isEmpty() || pointer.shift() || pointer.control() || pointer.alt()) {
+            return false;
+        }
+        model.selection().set(devices);
+        model.follow(devices);
+        return true;
     }
 
     /// Sites and racks have a sign in their heading by which they are folded, where there is room for it.

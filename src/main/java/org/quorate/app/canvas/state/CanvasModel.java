@@ -2,6 +2,7 @@ package org.quorate.app.canvas.state;
 
 import java.util.Collection;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -12,10 +13,15 @@ import org.quorate.analysis.Facts;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
 import org.quorate.compose.Draft;
+import org.quorate.drawing.LinkSet;
+import org.quorate.drawing.NodeShield;
 import org.quorate.drawing.Overlay;
 import org.quorate.drawing.PathTrace;
+import org.quorate.drawing.ShownDevices;
 import org.quorate.drawing.View;
 import org.quorate.drawing.ZoomedArrangement;
+import org.quorate.finding.Finding;
+import org.quorate.layout.Arrangement;
 import org.quorate.layout.Box;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
@@ -41,6 +47,11 @@ public final class CanvasModel {
     private Picture normal;
     private Picture picture;
     private Picture seenPicture;
+    private List<Finding> findings = List.of();
+    /// the fence devices that are shown; empty: to be found again
+    private Optional<ShownDevices> devices = Optional.empty();
+    private ShownDevices seenDevices = ShownDevices.NONE;
+    private Arrangement shown;
     private View seenView = View.at(1);
     private ZoomedArrangement seen;
     private Viewport viewport = Viewport.of(1, 1);
@@ -66,7 +77,8 @@ public final class CanvasModel {
         this.picture = Picture.of(session.design(), session.facts());
         this.normal = picture;
         this.seenPicture = picture;
-        this.seen = picture.seen(seenView);
+        this.shown = seenDevices.filter(picture.arrangement());
+        this.seen = picture.seen(seenView).with(shown);
         past.add(picture.shown());
         selection.listen(this::tell);
     }
@@ -78,6 +90,7 @@ public final class CanvasModel {
     }
 
     void tell() {
+        devices = Optional.empty();
         listeners.forEach(Runnable::run);
     }
 
@@ -312,12 +325,47 @@ public final class CanvasModel {
 
     /// Where everything stands at the present zoom.
     public ZoomedArrangement seen() {
-        if (seenPicture != picture || !view.equals(seenView)) {
+        if (seenPicture != picture || !seenDevices.equals(devices())) {
             seenPicture = picture;
+            shown = devices().filter(picture.arrangement());
+            seenView = View.at(1);
+            seen = picture.seen(seenView).with(shown);
+        }
+        seenDevices = devices();
+        if (!view.equals(seenView)) {
             seenView = view;
-            seen = picture.seen(view);
+            seen = seen.at(view);
         }
         return seen;
+    }
+
+    /// The boxes of the picture, without the fence devices that are behind a shield.
+    public Arrangement shown() {
+        seen();
+        return shown;
+    }
+
+    /// The fence devices that the overlay, the selection, the search, a path or a finding brings out.
+    public ShownDevices devices() {
+        if (devices.isEmpty()) {
+            Set<ElementId> named = new HashSet<>(selection.ids());
+            named.addAll(sought);
+            ShownDevices asked = ShownDevices.of(new LinkSet(named, overlay.kinds(), highlighted()), picture.facts());
+            devices = Optional.of(asked.with(probe.isPresent() ? List.of() : findings, picture.facts()));
+        }
+        return devices.orElseThrow();
+    }
+
+    /// Tells the findings, because they bring out fence devices.
+    public void mark(List<Finding> found) {
+        findings = found;
+        devices = Optional.empty();
+    }
+
+    /// The shield at a point of the screen.
+    public Optional<NodeShield> shieldAt(double screenX, double screenY) {
+        return hit(screenX, screenY).stream().findFirst()
+                .flatMap(card -> NodeShield.at(viewport.worldX(screenX), viewport.worldY(screenY), card, view, picture.facts()));
     }
 
     /// Shows everything, small designs at up to twice their size.
@@ -328,7 +376,7 @@ public final class CanvasModel {
     /// Shows everything at its own size at most: a drawing that has just been begun needs ground around it. What was put
     /// somewhere by hand stays there.
     public void fitWithRoom() {
-        Rect all = picture.arrangement().bounds();
+        Rect all = shown().bounds();
         if (picture.design().diagram().spots().isEmpty() || viewport.fitting(all, 1, covered).zoom() < viewport.zoom()) {
             fit(1);
         } else {
@@ -337,7 +385,7 @@ public final class CanvasModel {
     }
 
     private void fit(double largest) {
-        Rect all = picture.arrangement().bounds();
+        Rect all = shown().bounds();
         Viewport centred = viewport.fitting(all, largest, covered);
         // spare room goes to the foot first, where legends and the timeline open
         look(all.width() > 0 ? centred.panned(0, -Math.clamp(centred.screenY(all.y()) - LEAST_ABOVE, 0, MOST_RAISED)) : viewport.zoomedTo(1));

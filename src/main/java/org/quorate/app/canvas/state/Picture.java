@@ -121,7 +121,7 @@ public final class Picture {
         Set<BoxId> inside = new LinkedHashSet<>();
         Set<ElementId> found = new LinkedHashSet<>();
         for (Placed placed : index.in(area)) {
-            if (area.contains(placed.bounds())) {
+            if (area.contains(placed.bounds()) && placed.kind() != Box.Kind.FENCE_STRIP) {
                 inside.add(placed.id());
                 if (!inside.contains(placed.parent())) {
                     placed.id().element().ifPresent(found::add);

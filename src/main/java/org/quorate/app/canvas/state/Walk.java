@@ -54,7 +54,7 @@ public final class Walk {
     }
 
     private static Stream<Placed> told(CanvasModel model, BoxId container) {
-        return model.picture().arrangement().children(container).stream()
+        return model.shown().children(container).stream()
                 .flatMap(placed -> placed.kind() == Box.Kind.FENCE_STRIP || placed.kind() == Box.Kind.TRAY ? told(model, placed.id()) : Stream.of(placed));
     }
 }
