@@ -97,8 +97,7 @@ final class Chips {
         Token ink = ink(kind);
         double sign = 10;
         double size = 10;
-        pen.fill(room.x(), room.y(), room.width(), room.height(), ground(kind));
-        pen.frame(room.x(), room.y(), room.width(), room.height(), ink, 1);
+        pen.pill(room.x(), room.y(), room.width(), room.height(), 4, ground(kind));
         pen.icon(room.x() + 2, room.centerY() - sign / 2, sign, icon(kind), ink);
         pen.textMiddle(room.right() - 5.5, room.centerY() + pen.view().text(size) * 0.36, number, Font.text(size, Weight.BOLD), ink);
     }

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
-import org.quorate.model.ElementId;
-import org.quorate.model.FencingLevel;
 import org.quorate.finding.Finding;
 import org.quorate.layout.Arrangement;
+import org.quorate.model.ElementId;
+import org.quorate.model.FencingLevel;
 
 /// The fence devices that come out from behind the shields of their nodes. A device without a target is behind none.
 ///

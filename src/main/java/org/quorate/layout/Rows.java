@@ -61,7 +61,9 @@ record Rows(int perRow, double gap, double rowGap) {
         }
         boolean besides = inRow > 0 && inRow < perRow;
         double looseTop = besides || blocks.isEmpty() ? y : bottom + rowGap;
-        List<Child> beside = columns.place(loose, besides ? x : left, looseTop, fixed);
+        // Below racks, their gutter stays free for the lines that leave it.
+        double indent = !blocks.isEmpty() && blocks.getFirst().box().kind() == Box.Kind.RACK ? Sizes.GUTTER : 0;
+        List<Child> beside = columns.place(loose, besides ? x : left + indent, looseTop, fixed);
         placed.addAll(beside.subList(fixed.size(), beside.size()));
         return placed;
     }
