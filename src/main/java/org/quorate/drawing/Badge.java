@@ -14,6 +14,8 @@ final class Badge {
 
     /// where the sign of a cell ends, in pixels
     static final double LEAD = 9;
+    private static final double CORNER = 9.01;
+    private static final double NARROW_PLACE = 110;
 
     private Badge() {
     }
@@ -27,6 +29,9 @@ final class Badge {
             double middle = placed.kind() == Kind.FENCE_DEVICE ? box.height() - 12 : Math.min(box.height(), Sizes.SERVICE) / 2;
             return isRow(placed) ? new Rect(box.right() - 20, box.y() + middle - 8, 16, 16) : new Rect(box.right() - 10, box.y() - 8, 18, 18);
         }
+        if (isCrowded(placed, view)) {
+            return corner(placed, view);
+        }
         double unit = view.unit();
         double size = size(placed, view);
         double top = placed.kind() == Kind.HOST ? 4 * unit : Math.min(3 * unit, (box.height() - size * unit) / 2);
@@ -39,7 +44,25 @@ final class Badge {
         if (view.isFull()) {
             return isRow(placed) ? 16 : 0;
         }
+        if (isCrowded(placed, view)) {
+            return 0;
+        }
         return square(placed, view, count, 0).width() / view.unit() + (view.level() == Level.MAP || isCell(placed, view) ? 1 : 6);
+    }
+
+    /// Whether the name needs the whole width of a box, or the box is only a cell of a stack.
+    static boolean isCrowded(Placed placed, View view) {
+        boolean isPlace = placed.kind() == Kind.SITE || placed.kind() == Kind.RACK;
+        return !view.isFull() && (placed.kind() == Kind.SWITCH || placed.kind() == Kind.SITE_LINK || placed.kind() == Kind.NETWORK
+                || Summary.isReduced(placed) || isPlace && placed.bounds().width() < NARROW_PLACE * view.unit());
+    }
+
+    /// Returns where a crowded box has a mark: on its upper right corner, or on all of a cell.
+    static Rect corner(Placed placed, View view) {
+        Rect box = placed.bounds();
+        double unit = view.unit();
+        return isSquare(placed, view) && Summary.isReduced(placed) ? box
+                : new Rect(box.right() - 5 * unit, box.y() - 5.5 * unit, CORNER * unit, CORNER * unit);
     }
 
     /// What stands close to others has its mark inside, so that it lies over none of them.

@@ -67,6 +67,7 @@ final class CableLinks {
         Link link = switch (line.kind()) {
             case CABLE, OPEN -> {
                 networks.forEach(network -> ends.add(BoxId.of(network)));
+                cables.forEach(each -> ends.add(BoxId.of(each.from().element())));
                 yield ofPort(line, ends, networks.stream().anyMatch(network -> directory.ring(network).isPresent()));
             }
             case TRUNK -> {
@@ -100,7 +101,7 @@ final class CableLinks {
         Cable first = cables.getFirst();
         boolean isOpen = line.kind() == CableLine.Kind.OPEN;
         boolean isBundle = cables.size() > 1 || !line.from().equals(BoxId.of(first.from().element()));
-        String source = isBundle ? Count.of(cables.size(), "cable") + " of " + name(line.from().element())
+        String source = isBundle ? Count.of(cables.size(), "cable") + line.from().element().map(place -> " of " + name(Optional.of(place))).orElse("")
                 : name(first.from()) + first.from().suffix()
                         + first.network().map(network -> " on " + name(Optional.of(network))).orElse("");
         String caption = source + (isOpen ? ": switch not stated" : " to " + name(first.to()));

@@ -16,19 +16,28 @@ record CardPorts(NetworkColours colours) {
     private static final double SIDE = 7;
     private static final double PDU_LABEL = 110;
     private static final double COUNT_LABEL = 40;
+    /// The least distance between labels below 100 %, in pixels, and the largest share of a card that they take.
+    private static final double LEAST_PITCH = 8.9;
+    private static final double LARGEST_SHARE = 0.36;
 
     void draw(Placed card, Pen pen) {
+        double smallLabels = smallLabels(card, pen.view());
         List<Lead> leads = card.box().cabling().ports();
         double unit = pen.view().unit();
         double side = pen.view().isFull() ? SIDE : Math.min(SIDE, 10 * pen.view().zoom());
-        for (int i = 0; i < leads.size() && pen.view().level().compareTo(Level.NAMES) >= 0; i++) {
+        for (int i = 0; i < leads.size() && !Summary.is(card); i++) {
             List<Cable> cables = leads.get(i).cables();
             Token colour = colours.ofAll(cables.stream().flatMap(cable -> cable.network().stream()).toList());
             double y = (card.port(i).y() - card.bounds().y()) / unit;
             pen.fill(pen.width() - side / 2, y - side / 2, side, side, colour);
-            if (pen.view().isFull()) {
+            if (pen.view().isFull() || smallLabels > 0) {
                 boolean isBundle = cables.size() > 1 || !card.id().element().orElseThrow().equals(cables.getFirst().from().element());
-                label(isBundle ? cables.size() + " ×" : cables.getFirst().label(), y, room(card), colour, pen);
+                String text = isBundle ? cables.size() + " ×" : cables.getFirst().label();
+                if (pen.view().isFull()) {
+                    label(text, y, room(card), colour, pen);
+                } else {
+                    pen.textEnd(pen.width() - 4, y + 3.3, text, NameSizes.DETAIL, colour, pen.width() - smallLabels - 0.5);
+                }
             }
         }
     }
@@ -40,11 +49,30 @@ record CardPorts(NetworkColours colours) {
             if (leads.get(i).cables().getFirst().from().equals(port)) {
                 Point at = card.port(i);
                 return shape instanceof Shape.Text text
-                        ? new Rect(at.x() - room(card), at.y(), room(card), SIDE).contains(text.x(), text.baseline())
+                        ? new Rect(at.x() - room(card), at.y(), room(card), 2 * SIDE).contains(text.x(), text.baseline())
                         : shape instanceof Shape.Fill fill && fill.rect().contains(at.x() + 1, at.y());
             }
         }
         return false;
+    }
+
+    /// Returns the width of the labels below 100 %, in pixels; 0 if they have no room.
+    static double smallLabels(Placed card, View view) {
+        List<Lead> leads = card.box().cabling().ports();
+        if (view.isFull() || leads.isEmpty() || Summary.is(card)) {
+            return 0;
+        }
+        double pitch = leads.size() == 1 ? card.bounds().height() : card.port(1).y() - card.port(0).y();
+        if (pitch * view.zoom() < LEAST_PITCH || card.bounds().height() * view.zoom() < Pixels.LINE) {
+            return 0;
+        }
+        double widest = 0;
+        for (Lead lead : leads) {
+            String label = card.isClosed() && card.kind() != Box.Kind.HOST ? lead.cables().size() + " ×" : lead.cables().getFirst().label();
+            double width = NameSizes.width(label, NameSizes.DETAIL) + 4;
+            widest = width <= LARGEST_SHARE * card.bounds().width() * view.zoom() ? Math.max(widest, width) : widest;
+        }
+        return widest;
     }
 
     /// Returns the width of the labels. PDUs and collapsed places have no column for them.

@@ -12,6 +12,7 @@ import org.quorate.drawing.Font.Weight;
 import org.quorate.layout.Box;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.Placed;
+import org.quorate.layout.Rect;
 import org.quorate.layout.Sizes;
 import org.quorate.model.ElementId;
 import org.quorate.model.PowerFeed;
@@ -39,7 +40,7 @@ final class ContainerLook implements Look {
         if (pen.view().isFull()) {
             heading(placed, pen);
         } else {
-            tile(placed, names.of(placed), pen);
+            scene.seen(pen.view()).title(placed).ifPresentOrElse(title -> folded(placed, title, pen), () -> tile(placed, names.of(placed), pen));
         }
     }
 
@@ -62,6 +63,15 @@ final class ContainerLook implements Look {
 
     private static Icon icon(Placed placed) {
         return placed.kind() == Kind.SITE ? Icon.SITE : Icon.RACK;
+    }
+
+    /// The name has all the room that the lines leave free.
+    private void folded(Placed placed, Rect title, Pen pen) {
+        double left = PlaceHead.BESIDE_TITLE;
+        double right = title.width() / pen.view().unit();
+        if (pen.height() >= Pixels.LINE - 0.5 && !names.writeInTwoRows(placed, left, right - left, title.height() / pen.view().unit(), pen)) {
+            names.write(placed, left, Summary.ROW - 0.5, NameSizes.NAME, right, pen);
+        }
     }
 
     /// Seen from farther away: name, then what is inside, as far as the free strip at the head has room.
@@ -92,8 +102,6 @@ final class ContainerLook implements Look {
         List<String> tally = tally(placed.box());
         if (pen.view().level().compareTo(Level.NAMES) >= 0) {
             pen.parts(x + 8, baseline, tally, Font.text(10, Weight.REGULAR), Token.MUTED, right);
-        } else if (placed.kind() == Kind.RACK && placed.bounds().bottom() - inside.stream().mapToDouble(child -> child.bounds().bottom()).max().orElse(0) >= Pixels.LINE * unit) {
-            pen.parts(5, pen.height() - 4, tally, Font.text(10, Weight.REGULAR), Token.MUTED, pen.width() - 3);
         }
     }
 

@@ -37,6 +37,7 @@ public final class Drawing {
     private final EquipmentLook equipment;
     private final StripLook strips;
     private final NoteLook notes;
+    private final SummaryLook summaries;
     private final Links links;
     private final LinkLook linkLook;
     private final Directory directory;
@@ -78,6 +79,7 @@ public final class Drawing {
         equipment = new EquipmentLook(scene, names);
         strips = new StripLook(scene);
         notes = new NoteLook(scene);
+        summaries = new SummaryLook(scene, directory, names);
         links = new Links(scene, directory, measure);
         linkLook = new LinkLook(measure);
         this.prospect = prospect;
@@ -175,10 +177,12 @@ public final class Drawing {
         double found = worst(placed, view).map(worst -> Badge.room(placed, view, worst.getValue())).orElse(0.0);
         double signs = Math.max(sign, standing.room(placed, view));
         Pen pen = Badge.isCell(placed, view) ? new Pen(view, measure, placed.bounds(), signs, found)
-                : new Pen(view, measure, placed.bounds(), 0, Math.max(found, signs));
-        look(placed.kind()).ifPresent(look -> look.draw(traces.now(placed), pen));
+                : new Pen(view, measure, placed.bounds(), 0, Math.max(found, signs) + CardPorts.smallLabels(placed, view));
+        Optional<Look> chosen = Summary.is(placed) || Summary.isReduced(placed) ? Optional.of(summaries) : look(placed.kind());
+        chosen.ifPresent(look -> look.draw(traces.now(placed), pen));
         ports.draw(placed, pen);
-        Group group = new Group(placed.id(), captions.of(placed), Captions.layer(placed.kind()), placed.bounds().grown(OUTREACH), pen.shapes());
+        String caption = Summary.is(placed) ? summaries.caption(placed) : captions.of(placed);
+        Group group = new Group(placed.id(), caption, Captions.layer(placed.kind()), placed.bounds().grown(OUTREACH), pen.shapes());
         return lights.on(traces.framed(placed, prospect.isUndisturbed() ? group : standing.of(placed, group, view), view), placed.bounds());
     }
 
@@ -236,11 +240,11 @@ public final class Drawing {
 
     /// What a box has at its right edge itself, in pixels.
     private double inset(Placed placed, View view) {
-        return placed.kind() == Box.Kind.HOST ? hosts.vote(placed, view) : 0;
+        return (placed.kind() == Box.Kind.HOST ? hosts.vote(placed, view) : 0) + CardPorts.smallLabels(placed, view);
     }
 
     private Optional<Map.Entry<Severity, Integer>> worst(Placed placed, View view) {
-        return placed.kind() == Box.Kind.RACK && !view.isFull() || strips.isOne(placed, view) ? scene.worstInside(placed.box()) : scene.worst(placed.id());
+        return placed.kind() == Box.Kind.RACK && !view.isFull() || Summary.isReduced(placed) || strips.isOne(placed, view) ? scene.worstInside(placed.box()) : scene.worst(placed.id());
     }
 
     /// The links of a view: network cables always, others as asked for. Fencing lines lead to the devices that are shown.

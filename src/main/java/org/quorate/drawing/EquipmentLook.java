@@ -72,7 +72,7 @@ final class EquipmentLook implements Look {
     /// Seen from farther away: a second line where it has room.
     private static void second(String text, Pen pen) {
         if (pen.view().level() != Level.MAP && pen.height() >= 34) {
-            pen.whole(8, 31, text, Font.text(10, Weight.REGULAR), Token.MUTED, pen.width() - 4);
+            pen.whole(8, 31, text, Font.text(10, Weight.REGULAR), Token.MUTED, pen.right() - 4);
         }
     }
 

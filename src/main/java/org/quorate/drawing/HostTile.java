@@ -63,7 +63,7 @@ final class HostTile {
     /// The width that the vote takes at the right edge, in pixels.
     static double vote(Placed placed, Optional<Node> node, View view) {
         boolean shown = node.isPresent() && (view.level() == Level.OVERVIEW || view.level() == Level.NAMES)
-                && placed.bounds().width() > 90 * view.unit();
+                && placed.bounds().width() > (90 + CardPorts.smallLabels(placed, view)) * view.unit();
         return shown ? VOTE + 4 : 0;
     }
 
@@ -71,7 +71,7 @@ final class HostTile {
         if (vote(placed, node, pen.view()) == 0) {
             return;
         }
-        double x = pen.width() - VOTE - 5;
+        double x = pen.width() - CardPorts.smallLabels(placed, pen.view()) - VOTE - 5;
         if (node.orElseThrow().isClusterNode()) {
             pen.block(x, 4, VOTE, 15, kind, Integer.toString(directory.votes(node.get())), 10.5, Token.HOST);
         } else {
@@ -92,7 +92,8 @@ final class HostTile {
         double baseline = Math.min(y + 9, pen.height() - (pen.view().level() == Level.NAMES ? 1 : 3) - 2.5);
         if (inside.isEmpty() && hidden == 1 && baseline >= y + 7) {
             scene.arrangement().find(placed.box().children().getFirst().id())
-                    .ifPresent(only -> names.write(only, x, baseline, Font.text(10, Weight.REGULAR), pen.width() - 3, pen));
+                    .ifPresent(only -> names.write(only, x, baseline, Font.text(10, Weight.REGULAR),
+                            pen.width() - CardPorts.smallLabels(placed, pen.view()) - 3, pen));
         } else if (y + Pixels.SQUARE <= pen.height()) {
             pen.whole(x, y + 11.8, "+" + hidden, Font.text(10.5, Weight.SEMI_BOLD), Token.MUTED, pen.width() - 3);
         }

@@ -20,9 +20,7 @@ record Inside(Placed parent, List<Placed> children, View view) {
 
     List<Placed> boxes() {
         return switch (parent.kind()) {
-            case ROOT -> children;
-            case SITE, RACK -> view.level().compareTo(Level.NAMES) >= 0 ? children
-                    : aboveSums(below(children, parent.bounds().y() + px(Pixels.PLACE_HEADER)));
+            case ROOT, SITE, RACK -> children;
             case HOST -> guests();
             case VM, GROUP -> services();
             case FENCE_STRIP, TRAY -> new Cells(parent, children, view).boxes();
@@ -34,25 +32,12 @@ record Inside(Placed parent, List<Placed> children, View view) {
         return pixels / view.zoom();
     }
 
-    private static Rect around(List<Placed> boxes) {
+    static Rect around(List<Placed> boxes) {
         return boxes.stream().map(Placed::bounds).reduce(Rect::union).orElseThrow();
     }
 
     static Placed at(Placed placed, Rect bounds) {
         return new Placed(placed.box(), bounds, placed.parent(), placed.compact());
-    }
-
-    /// The lowest level says at the foot of a rack what is in it.
-    private List<Placed> aboveSums(List<Placed> boxes) {
-        Rect rack = parent.bounds();
-        double foot = rack.bottom() - px(Pixels.LINE + 1);
-        boolean sums =
-                parent.kind() == Kind.RACK && view.level() == Level.MAP && rack.height() >= px(5 * Pixels.LINE) && rack.width() >= px(45);
-        if (!sums || boxes.isEmpty() || around(boxes).bottom() <= foot) {
-            return boxes;
-        }
-        Rect room = around(boxes);
-        return scaled(boxes, new Rect(room.x(), room.y(), room.width(), foot - room.y()));
     }
 
     private List<Placed> rows(List<Placed> boxes, Rect room, double pitch, double gap) {
@@ -63,18 +48,7 @@ record Inside(Placed parent, List<Placed> children, View view) {
         return rows;
     }
 
-    /// Moved together where there is no room for the name above.
-    private List<Placed> below(List<Placed> boxes, double top) {
-        if (boxes.isEmpty()) {
-            return boxes;
-        }
-        Rect room = around(boxes);
-        double bottom = Math.max(room.bottom(), Math.min(top + room.height(), parent.bounds().bottom() - px(3)));
-        boolean fits = room.y() >= top || bottom - top < px(Pixels.LINE - 2);
-        return fits ? boxes : scaled(boxes, new Rect(room.x(), top, room.width(), bottom - top));
-    }
-
-    private static List<Placed> scaled(List<Placed> boxes, Rect room) {
+    static List<Placed> scaled(List<Placed> boxes, Rect room) {
         Rect from = around(boxes);
         return boxes.stream().map(box -> at(box, moved(box.bounds(), from, room))).toList();
     }
@@ -87,12 +61,17 @@ record Inside(Placed parent, List<Placed> children, View view) {
                 rect.height() * down);
     }
 
+    private Rect besideLabels() {
+        Rect host = parent.bounds();
+        return new Rect(host.x(), host.y(), host.width() - px(CardPorts.smallLabels(parent, view)), host.height());
+    }
+
     /// Tiles with names, else squares.
     private List<Placed> guests() {
         if (view.level() == Level.MAP) {
             return List.of();
         }
-        Rect host = parent.bounds();
+        Rect host = besideLabels();
         if (view.level() != Level.SQUARES) {
             List<Placed> tiles = tiles(view.spare() ? Pixels.SPARE_ROW : view.level() == Level.OVERVIEW ? Pixels.SUPPLIES + 2 : 5);
             tiles = tiles.isEmpty() ? tiles(5) : tiles;
@@ -108,7 +87,7 @@ record Inside(Placed parent, List<Placed> children, View view) {
     /// @param foot left free below them, in pixels
     /// @return empty where a name would have no room
     private List<Placed> tiles(double foot) {
-        Rect host = parent.bounds();
+        Rect host = besideLabels();
         Rect from = around(children);
         double top = host.y() + px(Pixels.HOST_HEADER);
         double height = Math.min(host.bottom() - px(foot) - top, from.height() * 1.5);

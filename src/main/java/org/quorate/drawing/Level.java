@@ -3,8 +3,8 @@ package org.quorate.drawing;
 /// How much is drawn at a zoom. Each level is a drawing of its own; what does not fit at a legible size is left out.
 public enum Level {
 
-    /// below 15 %: racks with sums
-    MAP(0, 0.1, "rack totals"),
+    /// below 15 %: stacks of hosts
+    MAP(0, 0.1, "stacks of hosts"),
     /// 15 to 30 %: names of hosts, a square for each guest
     SQUARES(0.15, 0.2, "guests as squares"),
     /// 30 to 50 %: names of hosts and guests, and of what else has room
@@ -30,6 +30,11 @@ public enum Level {
     /// A zoom at which a drawing of this level looks as intended.
     public double typical() {
         return typical;
+    }
+
+    /// The zoom at which the level begins.
+    double least() {
+        return from;
     }
 
     /// What is drawn, in a few words.

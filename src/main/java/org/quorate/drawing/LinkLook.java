@@ -29,6 +29,8 @@ final class LinkLook {
     private static final double SMALLEST_MARK = 0.55;
     /// half the gap at a crossing, in world units
     private static final double GAP = 4;
+    /// the same at least, in pixels
+    private static final double SMALLEST_GAP = 1.6;
 
     private final TextMeasure measure;
 
@@ -97,6 +99,7 @@ final class LinkLook {
         double px = view.isFull() ? link.kind().px() : THIN.contains(link.kind()) ? link.kind().px() - 1 : Math.min(2, link.kind().px());
         double phase = 0;
         int gap = 0;
+        double half = Math.max(GAP, SMALLEST_GAP * view.unit());
         List<Point> route = link.route();
         for (int i = 1; i < route.size(); i++) {
             Point from = route.get(i - 1);
@@ -104,10 +107,10 @@ final class LinkLook {
             for (; gap < link.gaps().size() && isOn(link.gaps().get(gap), from, to); gap++) {
                 double down = Math.signum(to.y() - from.y());
                 double y = link.gaps().get(gap).y();
-                if ((y - from.y()) * down > GAP) {
-                    shapes.add(Shape.Line.solid(from.x(), from.y(), from.x(), y - down * GAP, ink, px));
+                if ((y - from.y()) * down > half) {
+                    shapes.add(Shape.Line.solid(from.x(), from.y(), from.x(), y - down * half, ink, px));
                 }
-                from = new Point(from.x(), y + down * Math.min(GAP, Math.abs(to.y() - y)));
+                from = new Point(from.x(), y + down * Math.min(half, Math.abs(to.y() - y)));
             }
             shapes.add(new Shape.Line(from.x(), from.y(), to.x(), to.y(), ink, px, link.kind().dash(), phase));
             phase += Link.length(from, to) * view.zoom();

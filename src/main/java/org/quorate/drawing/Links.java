@@ -44,9 +44,6 @@ final class Links {
     /// Cables are all strong until one of their ends is selected.
     List<Link> of(View view, LinkSet wanted) {
         List<Link> links = new ArrayList<>();
-        if (view.level() == Level.MAP) {
-            return links;
-        }
         ZoomedArrangement seen = scene.seen(view);
         Routes routes = new Routes(seen);
         EquipmentLinks equipment = new EquipmentLinks(scene, seen, routes);
@@ -62,7 +59,7 @@ final class Links {
                 new Family(Set.of(LinkKind.STORAGE), () -> equipment.storage(view)),
                 new Family(Set.of(LinkKind.FENCING), () -> overlay ? fencing.links(view, selected).stream() : Stream.empty()),
                 new Family(Set.of(LinkKind.ORDER, LinkKind.COLOCATION, LinkKind.APART, LinkKind.LOCATION), () -> new ConstraintLinks(scene, directory, seen, routes).all()));
-        families.stream().filter(family -> overlay ? family.kinds.stream().anyMatch(wanted.kinds()::contains) : !selected.isEmpty())
+        families.stream().filter(_ -> view.level() != Level.MAP).filter(family -> overlay ? family.kinds.stream().anyMatch(wanted.kinds()::contains) : !selected.isEmpty())
                 .flatMap(family -> family.links.get()).filter(link -> link.route().size() > 1)
                 .filter(link -> overlay ? wanted.kinds().contains(link.kind()) && (isShownForAll(link.kind(), view) || isOf(link, selected)) : isOf(link, selected))
                 .forEach(link -> links.add(link.withFaint(!isOf(link, selected))));

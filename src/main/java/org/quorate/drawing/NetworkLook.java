@@ -15,6 +15,13 @@ import org.quorate.model.Switch;
 /// Draws switches, the box for the missing switches of a network, the labels of site links, and the list of networks.
 record NetworkLook(Scene scene, NetworkColours colours, BoxNames names) implements Look {
 
+    /// Below 100 %, in pixels: the space for a listed network's colour, and the least space beside a switch's name.
+    static final double SMALL_SWATCH = 15;
+    static final double BESIDE_NAME = 3;
+
+    private static final double SMALL_HEADER = 12;
+    private static final double SMALL_ROW = 9;
+    private static final double FRAMED = 7;
     private static final Font NAME = Font.text(12, Weight.SEMI_BOLD);
     private static final Font SMALL_NAME = Font.text(10, Weight.SEMI_BOLD);
     private static final Font DETAIL = Font.text(10.5, Weight.REGULAR);
@@ -24,9 +31,11 @@ record NetworkLook(Scene scene, NetworkColours colours, BoxNames names) implemen
     public void draw(Placed placed, Pen pen) {
         Element element = scene.topology().find(placed.id().element(), Element.class).orElseThrow();
         if (element instanceof Switch device) {
-            pen.ground(Token.HOST, Token.TRUNK);
-            name(placed, pen);
-            rows(device, pen);
+            ground(Token.TRUNK, placed, pen);
+            if (pen.view().isFull() || !names.writeInTwoRows(placed, 0.5, pen.width() - 1, pen.height(), pen)) {
+                name(placed, pen);
+                rows(device, pen);
+            }
         } else if (element instanceof SiteLink link) {
             siteLink(placed, link, pen);
         } else if (element instanceof Network network && placed.kind() == Box.Kind.NETWORK) {
@@ -39,11 +48,22 @@ record NetworkLook(Scene scene, NetworkColours colours, BoxNames names) implemen
         }
     }
 
+    /// A name that fills its box would touch the sides of a frame, so such a box has none.
+    private void ground(Token border, Placed placed, Pen pen) {
+        if (pen.view().isFull() || pen.textWidth(names.of(placed), SMALL_NAME) + FRAMED <= pen.width()) {
+            pen.ground(Token.HOST, border);
+        } else {
+            pen.ground(Token.HOVER);
+            pen.fill(0, 0, pen.width(), 1, border);
+            pen.fill(0, pen.height() - 1, pen.width(), 1, border);
+        }
+    }
+
     private void name(Placed placed, Pen pen) {
         Font font = pen.view().isFull() ? NAME : SMALL_NAME;
-        double baseline = pen.view().isFull() ? 18 : Math.min(12, pen.height() / 2 + 3.7);
+        double baseline = pen.view().isFull() ? 18 : Math.min(SMALL_HEADER - 1.5, pen.height() / 2 + 3.2);
         if (pen.height() >= Pixels.LINE - 3) {
-            names.fitted(placed, font, pen.right() - 4, pen)
+            names.fitted(placed, font, pen.right() - (pen.view().isFull() ? 4 : 1), pen)
                     .ifPresent(name -> pen.textMiddle(pen.right() / 2, baseline, name, font, Token.INK));
         }
     }
@@ -51,6 +71,18 @@ record NetworkLook(Scene scene, NetworkColours colours, BoxNames names) implemen
     private static void secondRow(String text, double baseline, Pen pen) {
         if (pen.view().isFull()) {
             centred(text, baseline, DETAIL, Token.MUTED, pen);
+        } else if (pen.height() >= SMALL_HEADER + SMALL_ROW + 3) {
+            smallRow(text, SMALL_HEADER + SMALL_ROW - 0.5, Token.MUTED, pen);
+        }
+    }
+
+    private static boolean fitsRow(String text, Pen pen) {
+        return pen.textWidth(text, NameSizes.DETAIL) + FRAMED <= pen.width();
+    }
+
+    private static void smallRow(String text, double baseline, Token ink, Pen pen) {
+        if (fitsRow(text, pen)) {
+            pen.textMiddle(pen.width() / 2, baseline, text, NameSizes.DETAIL, ink);
         }
     }
 
@@ -59,17 +91,35 @@ record NetworkLook(Scene scene, NetworkColours colours, BoxNames names) implemen
         pen.text((pen.width() - width) / 2, baseline, text, font, ink, (pen.width() + width) / 2);
     }
 
-    /// From afar, the networks are only stripes of colour.
-    private void rows(Switch device, Pen pen) {
-        List<ElementId> networks = device.networks();
-        if (!pen.view().isFull()) {
-            double width = (pen.width() - 4) / Math.max(1, networks.size());
-            for (int i = 0; i < networks.size() && pen.height() >= Pixels.LINE + 6; i++) {
-                pen.fill(3 + i * width, pen.height() - 6, width - 2, 4, colours.of(Optional.of(networks.get(i))));
+    /// A network is a stripe of colour only where its name has no room.
+    private void smallRows(List<ElementId> networks, List<String> rows, Pen pen) {
+        double room = pen.height() - SMALL_HEADER - 2;
+        int shown = Math.min(rows.size(), (int) (room / SMALL_ROW));
+        if (shown < networks.size()) {
+            double width = (pen.width() - 4) / networks.size();
+            for (int i = 0; i < networks.size() && room >= 4; i++) {
+                pen.fill(3 + i * width, pen.height() - 5, width - 2, 3, colours.of(Optional.of(networks.get(i))));
             }
             return;
         }
+        double pitch = Math.min(room / Math.max(1, shown), Pixels.LINE - 2);
+        for (int i = 0; i < shown; i++) {
+            Token colour = i < networks.size() ? colours.of(Optional.of(networks.get(i))) : Token.MUTED;
+            double middle = SMALL_HEADER + (i + 0.5) * pitch;
+            smallRow(rows.get(i), middle + 2.8, colour, pen);
+            if (i < networks.size() && !fitsRow(rows.get(i), pen)) {
+                pen.fill(3, middle - 1, pen.width() - 6, 3, colour);
+            }
+        }
+    }
+
+    private void rows(Switch device, Pen pen) {
+        List<ElementId> networks = device.networks();
         List<String> rows = NetworkBoxes.rows(device, scene.topology());
+        if (!pen.view().isFull()) {
+            smallRows(networks, rows, pen);
+            return;
+        }
         for (int i = 0; i < rows.size(); i++) {
             double top = NetworkBoxes.SWITCH_HEADER + i * NetworkBoxes.SWITCH_ROW;
             double baseline = top + 8 + pen.view().text(10.5) * 0.36;
@@ -83,7 +133,7 @@ record NetworkLook(Scene scene, NetworkColours colours, BoxNames names) implemen
     }
 
     private void siteLink(Placed placed, SiteLink link, Pen pen) {
-        pen.ground(Token.HOST, Token.SITE_LINE);
+        ground(Token.SITE_LINE, placed, pen);
         String time = NetworkBoxes.roundTrip(link);
         double both = pen.textWidth(link.name(), NAME) + 6 + pen.textWidth(time, DETAIL);
         if (pen.view().isFull() && !time.isEmpty() && both <= pen.right() - 4) {
@@ -96,14 +146,13 @@ record NetworkLook(Scene scene, NetworkColours colours, BoxNames names) implemen
     }
 
     private void listed(Placed placed, Network network, Pen pen) {
-        pen.ground(Token.HOST, Token.SITE_LINE);
-        double scale = pen.view().isFull() ? 1 : pen.view().zoom();
-        pen.pill(10 * scale, pen.height() / 2 - 4 * scale, 20 * scale, 8 * scale, 2 * scale, colours.of(placed.id().element()));
-        if (pen.height() >= Pixels.LINE - 3) {
-            double baseline = pen.height() / 2 + pen.view().text(10.5) * 0.36;
-            double end = names.write(placed, NetworkBoxes.SWATCH * scale, baseline, pen.view().isFull() ? NAME : SMALL_NAME,
-                    pen.right() - 2, pen);
-            pen.whole(end + 10 * scale, baseline, network.subnet().orElse(""), DETAIL, Token.MUTED, pen.right() - 2);
+        boolean isFull = pen.view().isFull();
+        if (isFull) {
+            pen.ground(Token.HOST, Token.SITE_LINE);
         }
+        pen.pill(isFull ? 10 : 1, pen.height() / 2 - 4, isFull ? 20 : SMALL_SWATCH - 4, 8, 2, colours.of(placed.id().element()));
+        double baseline = pen.height() / 2 + pen.view().text(10.5) * 0.36;
+        double end = names.write(placed, isFull ? NetworkBoxes.SWATCH : SMALL_SWATCH, baseline, isFull ? NAME : SMALL_NAME, pen.right() - 2, pen);
+        pen.whole(end + (isFull ? 10 : 5), baseline, network.subnet().orElse(""), DETAIL, Token.MUTED, pen.right() - 2);
     }
 }

@@ -22,6 +22,7 @@ final class PduLook implements Look {
 
     /// beside the name of a power distribution unit, in pixels
     private static final double LEAST_ROOM = 3.05;
+    private static final double LOWEST_NAMED = 8.6;
 
     private final Scene scene;
     private final Directory directory;
@@ -38,14 +39,14 @@ final class PduLook implements Look {
         scene.topology().find(id, Pdu.class).ifPresent(pdu -> pdu(pdu, placed, pen));
     }
 
-    /// Whether a bar is too low for a name.
+    /// Whether a bar is too low for a frame around its name.
     private static boolean isLine(Pen pen) {
-        return !pen.view().isFull() && pen.height() < Pixels.LINE - 2;
+        return !pen.view().isFull() && pen.height() < Pixels.LINE - 0.5;
     }
 
     /// The names in the same rack: all there look alike.
     private List<String> names(Placed placed) {
-        return scene.seen(View.at(1)).beside(placed).stream().filter(other -> other.kind() == Box.Kind.PDU)
+        return scene.arrangement().children(placed.parent()).stream().filter(other -> other.kind() == Box.Kind.PDU)
                 .flatMap(other -> other.id().element().flatMap(scene.topology()::find).map(Element::name).stream()).toList();
     }
 
@@ -73,7 +74,11 @@ final class PduLook implements Look {
         Optional<PowerFeed> feed = directory.feed(pdu.feed());
         Token color = feed.isEmpty() ? Token.HOST_LINE : Directory.color(feed);
         if (isLine(pen)) {
-            pen.fill(0, 0, pen.width(), pen.height(), color);
+            pen.fill(0, 0, pen.width(), pen.height(), feed.isEmpty() ? Token.MUTED : color);
+            if (pen.height() >= LOWEST_NAMED) {
+                List<String> parts = feed.isEmpty() ? List.of(pdu.name()) : List.of(pdu.name(), Directory.letter(feed));
+                pen.parts(4, pen.height() / 2 + 3, parts, NameSizes.NAME, Token.HOST, pen.right() - 3);
+            }
             return;
         }
         pen.ground(Token.SERVICE, pen.view().isFull() ? Token.SERVICE_LINE : color);

@@ -33,7 +33,7 @@ public final class Scene {
     private final Facts facts;
     private final Map<BoxId, Optional<Map.Entry<Severity, Integer>>> worstInside = new ConcurrentHashMap<>();
     /// with all fence devices
-    private final Arrangement whole;
+    private final ZoomedArrangement whole;
     private final Arrangement arrangement;
     private final List<Finding> marked;
     /// the fence devices that the viewer has asked for
@@ -45,19 +45,23 @@ public final class Scene {
     /// @param facts    of the design's topology
     /// @param findings to be marked, each at the visible boxes of its subjects
     public Scene(Design design, Facts facts, Arrangement arrangement, List<Finding> findings) {
-        this(design, facts, arrangement, findings, ShownDevices.NONE, Optional.empty());
+        this(design, facts, ZoomedArrangement.of(arrangement, design.topology(), facts), findings);
     }
 
-    /// @param earlier a scene of the same arrangement
-    private Scene(Design design, Facts facts, Arrangement whole, List<Finding> findings, ShownDevices asked, Optional<Scene> earlier) {
+    /// @param whole the arrangement at 100 %, whose lines the scene shares
+    public Scene(Design design, Facts facts, ZoomedArrangement whole, List<Finding> findings) {
+        this(design, facts, whole, findings, ShownDevices.NONE);
+    }
+
+    private Scene(Design design, Facts facts, ZoomedArrangement whole, List<Finding> findings, ShownDevices asked) {
         this.design = design;
         this.facts = facts;
         this.whole = whole;
         this.marked = List.copyOf(findings);
         this.asked = asked;
         this.devices = asked.with(findings, facts);
-        this.arrangement = earlier.filter(other -> other.devices.equals(devices)).map(Scene::arrangement).orElseGet(() -> devices.filter(whole));
-        this.seen = earlier.map(other -> other.seen).orElseGet(() -> ZoomedArrangement.of(whole)).with(arrangement);
+        this.seen = whole.showing(devices);
+        this.arrangement = seen.arrangement();
         for (Finding finding : findings) {
             finding.subjects().stream().flatMap(subject -> arrangement.show(subject).stream()).map(Placed::id).distinct()
                     .forEach(box -> this.findings.computeIfAbsent(box, _ -> new ArrayList<>()).add(finding));
@@ -83,17 +87,17 @@ public final class Scene {
 
     /// The same with each resource on the node that it has at a what-if step.
     public Scene at(Snapshot step) {
-        return new Scene(design, facts, InstanceBoxes.relocated(whole, step), List.of());
+        return new Scene(design, facts, whole.next(InstanceBoxes.relocated(whole(), step), topology(), facts), List.of());
     }
 
     /// The same with what was found marked.
     public Scene marking(List<Finding> found) {
-        return new Scene(design, facts, whole, found, asked, Optional.of(this));
+        return new Scene(design, facts, whole, found, asked);
     }
 
     /// The same with these fence devices, beside those that have a finding or no target.
     public Scene showing(ShownDevices wanted) {
-        return wanted.equals(asked) ? this : new Scene(design, facts, whole, marked, wanted, Optional.of(this));
+        return wanted.equals(asked) ? this : new Scene(design, facts, whole, marked, wanted);
     }
 
     /// The same with the fence devices that some links need, too.
@@ -103,12 +107,12 @@ public final class Scene {
 
     /// With the fence devices that are behind a shield.
     Arrangement whole() {
-        return whole;
+        return whole.arrangement();
     }
 
     /// Whether the two differ in nothing but what was found.
     boolean hasBoxesOf(Scene other) {
-        return design == other.design && facts == other.facts && whole == other.whole && devices.equals(other.devices);
+        return design == other.design && facts == other.facts && whole() == other.whole() && devices.equals(other.devices);
     }
 
     public Design design() {

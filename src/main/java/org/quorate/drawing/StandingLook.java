@@ -105,7 +105,8 @@ final class StandingLook {
 
     /// What texts leave free for the sign of a state, in pixels.
     double room(Placed placed, View view) {
-        boolean told = !prospect.isUndisturbed() && (prospect.now().of(placed.id()).isPresent() || prospect.wouldBe(placed.id()).isPresent());
+        boolean told = !prospect.isUndisturbed() && !Badge.isCrowded(placed, view)
+                && (prospect.now().of(placed.id()).isPresent() || prospect.wouldBe(placed.id()).isPresent());
         boolean isResource = placed.kind() == Box.Kind.SERVICE || placed.kind() == Box.Kind.GROUP;
         return !told || !(isResource || StandingTags.isSign(placed, view)) ? 0 : Badge.isCell(placed, view) ? Badge.LEAD : StandingTags.SIGN + 2;
     }

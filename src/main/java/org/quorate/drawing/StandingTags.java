@@ -101,6 +101,9 @@ final class StandingTags {
         if (Badge.isCell(placed, view)) {
             return Badge.lead(placed, view);
         }
+        if (Badge.isCrowded(placed, view)) {
+            return Badge.corner(placed, view);
+        }
         if (isSign(placed, view)) {
             double side = Math.min(Math.min((view.level() == Level.MAP ? 10 : SIGN) * unit, box.height()), box.width());
             return new Rect(box.right() - side - Math.min(2 * unit, box.width() - side), box.y() + Math.min(2 * unit, box.height() - side), side, side);

@@ -1,13 +1,12 @@
 package org.quorate.drawing;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
+import org.quorate.analysis.Facts;
 import org.quorate.layout.Arrangement;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.BoxId;
@@ -15,61 +14,87 @@ import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.layout.cables.CableLine;
 import org.quorate.model.ElementId;
+import org.quorate.model.Topology;
 
 /// Where everything stands as seen at a zoom. Sites, racks and machines keep their places; what is inside of them is laid out for each
-/// level, so that its name has room. Immutable; a box is laid out when it is first asked for.
+/// level, so that its name has room. From afar, sites and racks are [folded][FoldedLayout]. Immutable; a box is laid out when it is first
+/// asked for.
 public final class ZoomedArrangement {
 
+    /// Less than half the gap between PDUs, and between the rows of the list of networks.
+    private static final double PDU_GROWTH = 2.75;
+    private static final double LIST_GROWTH = 4.5;
+
     private final Arrangement arrangement;
-    private final Map<BoxId, List<Placed>> full;
+    private final Zooms zooms;
     private final View view;
-    private final Supplier<List<CableLine>> cables;
+    private final Optional<FoldedLayout> folded;
     private final Map<BoxId, List<Placed>> laid = new ConcurrentHashMap<>();
 
-    private ZoomedArrangement(Arrangement arrangement, Map<BoxId, List<Placed>> full, View view, Supplier<List<CableLine>> cables) {
-        this.cables = cables;
-        this.arrangement = arrangement;
-        this.full = full;
+    private ZoomedArrangement(Zooms zooms, View view) {
+        this.arrangement = zooms.arrangement();
+        this.zooms = zooms;
         this.view = view;
+        folded = view.isFull() ? Optional.empty() : zooms.folded(view);
     }
 
     /// As it is at 100 %.
-    public static ZoomedArrangement of(Arrangement arrangement) {
-        return of(arrangement, new RoutedCables(arrangement));
+    public static ZoomedArrangement of(Arrangement arrangement, Topology topology, Facts facts) {
+        return new ZoomedArrangement(new Zooms(arrangement, new NameSizes(topology, facts), new RoutedCables(arrangement)), View.at(1));
     }
 
-    /// The same cables between the boxes of [Arrangement#showing], at 100 %.
-    public ZoomedArrangement with(Arrangement shown) {
-        return shown == arrangement ? this : of(shown, cables);
+    /// A later arrangement at 100 %, which keeps the lines of this one if its boxes and cables are the same.
+    public ZoomedArrangement next(Arrangement changed, Topology topology, Facts facts) {
+        return new ZoomedArrangement(new Zooms(changed, new NameSizes(topology, facts), zooms.cables().next(changed)), View.at(1));
     }
 
-    private static ZoomedArrangement of(Arrangement arrangement, Supplier<List<CableLine>> cables) {
-        Map<BoxId, List<Placed>> children = new LinkedHashMap<>();
-        for (Placed placed : arrangement.boxes()) {
-            if (placed.kind() != Kind.ROOT) {
-                children.computeIfAbsent(placed.parent(), _ -> new ArrayList<>()).add(placed);
-            }
-        }
-        return new ZoomedArrangement(arrangement, children, View.at(1), cables);
+    /// The same at 100 %, without the fence devices that are behind a shield.
+    public ZoomedArrangement showing(ShownDevices devices) {
+        return new ZoomedArrangement(zooms.showing(devices), View.at(1));
+    }
+
+    /// The boxes at 100 %.
+    public Arrangement arrangement() {
+        return arrangement;
     }
 
     /// The same at another zoom.
     public ZoomedArrangement at(View next) {
-        return next.equals(view) ? this : new ZoomedArrangement(arrangement, full, next, cables);
+        return next.equals(view) ? this : new ZoomedArrangement(zooms, next);
     }
 
     /// The lines of cables, trunks, uplinks and site links.
     public List<CableLine> cables() {
-        return view.level().compareTo(Level.NAMES) >= 0 ? cables.get() : List.of();
+        return folded.map(FoldedLayout::lines).orElseGet(zooms.cables()::lines);
+    }
+
+    /// The area for the name of an open site or rack, if it is folded.
+    Optional<Rect> title(Placed place) {
+        return folded.flatMap(layout -> layout.title(place.id()));
     }
 
     /// The boxes directly inside a box of this arrangement.
     public List<Placed> children(Placed parent) {
-        List<Placed> children = full.getOrDefault(parent.id(), List.of());
-        return view.isFull() || children.isEmpty() ? children
-                : laid.computeIfAbsent(parent.id(),
-                        id -> new Inside(parent, follow(children, arrangement.find(id).orElse(parent).bounds(), parent.bounds()), view)
-                                .boxes());
+        List<Placed> children = arrangement.children(parent.id());
+        if (view.isFull() || children.isEmpty()) {
+            return children;
+        }
+        if (parent.box().isOpenPlace()) {
+            return folded.map(layout -> layout.children(parent.id()))
+                    .orElseGet(() -> laid.computeIfAbsent(parent.id(), _ -> children.stream().map(this::enlarged).toList()));
+        }
+        return Summary.isReduced(parent) ? List.of() : laid.computeIfAbsent(parent.id(),
+                id -> new Inside(parent, follow(children, arrangement.find(id).orElse(parent).bounds(), parent.bounds()), view).boxes());
+    }
+
+    /// Low and narrow boxes grow into the gaps around them, so that they keep their names.
+    private Placed enlarged(Placed box) {
+        Rect at = box.bounds();
+        if (box.kind() == Kind.PDU || box.kind() == Kind.NETWORK) {
+            double growth = Math.clamp((Pixels.LINE * view.unit() - at.height()) / 2, 0, box.kind() == Kind.PDU ? PDU_GROWTH : LIST_GROWTH);
+            return Inside.at(box, new Rect(at.x(), at.y() - growth, at.width(), at.height() + 2 * growth));
+        }
+        return box.kind() == Kind.SWITCH || box.kind() == Kind.SITE_LINK ? Inside.at(box, zooms.enlarged().getOrDefault(box.id(), at)) : box;
     }
 
     /// What is inside goes with a box that stands elsewhere than at 100 %.

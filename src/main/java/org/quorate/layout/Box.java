@@ -32,6 +32,11 @@ public record Box(BoxId id, Kind kind, List<Box> children, int rows, boolean fol
         return new Box(id, kind, children, others, folded, cabling, hasFoot);
     }
 
+    /// The same where its cables are drawn as part of a bundle.
+    public Box withoutPorts() {
+        return cabling.ports().isEmpty() ? this : with(new Cabling(List.of(), cabling.links(), 0, 0, cabling.tracks()));
+    }
+
     /// Whether it is the canvas, or a site or rack that shows its contents.
     public boolean isOpenPlace() {
         return (kind == Kind.ROOT || kind == Kind.SITE || kind == Kind.RACK) && !folded;
@@ -48,7 +53,7 @@ public record Box(BoxId id, Kind kind, List<Box> children, int rows, boolean fol
         NETWORK, SITE, RACK, HOST, VM, GROUP, SERVICE, STORAGE, QUORUM_DEVICE, PDU,
         /// the band of fence devices below the diagram, and the groups in it
         FENCE_STRIP, FENCE_DEVICE,
-        /// what the cluster cannot start anywhere
+        /// what the cluster cannot start anywhere; if compact, a summary of the cards or cables of a place
         TRAY, NOTE;
 
         boolean isFoldable() {

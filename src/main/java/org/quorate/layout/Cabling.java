@@ -19,6 +19,9 @@ public record Cabling(List<Lead> ports, List<Lead> links, double width, double m
     public static final double STUB = 36;
 
     private static final double PORT_PITCH = 18;
+    /// A high card spreads its ports, so that their labels have room at a smaller zoom.
+    private static final double WIDEST_PITCH = 30;
+    private static final double AROUND_PORTS = 15;
     private static final double FIRST_PORT = 22;
 
     public Cabling {
@@ -37,6 +40,8 @@ public record Cabling(List<Lead> ports, List<Lead> links, double width, double m
 
     /// Returns the distance of a port from the top of its card. The ports of a low card share its height.
     public double portOffset(int index, double cardHeight) {
-        return cardHeight >= height() ? FIRST_PORT + index * PORT_PITCH : cardHeight * (index + 0.5) / ports.size();
+        double pitch = Math.min(WIDEST_PITCH, Math.floor((cardHeight - 2 * AROUND_PORTS) / Math.max(1, ports.size() - 1)));
+        double first = Math.min(FIRST_PORT, Math.floor((cardHeight - (ports.size() - 1) * pitch) / 2));
+        return cardHeight >= height() ? first + index * pitch : cardHeight * (index + 0.5) / ports.size();
     }
 }

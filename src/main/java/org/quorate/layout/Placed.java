@@ -26,6 +26,11 @@ public record Placed(Box box, Rect bounds, BoxId parent, boolean compact) {
     ///
     /// @param index in the ports of the box's [Cabling]
     public Point port(int index) {
+        if (kind() == Box.Kind.TRAY) {
+            // A summary has rows of equal height: its heading, then its ports.
+            double row = bounds.height() / (box.rows() + box.cabling().ports().size());
+            return new Point(bounds.right(), bounds.y() + (box.rows() + index + 0.5) * row);
+        }
         return new Point(bounds.right(), Math.floor(bounds.y() + box.cabling().portOffset(index, bounds.height())));
     }
 

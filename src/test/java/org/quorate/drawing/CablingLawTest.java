@@ -59,6 +59,20 @@ class CablingLawTest {
         new Reading(DesignText.parse(file.toString(), Files.readString(file)).design()).check();
     }
 
+    /// Returns the ports of an object from the top. A BMC may have none.
+    static List<Optional<Port>> ports(Element element) {
+        List<Optional<Port>> ports = new ArrayList<>();
+        if (element instanceof Host host) {
+            host.ports().forEach(port -> ports.add(Optional.of(port)));
+            host.controller().ifPresent(controller -> ports.add(controller.port()));
+        } else if (element instanceof SharedStorage storage) {
+            storage.ports().forEach(port -> ports.add(Optional.of(port)));
+        } else if (element instanceof Pdu pdu && pdu.port().isPresent()) {
+            ports.add(pdu.port());
+        }
+        return ports;
+    }
+
     private static final class Reading {
 
         private final Topology topology;
@@ -124,16 +138,7 @@ class CablingLawTest {
         }
 
         private List<String> statedTargets(Element element) {
-            List<Optional<Port>> ports = new ArrayList<>();
-            if (element instanceof Host host) {
-                host.ports().forEach(port -> ports.add(Optional.of(port)));
-                host.controller().ifPresent(controller -> ports.add(controller.port()));
-            } else if (element instanceof SharedStorage storage) {
-                storage.ports().forEach(port -> ports.add(Optional.of(port)));
-            } else if (element instanceof Pdu pdu && pdu.port().isPresent()) {
-                ports.add(pdu.port());
-            }
-            return ports.stream().map(this::target).toList();
+            return ports(element).stream().map(this::target).toList();
         }
 
         private void portsLeadToTheirSwitches(Placed box) {

@@ -74,7 +74,7 @@ final class Legibility {
                         .anyMatch(shape -> shape instanceof Shape.Text || shape instanceof Shape.Glyph || shape instanceof Shape.Line);
         // a frame around devices has them in it
         says |= group.id().part().startsWith("together");
-        boolean marked = list.groups().stream().anyMatch(mark -> mark.id().equals(group.id().part("findings")));
+        boolean marked = !says && list.groups().stream().anyMatch(mark -> mark.id().equals(group.id().part("findings")));
         if (!says && !marked) {
             group.shapes().stream().filter(Shape.Frame.class::isInstance).map(Shape.Frame.class::cast).map(frame -> screen(frame.rect()))
                     .filter(area -> area.width() >= 30 && area.height() >= 12).forEach(area -> fault("nothing in", group.name(), area));

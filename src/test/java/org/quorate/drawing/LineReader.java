@@ -14,14 +14,18 @@ import org.quorate.layout.Rect;
 final class LineReader {
 
     private static final double LARGEST_GAP = 20;
+    private static final double LARGEST_GAP_PX = 8;
     private static final double TOUCH = 1;
+    private static final double ROUNDING = 1e-6;
 
+    private final double largestGap;
     private final List<Rect> lines = new ArrayList<>();
     private final List<Rect> dots = new ArrayList<>();
     private final List<String> ambiguities = new ArrayList<>();
     private final UnionFind<Integer> joined = new UnionFind<>(new HashSet<>());
 
     LineReader(DisplayList list) {
+        largestGap = Math.max(LARGEST_GAP, LARGEST_GAP_PX / list.view().zoom());
         for (Group group : list.groups()) {
             for (Shape shape : group.layer() == Group.Layer.LINKS ? group.shapes() : List.<Shape>of()) {
                 if (shape instanceof Shape.Line line) {
@@ -44,14 +48,14 @@ final class LineReader {
         Rect other = lines.get(j);
         if (one.grown(TOUCH).overlaps(other.grown(TOUCH))) {
             joined.union(i, j);
-            boolean isCorner = ends(one).stream().anyMatch(ends(other)::contains);
+            boolean isCorner = ends(one).stream().anyMatch(end -> ends(other).stream().anyMatch(end.grown(ROUNDING)::overlaps));
             if (!isCorner && dots.stream().noneMatch(dot -> dot.overlaps(one) && dot.overlaps(other))) {
                 ambiguities.add(one + " touches " + other);
             }
         } else if (one.width() == 0 && other.width() == 0 && one.x() == other.x()) {
             double top = Math.min(one.bottom(), other.bottom());
             Rect gap = new Rect(one.x(), top, 0, Math.max(one.y(), other.y()) - top);
-            if (gap.height() <= LARGEST_GAP && lines.stream().anyMatch(line -> line.height() == 0 && line.overlaps(gap))) {
+            if (gap.height() <= largestGap && lines.stream().anyMatch(line -> line.height() == 0 && line.overlaps(gap))) {
                 joined.union(i, j);
             }
         }

@@ -262,7 +262,7 @@ class StandingsTest {
         List<Outcome> outcomes = play("host:remote1");
         Standing standing = at(outcomes, 0).of(box("host:remote1").id()).orElseThrow();
         View view = View.at(0.45).withSpare(true);
-        ZoomedArrangement seen = ZoomedArrangement.of(arrangement).at(view);
+        ZoomedArrangement seen = ZoomedArrangement.of(arrangement, design.topology(), facts).at(view);
         Placed host = seen.find(box("host:remote1").id()).orElseThrow();
         Group tag = new StandingTags(FONTS, _ -> "remote1").state(host, standing, StandingTags.Style.SOLID, view);
         assertThat(seen.children(host)).isNotEmpty().noneMatch(child -> child.bounds().overlaps(tag.bounds()));
@@ -293,7 +293,7 @@ class StandingsTest {
     void powerUnitsCanBeHitAsLongAsHostsHaveNames() {
         Design large = FixedDesigns.named("scale-out-16-64-64");
         Facts known = Facts.of(large.topology());
-        ZoomedArrangement all = ZoomedArrangement.of(Packing.arrange(Containment.of(large, known, Placement.estimate(known)), large.diagram()));
+        ZoomedArrangement all = Scene.of(large, known, Placement.estimate(known)).seen(View.at(1));
         for (double zoom : new double[] {0.30, 0.31, 0.32, 0.33}) {
             assertThat(all.at(View.at(zoom)).boxes()).filteredOn(placed -> placed.kind() == Box.Kind.PDU).hasSize(8)
                     .allSatisfy(pdu -> assertThat(pdu.bounds().height() * zoom).isGreaterThanOrEqualTo(Pixels.LINE));

@@ -48,6 +48,7 @@ import org.quorate.drawing.Palette;
 import org.quorate.drawing.Scene;
 import org.quorate.drawing.TextMeasure;
 import org.quorate.drawing.TitleBlock;
+import org.quorate.drawing.View;
 import org.quorate.export.HardwarePicture;
 import org.quorate.export.ViewPicture;
 import org.quorate.finding.Finding;
@@ -150,8 +151,8 @@ public final class CanvasView extends Region implements DesignView {
     }
 
     private Drawing draw(Picture picture) {
-        return model.probe().map(probe -> new Drawing(new Scene(picture.design(), picture.facts(), picture.arrangement(), List.of()), measure, probe.prospect(picture)))
-                .orElseGet(() -> new Drawing(new Scene(picture.design(), picture.facts(), picture.arrangement(), findings), measure));
+        return model.probe().map(probe -> new Drawing(new Scene(picture.design(), picture.facts(), picture.seen(View.at(1)), List.of()), measure, probe.prospect(picture)))
+                .orElseGet(() -> new Drawing(new Scene(picture.design(), picture.facts(), picture.seen(View.at(1)), findings), measure));
     }
 
     /// What it shows and how; for commands and tests.

@@ -6,6 +6,8 @@ import org.quorate.app.canvas.state.CanvasModel;
 import org.quorate.app.canvas.state.Picture;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
+import org.quorate.drawing.ShownDevices;
+import org.quorate.drawing.View;
 import org.quorate.model.Design;
 
 /// Keeps the canvas' picture in step with the design: at once for what people draw by hand, in the background for large
@@ -29,8 +31,16 @@ final class PictureSource {
         if (design.topology().elements().size() <= AT_ONCE) {
             model.show(source.get());
         } else {
-            arranging.run(source, this::arrived);
+            View view = model.view();
+            ShownDevices devices = model.devices();
+            arranging.run(() -> routed(source.get(), devices, view), this::arrived);
         }
+    }
+
+    /// Routes the cables before the window's thread needs them.
+    private static Picture routed(Picture picture, ShownDevices devices, View view) {
+        picture.seen(View.at(1)).showing(devices).at(view).cables();
+        return picture;
     }
 
     private void arrived(Picture next) {

@@ -3,10 +3,12 @@ package org.quorate.layout.cables;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Cabling;
@@ -24,10 +26,12 @@ public final class CableRouter {
 
     /// Distances and costs in tracks.
     private static final double STUB = Cabling.STUB / Cabling.TRACK;
+    private static final double TIGHT_STUB = 0.75;
     private static final double OPEN_END = 1;
     private static final double FARTHEST_STRAIGHT = 70;
     private static final double WRONG_SIDE = 6;
 
+    private final boolean isTight;
     private final TrackGrid grid;
     private final TrackSearch search;
     private final Map<BoxId, Placed> boxes = new LinkedHashMap<>();
@@ -42,21 +46,41 @@ public final class CableRouter {
     /// @param key   reserves the riser's track until it is connected
     private record Riser(Placed target, int column, int firstRow, int lastRow, List<PortEnd> ports, int key) {}
 
-    private CableRouter(List<Placed> all, double pitch) {
+    private CableRouter(List<Placed> all, double pitch, boolean isTight) {
+        this.isTight = isTight;
+        obstacles(all).forEach(box -> boxes.put(box.id(), box));
+        grid = new TrackGrid(List.copyOf(boxes.values()), pitch, !isTight);
+        search = new TrackSearch(grid, isTight);
+    }
+
+    /// Returns the boxes on which the lines depend: those directly on the canvas, or in an open site or rack.
+    public static List<Placed> obstacles(List<Placed> all) {
+        Set<BoxId> places = new HashSet<>(Set.of(BoxId.ROOT));
+        List<Placed> obstacles = new ArrayList<>();
         for (Placed box : all) {
-            Placed parent = boxes.get(box.parent());
-            if (box.kind() != Kind.ROOT && (box.parent().equals(BoxId.ROOT) || (parent != null && parent.box().isOpenPlace()))) {
-                boxes.put(box.id(), box);
+            if (box.kind() != Kind.ROOT && places.contains(box.parent())) {
+                obstacles.add(box);
+                if (box.box().isOpenPlace()) {
+                    places.add(box.id());
+                }
             }
         }
-        grid = new TrackGrid(List.copyOf(boxes.values()), pitch);
-        search = new TrackSearch(grid);
+        return obstacles;
     }
 
     /// @param boxes each after the box around it
     /// @param pitch the distance between parallel lines, in world units
     public static List<CableLine> route(List<Placed> boxes, double pitch) {
-        CableRouter router = new CableRouter(boxes, pitch);
+        return route(new CableRouter(boxes, pitch, false));
+    }
+
+    /// Routes a layout that has little room. Trunks run directly beside the cards, and the names of places are among the boxes.
+    /// A line that finds no free track, or whose switch is not among the boxes, is left out.
+    public static List<CableLine> routeTightly(List<Placed> boxes, double pitch) {
+        return route(new CableRouter(boxes, pitch, true));
+    }
+
+    private static List<CableLine> route(CableRouter router) {
         router.planRisers();
         // The farthest riser lays one long line, which the nearer ones join.
         router.risers.sort(Comparator.comparingDouble((Riser riser) -> riser.target.bounds().x()).thenComparing(riser -> riser.target.id())
@@ -68,7 +92,7 @@ public final class CableRouter {
     }
 
     private boolean isStraight(Riser riser) {
-        return riser.column == grid.nearest(riser.target.bounds().centerX())
+        return (isTight || riser.column == grid.nearest(riser.target.bounds().centerX()))
                 && riser.target.parent().equals(riser.ports.getFirst().card.parent());
     }
 
@@ -93,6 +117,9 @@ public final class CableRouter {
     /// A trunk leaves the middle of a switch, downwards if it can.
     private Trunk portTrunk(Placed target) {
         return portTrunks.computeIfAbsent(target.id(), _ -> {
+            if (isTight) {
+                return new Trunk(++trunks, target, Door.around(target.bounds(), false, grid), grid);
+            }
             int column = grid.nearest(target.bounds().centerX());
             Door below = Door.below(target.bounds(), column, 0, grid);
             below.porch().users[TrackGrid.VERTICAL] = ++trunks;
@@ -116,12 +143,14 @@ public final class CableRouter {
             }
         }
         List<Placed> targets = new ArrayList<>(byTarget.keySet().stream().map(boxes::get).toList());
-        targets.sort(Comparator.comparingDouble(target -> target.bounds().centerX()));
-        int firstColumn = grid.atOrAfter(cards.bounds().right() + STUB * grid.pitch());
+        BoxId place = cards.cards().getFirst().parent();
+        targets.sort(Comparator.comparing((Placed target) -> isTight && !target.parent().equals(place))
+                .thenComparingDouble(target -> target.bounds().centerX()));
+        int firstColumn = grid.atOrAfter(cards.bounds().right() + (isTight ? TIGHT_STUB : STUB) * grid.pitch());
         targets.removeIf(target -> {
             int column = grid.nearest(target.bounds().centerX());
             return column >= firstColumn && column < firstColumn + FARTHEST_STRAIGHT
-                    && target.parent().equals(cards.cards().getFirst().parent())
+                    && target.parent().equals(place)
                     && cards.isFreeUpTo((column + 1) * grid.pitch()) && tryRiser(cards, target, column, byTarget, false);
         });
         int column = firstColumn;
@@ -134,6 +163,9 @@ public final class CableRouter {
     }
 
     private void addOpenEnd(PortEnd port) {
+        if (isTight && port.lead.to().isPresent()) {
+            return;
+        }
         Point end = new Point(port.at.x() + OPEN_END * grid.pitch(), port.at.y());
         close(port.at, end.x() + grid.pitch() * 1.3, true);
         lines.add(new CableLine(CableLine.Kind.OPEN, port.card.id(), port.lead, List.of(port.at, end), Optional.empty()));
@@ -190,13 +222,21 @@ public final class CableRouter {
         Map<Door, List<Point>> approach = new LinkedHashMap<>();
         approach.put(up, List.of(bottom));
         approach.put(down, List.of(top));
-        CableLine branch = trunk.add(CableLine.Kind.TRUNK, first.card.id(), first.lead, approach, search);
+        CableLine branch = add(trunk, CableLine.Kind.TRUNK, first.card.id(), first.lead, approach).orElse(null);
+        if (branch == null) {
+            return;
+        }
         lines.add(branch);
         release(riser, trunk, grid.nearest(top.y()) - 2, grid.nearest(bottom.y()) + 2);
         for (PortEnd port : riser.ports) {
             List<Point> points = List.of(port.at, new Point(x, port.at.y()));
             lines.add(new CableLine(CableLine.Kind.CABLE, port.card.id(), port.lead, points, Optional.of(branch)));
         }
+    }
+
+    private Optional<CableLine> add(Trunk trunk, CableLine.Kind kind, BoxId from, Lead lead, Map<Door, List<Point>> approach) {
+        Optional<CableLine> line = trunk.add(kind, from, lead, approach, search);
+        return isTight || line.isPresent() ? line : Optional.of(trunk.direct(kind, from, lead, approach));
     }
 
     /// Frees the unused part of a riser's track. Near the ports it stays reserved, so that no other trunk seems to continue the riser.
@@ -224,7 +264,7 @@ public final class CableRouter {
                 }
                 boolean isSiteLink = box.kind() == Kind.SITE_LINK;
                 Trunk trunk = isSiteLink ? linkTrunk(target) : uplinkTrunks.computeIfAbsent(target.id(), _ -> linkTrunk(target));
-                lines.add(trunk.add(isSiteLink ? CableLine.Kind.SITE_LINK : CableLine.Kind.UPLINK, box.id(), lead, approach, search));
+                add(trunk, isSiteLink ? CableLine.Kind.SITE_LINK : CableLine.Kind.UPLINK, box.id(), lead, approach).ifPresent(lines::add);
             }
         }
     }

@@ -24,6 +24,7 @@ final class TrackGrid {
     private static final double CLEARANCE = 0.4;
 
     private final double pitch;
+    private final boolean hasTitles;
     private final Map<BoxId, List<Placed>> contents = new HashMap<>();
     private final Map<BoxId, BoxId> parents = new HashMap<>();
     private final Map<Long, Crossing> crossings = new HashMap<>();
@@ -55,7 +56,9 @@ final class TrackGrid {
     }
 
     /// @param boxes the open sites and racks, and the boxes directly in them or on the canvas
-    TrackGrid(List<Placed> boxes, double pitch) {
+    /// @param hasTitles whether lines keep clear of the upper left corner of each site and rack
+    TrackGrid(List<Placed> boxes, double pitch, boolean hasTitles) {
+        this.hasTitles = hasTitles;
         this.pitch = pitch;
         for (Placed box : boxes) {
             contents.computeIfAbsent(box.parent(), _ -> new ArrayList<>()).add(box);
@@ -145,7 +148,7 @@ final class TrackGrid {
     private void enter(Crossing crossing, Placed place, double x, double y) {
         Rect border = place.bounds();
         crossing.place = place.id();
-        crossing.isCovered |= x < border.x() + Sizes.TITLE + clearance() && y < border.y() + Sizes.HEADER + clearance();
+        crossing.isCovered |= hasTitles && x < border.x() + Sizes.TITLE + clearance() && y < border.y() + Sizes.HEADER + clearance();
         double fromSide = Math.min(Math.abs(x - border.x()), Math.abs(x - border.right()));
         crossing.isOnSideBorder |= fromSide < pitch;
         if (fromSide < clearance() && crossing.users[VERTICAL] == FREE) {

@@ -25,9 +25,12 @@ final class TrackSearch {
     private static final double GREED = 1.15;
     private static final int MOST_STEPS = 60_000;
     private static final int MOST_STEPS_IN_ALL = 1_500_000;
+    private static final int QUICK_STEPS = 25_000;
+    private static final int QUICK_STEPS_IN_ALL = 150_000;
 
     private final TrackGrid grid;
-    private int stepsLeft = MOST_STEPS_IN_ALL;
+    private final int mostSteps;
+    private int stepsLeft;
 
     /// @param end empty: the path ends on a line
     record Path(Door start, List<Crossing> crossings, Optional<Door> end) {}
@@ -35,7 +38,10 @@ final class TrackSearch {
     /// @param end the door that completes the path
     private record Step(Crossing at, int axis, double cost, double estimate, Door start, @Nullable Step before, @Nullable Door end) {}
 
-    TrackSearch(TrackGrid grid) {
+    /// @param isQuick whether the result is needed within a frame
+    TrackSearch(TrackGrid grid, boolean isQuick) {
+        mostSteps = isQuick ? QUICK_STEPS : MOST_STEPS;
+        stepsLeft = isQuick ? QUICK_STEPS_IN_ALL : MOST_STEPS_IN_ALL;
         this.grid = grid;
     }
 
@@ -83,7 +89,7 @@ final class TrackSearch {
 
         Optional<Path> from(List<Door> starts) {
             starts.forEach(door -> offer(door.porch(), door.axis(), door.toll(), door, null));
-            for (int steps = 0; steps < MOST_STEPS && stepsLeft > 0 && !open.isEmpty(); steps++, stepsLeft--) {
+            for (int steps = 0; steps < mostSteps && stepsLeft > 0 && !open.isEmpty(); steps++, stepsLeft--) {
                 Step step = open.remove();
                 if (step.end != null || lines.contains(step.at)) {
                     return Optional.of(path(step));

@@ -38,20 +38,19 @@ final class Trunk {
         return drawn.containsKey(crossing);
     }
 
-    /// Adds a line from one of some doors.
+    /// Adds a line from one of some doors. Empty if it finds no free track.
     ///
     /// @param approach the points of the line before each door
-    CableLine add(CableLine.Kind kind, BoxId from, Lead lead, Map<Door, List<Point>> approach, TrackSearch search) {
+    Optional<CableLine> add(CableLine.Kind kind, BoxId from, Lead lead, Map<Door, List<Point>> approach, TrackSearch search) {
         Set<BoxId> places = new HashSet<>(grid.placesAround(from));
         places.addAll(grid.placesAround(target.id()));
         List<Door> starts = List.copyOf(approach.keySet());
         Optional<TrackSearch.Path> path = search.find(number, starts, drawn.isEmpty() ? doors : List.of(), drawn.keySet(), places);
-        Door start = path.map(TrackSearch.Path::start).orElse(starts.getFirst());
-        List<Point> points = new ArrayList<>(approach.getOrDefault(start, List.of()));
-        CableLine.extend(points, start.at());
         if (path.isEmpty()) {
-            return new CableLine(kind, from, lead, direct(points, start), Optional.empty());
+            return Optional.empty();
         }
+        List<Point> points = new ArrayList<>(approach.getOrDefault(path.get().start(), List.of()));
+        CableLine.extend(points, path.get().start().at());
         List<Crossing> crossings = path.get().crossings();
         crossings.forEach(crossing -> CableLine.extend(points, grid.point(crossing)));
         path.get().end().ifPresent(door -> CableLine.extend(points, door.at()));
@@ -63,18 +62,21 @@ final class Trunk {
         }
         CableLine line = new CableLine(kind, from, lead, points, Optional.ofNullable(joined));
         occupy(line);
-        return line;
+        return Optional.of(line);
     }
 
     /// Boxes that the user has placed tightly can leave no free track. The line then passes behind them.
-    private List<Point> direct(List<Point> points, Door start) {
+    CableLine direct(CableLine.Kind kind, BoxId from, Lead lead, Map<Door, List<Point>> approach) {
+        Door start = approach.keySet().iterator().next();
+        List<Point> points = new ArrayList<>(approach.getOrDefault(start, List.of()));
+        CableLine.extend(points, start.at());
         Point porch = grid.point(start.porch());
         Point end = doors.isEmpty() ? new Point(target.bounds().centerX(), target.bounds().bottom()) : doors.getFirst().at();
         double across = doors.isEmpty() ? end.y() : grid.point(doors.getFirst().porch()).y();
         for (Point corner : List.of(porch, new Point(porch.x(), across), new Point(end.x(), across), end)) {
             CableLine.extend(points, corner);
         }
-        return points;
+        return new CableLine(kind, from, lead, points, Optional.empty());
     }
 
     private void occupy(CableLine line) {

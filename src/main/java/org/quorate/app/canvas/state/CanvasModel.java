@@ -51,7 +51,6 @@ public final class CanvasModel {
     /// the fence devices that are shown; empty: to be found again
     private Optional<ShownDevices> devices = Optional.empty();
     private ShownDevices seenDevices = ShownDevices.NONE;
-    private Arrangement shown;
     private View seenView = View.at(1);
     private ZoomedArrangement seen;
     private Viewport viewport = Viewport.of(1, 1);
@@ -77,8 +76,7 @@ public final class CanvasModel {
         this.picture = Picture.of(session.design(), session.facts());
         this.normal = picture;
         this.seenPicture = picture;
-        this.shown = seenDevices.filter(picture.arrangement());
-        this.seen = picture.seen(seenView).with(shown);
+        this.seen = picture.seen(seenView).showing(seenDevices);
         past.add(picture.shown());
         selection.listen(this::tell);
     }
@@ -138,7 +136,7 @@ public final class CanvasModel {
             past.clear();
         }
         Optional<Past.Shown> known = past.find(design);
-        return () -> known.map(shown -> Picture.again(shown, facts)).orElseGet(() -> before.next(design, facts));
+        return () -> known.map(shown -> before.again(shown, facts)).orElseGet(() -> before.next(design, facts));
     }
 
     /// Makes an edit after which everything is arranged anew, but for what the design says.
@@ -320,16 +318,16 @@ public final class CanvasModel {
 
     /// The boxes of elements at a point of the screen, the innermost first.
     public List<Placed> hit(double screenX, double screenY) {
-        return seen().at(viewport.worldX(screenX), viewport.worldY(screenY)).stream().filter(placed -> placed.id().element().isPresent() && placed.kind() != Box.Kind.FENCE_STRIP).toList();
+        return seen().at(viewport.worldX(screenX), viewport.worldY(screenY)).stream().filter(placed -> placed.id().element().isPresent() && placed.kind() != Box.Kind.FENCE_STRIP
+                && placed.kind() != Box.Kind.TRAY).toList();
     }
 
     /// Where everything stands at the present zoom.
     public ZoomedArrangement seen() {
         if (seenPicture != picture || !seenDevices.equals(devices())) {
             seenPicture = picture;
-            shown = devices().filter(picture.arrangement());
             seenView = View.at(1);
-            seen = picture.seen(seenView).with(shown);
+            seen = picture.seen(seenView).showing(devices());
         }
         seenDevices = devices();
         if (!view.equals(seenView)) {
@@ -341,8 +339,7 @@ public final class CanvasModel {
 
     /// The boxes of the picture, without the fence devices that are behind a shield.
     public Arrangement shown() {
-        seen();
-        return shown;
+        return seen().arrangement();
     }
 
     /// The fence devices that the overlay, the selection, the search, a path or a finding brings out.

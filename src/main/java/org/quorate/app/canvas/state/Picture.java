@@ -35,39 +35,41 @@ public final class Picture {
     private final SpatialIndex<Placed> index;
     private final ZoomedArrangement full;
 
-    private Picture(Design design, Facts facts, Arrangement arrangement, PreviousPositions seats) {
+    private Picture(Design design, Facts facts, Arrangement arrangement, PreviousPositions seats, Optional<Picture> before) {
         this.design = design;
         this.facts = facts;
         this.arrangement = arrangement;
         this.seats = seats;
-        this.full = ZoomedArrangement.of(arrangement);
+        this.full = before.map(earlier -> earlier.full.next(arrangement, design.topology(), facts))
+                .orElseGet(() -> ZoomedArrangement.of(arrangement, design.topology(), facts));
         this.index = new SpatialIndex<>(arrangement.boxes().stream().filter(placed -> placed.kind() != Box.Kind.ROOT).toList(), Placed::bounds);
     }
 
-    private static Picture arranged(Design design, Facts facts, PreviousPositions before) {
+    private static Picture arranged(Design design, Facts facts, Optional<Picture> earlier) {
+        PreviousPositions before = earlier.map(picture -> picture.seats).orElse(PreviousPositions.NONE);
         Arrangement arrangement = Packing.arrange(Containment.of(design, facts, Placement.onceFenced(facts)), design.diagram(), before);
-        return new Picture(design, facts, arrangement, before.after(arrangement, design.diagram()));
+        return new Picture(design, facts, arrangement, before.after(arrangement, design.diagram()), earlier);
     }
 
     /// @param facts of the design
     public static Picture of(Design design, Facts facts) {
-        return arranged(design, facts, PreviousPositions.NONE);
+        return arranged(design, facts, Optional.empty());
     }
 
     /// The picture of a design that has come out of this one: what did not change stays where it is.
     public Picture next(Design changed, Facts changedFacts) {
-        return arranged(changed, changedFacts, seats);
+        return arranged(changed, changedFacts, Optional.of(this));
     }
 
     /// The same with each resource on the node that it has at a what-if step.
     Picture at(Snapshot step) {
         Arrangement relocated = InstanceBoxes.relocated(arrangement, step);
-        return relocated == arrangement ? this : new Picture(design, facts, relocated, seats);
+        return relocated == arrangement ? this : new Picture(design, facts, relocated, seats, Optional.of(this));
     }
 
     /// The picture of a design that was shown before, as it was.
-    static Picture again(Past.Shown shown, Facts facts) {
-        return new Picture(shown.design(), facts, shown.arrangement(), shown.seats());
+    Picture again(Past.Shown shown, Facts facts) {
+        return new Picture(shown.design(), facts, shown.arrangement(), shown.seats(), Optional.of(this));
     }
 
     Past.Shown shown() {
@@ -76,7 +78,7 @@ public final class Picture {
 
     /// The same picture, after which everything is arranged anew.
     Picture loose() {
-        return new Picture(design, facts, arrangement, PreviousPositions.NONE);
+        return new Picture(design, facts, arrangement, PreviousPositions.NONE, Optional.of(this));
     }
 
     /// Whether resources are drawn where they will run only once there is a fence device.

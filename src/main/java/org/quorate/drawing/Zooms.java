@@ -1,0 +1,136 @@
+package org.quorate.drawing;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.quorate.layout.Arrangement;
+import org.quorate.layout.Box.Kind;
+import org.quorate.layout.BoxId;
+import org.quorate.layout.Placed;
+import org.quorate.layout.Rect;
+import org.quorate.layout.Sizes;
+import org.quorate.layout.cables.CableLine;
+
+/// Holds what all zooms of one arrangement share: the routed cables, the zoom below which it is folded, and the last folded layout.
+final class Zooms {
+
+    /// How far a switch may grow into the gap beside it, and a label over its site link, in world units.
+    private static final double SWITCH_GROWTH = 11;
+    private static final double LABEL_GROWTH = 16;
+    private static final double CLEARANCE = 3;
+    /// A box of this width holds at least the end of a name, in pixels.
+    private static final double ABBREVIATED = 36;
+    private static final int MOST_VARIANTS = 8;
+
+    private final Arrangement arrangement;
+    private final NameSizes names;
+    private final RoutedCables cables;
+    private final Map<ShownDevices, Zooms> variants = new HashMap<>();
+    private @Nullable Map<BoxId, Rect> enlarged;
+    private double leastNamed;
+    private @Nullable FoldedLayout folded;
+
+    private record Segment(CableLine line, Rect part) {}
+
+    Zooms(Arrangement arrangement, NameSizes names, RoutedCables cables) {
+        this.arrangement = arrangement;
+        this.names = names;
+        this.cables = cables;
+    }
+
+    Arrangement arrangement() {
+        return arrangement;
+    }
+
+    /// The same with only some fence devices. The window's model and its drawing ask for the same ones, and so share one layout.
+    synchronized Zooms showing(ShownDevices devices) {
+        if (variants.size() > MOST_VARIANTS) {
+            variants.clear();
+        }
+        return variants.computeIfAbsent(devices, _ -> {
+            Arrangement shown = devices.filter(arrangement);
+            return shown == arrangement ? this : new Zooms(shown, names, cables);
+        });
+    }
+
+    RoutedCables cables() {
+        return cables;
+    }
+
+    /// A design is folded below the level [Level#NAMES], and at that level if a switch has no room for its name.
+    synchronized Optional<FoldedLayout> folded(View view) {
+        if (view.level().compareTo(Level.NAMES) > 0 || (view.level() == Level.NAMES && namesSwitches(view.zoom()))) {
+            return Optional.empty();
+        }
+        if (folded == null || folded.zoom() != view.zoom()) {
+            folded = new FoldedLayout(arrangement, names, view.zoom());
+        }
+        return Optional.of(folded);
+    }
+
+    private boolean namesSwitches(double zoom) {
+        enlarged();
+        return zoom >= leastNamed;
+    }
+
+    /// The bounds of switches and site links below 100 %, where their texts need all free space around them.
+    synchronized Map<BoxId, Rect> enlarged() {
+        if (enlarged == null) {
+            Map<BoxId, Rect> bounds = new HashMap<>();
+            List<Segment> segments = new ArrayList<>();
+            for (CableLine line : cables.lines()) {
+                if (line.kind() != CableLine.Kind.CABLE) {
+                    Detours.parts(line.points()).forEach(part -> segments.add(new Segment(line, part)));
+                }
+            }
+            for (Placed box : arrangement.boxes()) {
+                if (box.kind() == Kind.SWITCH || box.kind() == Kind.SITE_LINK) {
+                    Rect large = enlarge(box, segments);
+                    bounds.put(box.id(), large);
+                    double needed = box.kind() == Kind.SWITCH ? Math.min(names.width(box) + NetworkLook.BESIDE_NAME, ABBREVIATED) : 0;
+                    leastNamed = Math.max(leastNamed, needed / large.width());
+                }
+            }
+            enlarged = bounds;
+        }
+        return enlarged;
+    }
+
+    /// A box may cover the end of its own trunk or site link, but no corner, arrow or other line.
+    private Rect enlarge(Placed box, List<Segment> segments) {
+        Rect at = box.bounds();
+        Rect near = at.grown(LABEL_GROWTH + 1);
+        List<Rect> taken = new ArrayList<>();
+        for (Segment segment : segments) {
+            if (segment.part.overlaps(near) && !(segment.line.kind() != CableLine.Kind.UPLINK && segment.part.overlaps(at.grown(1)))) {
+                taken.add(segment.part.grown(CLEARANCE));
+            }
+        }
+        for (Placed other : arrangement.children(box.parent())) {
+            if (!other.id().equals(box.id())) {
+                taken.add(other.bounds().grown(SWITCH_GROWTH));
+            }
+        }
+        Rect room = near;
+        if (!box.parent().equals(BoxId.ROOT)) {
+            Rect place = arrangement.find(box.parent()).orElseThrow().bounds();
+            taken.add(new Rect(place.x(), place.y(), Sizes.TITLE, Sizes.HEADER));
+            room = place.grown(-2 * CLEARANCE);
+        }
+        double growth = box.kind() == Kind.SWITCH ? SWITCH_GROWTH : LABEL_GROWTH;
+        Rect large = at;
+        large = reach(large, Math.max(at.x() - growth, room.x()), at.y(), taken);
+        large = reach(large, Math.min(at.right() + growth, room.right()), at.y(), taken);
+        large = reach(large, at.x(), Math.max(at.y() - SWITCH_GROWTH, room.y()), taken);
+        return reach(large, at.x(), Math.min(at.bottom() + SWITCH_GROWTH, room.bottom()), taken);
+    }
+
+    /// Extends a box to a point, unless it would then cover something.
+    private static Rect reach(Rect box, double x, double y, List<Rect> taken) {
+        Rect larger = box.union(new Rect(x, y, 0, 0));
+        return taken.stream().anyMatch(area -> area.overlaps(larger) && !area.overlaps(box)) ? box : larger;
+    }
+}
