@@ -1,6 +1,7 @@
 package org.quorate.compose;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -28,13 +29,22 @@ public final class Linking {
 
     /// @param facts of the design
     public static Verdict of(Design design, Facts facts, ElementId from, ElementId to) {
+        return of(design, facts, from, to, List.of());
+    }
+
+    /// @param selection if it contains the object that gets a network or power cable, the others of its kind get one too
+    public static Verdict of(Design design, Facts facts, ElementId from, ElementId to, Collection<ElementId> selection) {
         Optional<Element> start = design.topology().find(from);
         Optional<Element> end = design.topology().find(to);
-        return start.isPresent() && end.isPresent() ? of(new Draft(design, facts), start.get(), end.get())
+        return start.isPresent() && end.isPresent() ? of(new Draft(design, facts), start.get(), end.get(), selection)
                 : Verdict.refused("A line must connect two objects");
     }
 
     static Verdict of(Draft draft, Element from, Element to) {
+        return of(draft, from, to, List.of());
+    }
+
+    private static Verdict of(Draft draft, Element from, Element to, Collection<ElementId> selection) {
         if (from.id().equals(to.id())) {
             return Verdict.refused("A line must connect two different objects");
         }
@@ -53,9 +63,10 @@ public final class Linking {
         }
         Optional<Resource> resource = draft.placedWith(from);
         if (resource.isPresent()) {
-            return ofResource(draft, from, resource.get(), to);
+            return ofResource(draft, from, resource.get(), to, selection);
         }
-        return new Wiring(draft).of(from, to).orElseGet(() -> Verdict.refused("You cannot connect " + Words.a(draft, from) + " to " + Words.a(draft, to)));
+        return new Wiring(draft, selection).of(from, to)
+                .orElseGet(() -> Verdict.refused("You cannot connect " + Words.a(draft, from) + " to " + Words.a(draft, to)));
     }
 
     private static Verdict backwards(Draft draft, Element from, Primitive device) {
@@ -64,13 +75,13 @@ public final class Linking {
                 : new FenceLinking(draft, device).to(from);
     }
 
-    private static Verdict ofResource(Draft draft, Element from, Resource resource, Element to) {
+    private static Verdict ofResource(Draft draft, Element from, Resource resource, Element to, Collection<ElementId> selection) {
         List<Offer> offers = new ArrayList<>();
         draft.nodeOf(to).ifPresent(node -> offers.addAll(locations(draft, from, resource, node)));
         draft.placedWith(to).filter(other -> !other.name().equals(resource.name()))
                 .ifPresent(other -> offers.addAll(between(draft, resource, other)));
         if (offers.isEmpty() && from instanceof VirtualMachine) {
-            new Wiring(draft).of(from, to).ifPresent(verdict -> offers.addAll(verdict.choices()));
+            new Wiring(draft, selection).of(from, to).ifPresent(verdict -> offers.addAll(verdict.choices()));
         }
         if (offers.isEmpty()) {
             return Verdict.refused(draft.placedWith(to).isPresent() ? from.name() + " and " + to.name() + " are already placed together"
@@ -116,7 +127,7 @@ public final class Linking {
                         Optional.empty(), Optional.of(score), Optional.empty(), Optional.empty(), Foreign.NONE)));
     }
 
-    private static Verdict sites(Draft draft, Site from, Site to) {
+    static Verdict sites(Draft draft, Site from, Site to) {
         boolean linked = draft.all(SiteLink.class).anyMatch(link -> link.from().equals(from.id()) && link.to().equals(to.id())
                 || link.from().equals(to.id()) && link.to().equals(from.id()));
         Fresh fresh = draft.fresh();

@@ -6,11 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.quorate.analysis.Links;
 import org.quorate.analysis.MachineRole;
-import org.quorate.model.Corosync;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
@@ -26,7 +23,6 @@ import org.quorate.model.Site;
 import org.quorate.model.Switch;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Assumed;
-import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.model.edit.VolumeUse;
 import org.quorate.simulate.prevention.Precautions;
@@ -111,54 +107,18 @@ final class NewPlace {
         return Offer.adding("Add PDU " + name, name + " becomes a PDU of " + rack.name() + " on " + feed.name(), made);
     }
 
-    /// A switch for the cluster network that has the fewest; with a new network while one of corosync's links has none. Or one for
-    /// a new network of another purpose.
-    Verdict networkSwitch(Optional<Element> onto) {
-        Optional<Element> place = onto.flatMap(draft::placeOf);
-        if (onto.isPresent() && place.isEmpty()) {
-            return Verdict.refused("A switch must be in a rack or a site");
+    /// A link from the site of the drop to each other site. Elsewhere, a link between any two sites.
+    Verdict siteLink(Optional<Element> onto) {
+        List<Site> sites = draft.all(Site.class).toList();
+        List<Offer> offers = new ArrayList<>();
+        for (int i = 0; i < sites.size(); i++) {
+            for (Site other : sites.subList(i + 1, sites.size())) {
+                if (!(onto.orElse(null) instanceof Site site) || site.equals(sites.get(i)) || site.equals(other)) {
+                    offers.addAll(Linking.sites(draft, sites.get(i), other).choices());
+                }
+            }
         }
-        List<Element> made = new ArrayList<>();
-        Links links = draft.facts().links();
-        List<Network> known = draft.all(Network.class).filter(each -> each.purpose() == Network.Purpose.CLUSTER).toList();
-        int open = IntStream.range(0, links.count()).filter(link -> links.network(link).isEmpty()).findFirst().orElse(0);
-        Network network = known.stream().filter(each -> known.size() >= links.count() || switches(each) == 0)
-                .min(Comparator.comparingLong(this::switches)).orElseGet(() -> newNetwork(open, made));
-        String name = fresh.next(names(Switch.class), "sw-1");
-        made.addFirst(new Switch(fresh.id(Switch.class, name), name, place.map(Element::id), List.of(network.id()), List.of()));
-        Offer offer = Offer.adding("Add switch " + name, name + " becomes a switch of " + network.name() + in(place), made);
-        return new Verdict.Offers(Stream.concat(Stream.of(made.size() == 1 || links.network(open).isPresent() ? offer : withLink(offer, open, network)),
-                Stream.of(Network.Purpose.MANAGEMENT, Network.Purpose.STORAGE, Network.Purpose.SERVICE)
-                        .map(purpose -> withNetwork((Switch) made.getFirst(), purpose, place))).toList());
-    }
-
-    private Offer withNetwork(Switch device, Network.Purpose purpose, Optional<Element> place) {
-        String word = purpose.name().toLowerCase(java.util.Locale.ROOT);
-        String name = fresh.wanted(word);
-        Network network = new Network(fresh.id(Network.class, name), name, purpose, Optional.empty(), false);
-        return Offer.adding("Add switch " + device.name(), device.name() + " becomes a switch of a new " + word + " network" + in(place),
-                List.of(new Switch(device.id(), device.name(), place.map(Element::id), List.of(network.id()), List.of()), network));
-    }
-
-    private Network newNetwork(int link, List<Element> made) {
-        String name = fresh.wanted("ring" + link);
-        Network network = new Network(fresh.id(Network.class, name), name, Network.Purpose.CLUSTER, Optional.empty(), false);
-        made.add(network);
-        return network;
-    }
-
-    private Offer withLink(Offer offer, int number, Network network) {
-        List<Corosync.Link> old = draft.cluster().corosync().links();
-        Corosync.Link link = new Corosync.Link(number, Optional.of(network.id()),
-                old.stream().filter(each -> each.number() == number).findFirst().map(Corosync.Link::options).orElse(Map.of()));
-        List<Corosync.Link> links = Stream.concat(old.stream().filter(each -> each.number() != number), Stream.of(link))
-                .sorted(Comparator.comparingInt(Corosync.Link::number)).toList();
-        Edit linked = Edit.of("Change Corosync links", design -> Changes.corosync(design, corosync -> corosync.withLinks(links)));
-        return new Offer(offer.effect(), offer.edit().then(linked), offer.shows());
-    }
-
-    private long switches(Network network) {
-        return draft.all(Switch.class).filter(device -> device.networks().contains(network.id())).count();
+        return offers.isEmpty() ? Verdict.refused("A site link needs two sites. Add a site first") : new Verdict.Offers(offers);
     }
 
     /// A network of each purpose. The switch that it is dropped on carries it.

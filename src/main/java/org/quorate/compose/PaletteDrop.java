@@ -29,7 +29,8 @@ public final class PaletteDrop {
             case SITE -> new NewPlace(draft).site(element);
             case RACK -> new NewPlace(draft).rack(element);
             case PDU -> new NewPlace(draft).power(element);
-            case SWITCH -> new NewPlace(draft).networkSwitch(element);
+            case SWITCH -> new NewSwitch(draft).on(element);
+            case SITE_LINK -> new NewPlace(draft).siteLink(element);
             case NETWORK -> new NewPlace(draft).network(element);
             case STORAGE -> new NewPlace(draft).storage(element);
             case QUORUM_DEVICE -> new NewPlace(draft).quorumDevice(element);

@@ -3,6 +3,7 @@ package org.quorate.compose;
 /// What can be taken from the palette, in the palette's order.
 public enum PaletteItem {
     SITE(Section.PLACES, "Site"),
+    SITE_LINK(Section.PLACES, "Site link"),
     RACK(Section.PLACES, "Rack"),
     PDU(Section.PLACES, "PDU and feed"),
     SWITCH(Section.PLACES, "Network switch"),
@@ -58,5 +59,10 @@ public enum PaletteItem {
     /// As the palette and the insert menu say it.
     public String title() {
         return title;
+    }
+
+    /// Whether the user chooses among several offers before anything is added, because none is more likely than the others.
+    public boolean asksFirst() {
+        return this == SITE_LINK;
     }
 }

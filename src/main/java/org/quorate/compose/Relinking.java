@@ -17,11 +17,8 @@ import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Host;
 import org.quorate.model.LocationConstraint;
-import org.quorate.model.ManagementController;
-import org.quorate.model.Network;
 import org.quorate.model.Numbers;
 import org.quorate.model.Pdu;
-import org.quorate.model.Port;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.PowerSupply;
 import org.quorate.model.Resource;
@@ -60,6 +57,8 @@ public final class Relinking {
                             .map(next -> changed(location.withPlace(new LocationConstraint.OnNode(next.name(), score)), next.name()))
                             .orElseGet(() -> Verdict.refused(to.name() + " is " + Words.a(draft, to) + ", not a node"));
             case Constraint constraint -> resource(constraint, from, to);
+            case SiteLink sites when !to.equals(from) && List.of(sites.from(), sites.to()).contains(to.id()) ->
+                    Verdict.refused("A site link must connect two different sites");
             case SiteLink sites when to instanceof Site ->
                     changed(new SiteLink(sites.id(), sites.name(), sites.from().equals(from.id()) ? to.id() : sites.from(),
                             sites.to().equals(from.id()) ? to.id() : sites.to(), sites.roundTrip(), sites.networks()), to.name());
@@ -134,25 +133,5 @@ public final class Relinking {
             supplies.set(number, new PowerSupply(source, Optional.empty()));
             return machine.withSupplies(supplies);
         }));
-    }
-
-    /// Connects a machine's management controller to another network.
-    public static Verdict controller(Design design, ElementId host, ElementId to) {
-        return design.topology().find(to, Network.class)
-                .map(network -> Verdict.of(
-                        new Offer("the BMC is connected to " + network.name(), controller("Connect BMC to " + network.name(), host,
-                                port -> Optional.of(new Port(to, Optional.empty(), port.flatMap(Port::address)))), List.of(host))))
-                .orElseGet(() -> Verdict.refused("Connect a BMC to a network"));
-    }
-
-    /// A management controller that is connected to no network.
-    public static Edit disconnected(ElementId host) {
-        return controller("Disconnect BMC", host, _ -> Optional.empty());
-    }
-
-    private static Edit controller(String label, ElementId host, UnaryOperator<Optional<Port>> port) {
-        return Edit.of(label, design -> Changes.element(design, host, Host.class, machine -> machine.withController(
-                machine.controller().map(
-                        controller -> new ManagementController(controller.address(), port.apply(controller.port()), controller.power())))));
     }
 }

@@ -29,6 +29,7 @@ import org.quorate.model.QuorumDevice;
 import org.quorate.model.Rack;
 import org.quorate.model.Resource;
 import org.quorate.model.Site;
+import org.quorate.model.Switch;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.Placement;
@@ -55,6 +56,9 @@ public final class Relocation {
     public static Verdict of(Design design, Facts facts, Collection<ElementId> moved, Optional<ElementId> onto) {
         Relocation relocation = new Relocation(new Draft(design, facts), moved);
         Optional<Element> target = onto.flatMap(design.topology()::find);
+        if (moved.size() > 1 && target.filter(Network.class::isInstance).isPresent()) {
+            return Verdict.refused("Drop a single switch here to take over the cables");
+        }
         List<Verdict> verdicts = moved.stream().flatMap(id -> design.topology().find(id).stream())
                 .map(element -> relocation.of(element, target)).toList();
         return verdicts.isEmpty() ? Verdict.refused("Select an object to move") : Verdict.all("Move " + verdicts.size() + " objects", verdicts);
@@ -91,6 +95,8 @@ public final class Relocation {
             case Pdu pdu -> onto.flatMap(draft::placeOf).filter(Rack.class::isInstance).isPresent()
                     ? placed(pdu, pdu::withRack, onto.flatMap(draft::placeOf))
                     : Verdict.refused("A PDU must be in a rack");
+            case Switch device when onto.orElse(null) instanceof Network network && CableChanges.hasNoSwitch(draft, network) ->
+                    new Wiring(draft, List.of()).carry(device, network);
             case Equipment equipment -> intoPlace(equipment, equipment::withPlace, onto);
             case QuorumDevice device -> quorumDevice(device, onto);
             case VirtualMachine vm when !draft.role(vm).isManaged() -> ontoHost(vm, onto);

@@ -238,6 +238,11 @@ public final class Drawing {
         });
     }
 
+    /// Returns where the mark of a finding is, if the box has one.
+    public Optional<Rect> badgeArea(Placed placed, View view) {
+        return worst(placed, view).map(worst -> Badge.square(placed, view, worst.getValue(), inset(placed, view)));
+    }
+
     /// What a box has at its right edge itself, in pixels.
     private double inset(Placed placed, View view) {
         return (placed.kind() == Box.Kind.HOST ? hosts.vote(placed, view) : 0) + CardPorts.smallLabels(placed, view);

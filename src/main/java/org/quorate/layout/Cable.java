@@ -23,6 +23,11 @@ import org.quorate.model.Topology;
 /// @param label   the text beside a port
 public record Cable(Part from, Optional<ElementId> network, Optional<ElementId> to, String label) {
 
+    /// The estimated width of the label, in world units.
+    public double labelWidth() {
+        return TextWidths.of(label);
+    }
+
     /// Lists the cables of the ports of hosts, storage and PDUs.
     static final class OfPorts {
 

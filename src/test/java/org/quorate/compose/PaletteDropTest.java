@@ -274,7 +274,7 @@ class PaletteDropTest {
 
     @Test
     void a_switch_may_bring_a_network_of_another_purpose() {
-        Design after = choice(room, drop(room, SWITCH, on("hall")), 2);
+        Design after = choice(room, drop(room, SWITCH, on("hall")), (int) room.topology().all(Network.class).count() + 2);
         Network network = get(after, Network.class, "storage");
         assertThat(network.purpose()).isEqualTo(Network.Purpose.STORAGE);
         assertThat(get(after, Switch.class, "sw-2").networks()).containsExactly(network.id());
@@ -285,7 +285,8 @@ class PaletteDropTest {
     void a_switch_brings_the_network_of_a_link_that_has_none() {
         Design two = Designs.cluster().nodes(2).links(2).design();
         Design one = best(two, drop(two, SWITCH, Optional.empty()));
-        Design both = best(one, drop(one, SWITCH, Optional.empty()));
+        assertThat(best(one, drop(one, SWITCH, Optional.empty())).topology().all(Network.class)).as("unless asked for").hasSize(1);
+        Design both = choice(one, drop(one, SWITCH, Optional.empty()), 1);
         assertThat(both.topology().cluster().corosync().links()).extracting(link -> link.network().orElseThrow().value()).containsExactly("ring0", "ring1");
         assertThat(best(both, drop(both, SWITCH, Optional.empty())).topology().all(Network.class)).hasSize(2);
     }

@@ -5,8 +5,11 @@ import static org.quorate.compose.Room.best;
 import static org.quorate.compose.Room.get;
 import static org.quorate.compose.Room.id;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.FixedDesigns;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Part;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -77,10 +80,10 @@ class RelinkingTest {
     void a_controller_changes_its_network_and_keeps_its_address() {
         ElementId host = of(Host.class, "node1");
         ElementId network = of(Network.class, "ring0");
-        Host moved = get(best(design, Relinking.controller(design, host, network)), Host.class, "node1");
+        Patching bmc = new Patching(new Draft(design, Facts.of(design.topology())), Part.controller(host), List.of());
+        Host moved = get(best(design, bmc.to(network)), Host.class, "node1");
         assertThat(moved.controller().orElseThrow().port().orElseThrow().network()).isEqualTo(network);
         assertThat(moved.controller().orElseThrow().address())
                 .isEqualTo(get(design, Host.class, "node1").controller().orElseThrow().address());
-        assertThat(get(Relinking.disconnected(host).apply(design), Host.class, "node1").controller().orElseThrow().port()).isEmpty();
     }
 }

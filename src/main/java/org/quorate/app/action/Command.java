@@ -115,6 +115,7 @@ public enum Command {
 
     QUICK_ADD(INSERT, 0, NONE, "Quick add…", "mdi2p-plus", "Insert"),
     INSERT_SITE(INSERT, 0, NONE, "Site", "mdi2o-office-building-outline"),
+    INSERT_SITE_LINK(INSERT, 0, NONE, "Site link", "mdi2s-swap-horizontal"),
     INSERT_RACK(INSERT, 0, NONE, "Rack", "mdi2v-view-agenda-outline"),
     INSERT_PDU(INSERT, 0, NONE, "PDU and feed", "mdi2p-power-socket"),
     INSERT_SWITCH(INSERT, 0, NONE, "Network switch", "mdi2s-switch"),

@@ -27,7 +27,6 @@ import org.quorate.app.canvas.paint.Colours;
 import org.quorate.app.canvas.paint.DrawingPainter;
 import org.quorate.app.canvas.paint.OverlayPainter;
 import org.quorate.app.canvas.state.CanvasModel;
-import org.quorate.app.canvas.state.LinkPick;
 import org.quorate.app.canvas.state.Picture;
 import org.quorate.app.canvas.state.Probe;
 import org.quorate.app.canvas.state.Viewport;
@@ -43,6 +42,7 @@ import org.quorate.compose.PaletteItem;
 import org.quorate.drawing.BundledFonts;
 import org.quorate.drawing.Drawing;
 import org.quorate.drawing.Link;
+import org.quorate.drawing.LinkKind;
 import org.quorate.drawing.LinkSet;
 import org.quorate.drawing.Palette;
 import org.quorate.drawing.Scene;
@@ -70,6 +70,7 @@ public final class CanvasView extends Region implements DesignView {
     private final LegendCard legend;
     private final Minimap minimap;
     private final HoverHint hint;
+    private final AddNetworkButton addNetwork;
     private final DrawingPainter drawingPainter;
     private final OverlayPainter overlayPainter;
     private final PointerInput pointer;
@@ -117,6 +118,7 @@ public final class CanvasView extends Region implements DesignView {
         legend = new LegendCard(model);
         minimap = new Minimap(model);
         hint = new HoverHint(model);
+        addNetwork = new AddNetworkButton(model, () -> insert(PaletteItem.NETWORK));
         choices = new Choices(this, session);
         rename = new InlineRename(this, model);
         pointer = new PointerInput(this, model, choices, rename::begin);
@@ -128,7 +130,7 @@ public final class CanvasView extends Region implements DesignView {
         setFocusTraversable(true);
         getChildren().add(canvas);
         getChildren().addAll(overlayPainter.nodes());
-        getChildren().addAll(beginning, locks, signs, legend, minimap, hint, rename.field(), rename.reason());
+        getChildren().addAll(beginning, addNetwork, locks, signs, legend, minimap, hint, rename.field(), rename.reason());
         new KeyInput(this, model, pointer, new LinkSearch(this, choices)::reopen);
         new PictureSource(model, tasks.background(), tasks.foreground());
         model.listen(() -> {
@@ -274,7 +276,7 @@ public final class CanvasView extends Region implements DesignView {
     /// The links of an element that can be selected.
     List<Link> linksOf(ElementId id) {
         return drawing.lines(model.view(), LinkSet.of(Set.of(id))).stream().filter(link -> link.states().element().isPresent()
-                && link.ends().stream().anyMatch(end -> end.element().equals(Optional.of(id)))).toList();
+                && link.kind() != LinkKind.TRUNK && link.ends().stream().anyMatch(end -> end.element().equals(Optional.of(id)))).toList();
     }
 
     void duplicateSeveral() {
@@ -326,6 +328,7 @@ public final class CanvasView extends Region implements DesignView {
         model.cover(foot);
         fitFirst();
         rename.place();
+        addNetwork.update();
         paint();
         minimap.update(drawing, colours, scale(), width, height, foot);
         hint.update(drawing, pointer.at().flatMap(at -> model.hit(at.getX(), at.getY()).stream().findFirst()));
@@ -445,7 +448,7 @@ public final class CanvasView extends Region implements DesignView {
 
     @Override
     public Optional<Edit> linkRemoval() {
-        return model.links().selected().map(LinkPick::removal);
+        return model.links().selected().map(model.links()::removal);
     }
 
     @Override

@@ -77,7 +77,13 @@ final class Insertion {
         }
         (accompanies ? Stream.of(beside, apart) : Stream.of(apart, beside)).flatMap(List::stream)
                 .forEach(offer -> byEffect.putIfAbsent(offer.effect(), offer));
-        if (!byEffect.isEmpty()) {
+        if (item.asksFirst() && byEffect.size() > 1) {
+            Rect at = onScreen(model.selection().ids());
+            chooser.choose(List.copyOf(byEffect.values()), at.right(), at.y(), chosen -> {
+                apply(chosen);
+                inserted.run();
+            });
+        } else if (!byEffect.isEmpty()) {
             commit(List.copyOf(byEffect.values()));
             inserted.run();
         } else {

@@ -62,8 +62,10 @@ final class KeyInput {
             case UP -> bend(0, -lanes);
             case DOWN -> bend(0, lanes);
             case ENTER -> {
-                model.links().held().ifPresent(handle -> model.links().grip(handle).ifPresentOrElse(relink,
-                        () -> model.links().turn(handle).ifPresent(model.session()::commit)));
+                model.links().held().ifPresentOrElse(
+                        handle -> model.links().grip(handle).ifPresentOrElse(relink,
+                                () -> model.links().turn(handle).ifPresent(model.session()::commit)),
+                        () -> model.links().selected().flatMap(model.links()::farEnd).ifPresent(relink));
                 yield true;
             }
             case ESCAPE -> {

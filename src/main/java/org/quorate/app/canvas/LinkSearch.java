@@ -2,13 +2,15 @@ package org.quorate.app.canvas;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
 import org.kordamp.ikonli.javafx.FontIcon;
+import org.quorate.analysis.Part;
 import org.quorate.app.canvas.gesture.Chooser;
+import org.quorate.app.canvas.gesture.ConnectGesture;
+import org.quorate.app.canvas.gesture.LinkGesture;
 import org.quorate.app.canvas.state.CanvasModel;
 import org.quorate.app.canvas.state.LinkPick;
 import org.quorate.app.control.SearchList;
@@ -17,6 +19,7 @@ import org.quorate.app.kind.Kinds;
 import org.quorate.compose.Linking;
 import org.quorate.compose.Offer;
 import org.quorate.drawing.Link;
+import org.quorate.drawing.Statement;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 
@@ -46,17 +49,25 @@ final class LinkSearch {
                         .map(element -> row(element, () -> link(from, element, place)))));
     }
 
+    /// With several selected cards, a cable is moved at once, because selecting it would end their selection.
     private void select(Link link) {
         model.connect(false);
+        if (model.selection().ids().size() > 1 && link.states() instanceof Statement.Cable(Part port)
+                && model.selection().contains(port.element())) {
+            model.links().farEnd(link).ifPresent(this::reopen);
+            return;
+        }
         model.links().select(link);
         view.requestFocus();
     }
 
     /// Asks where an end of a link is to go.
     void reopen(LinkPick.Grip end) {
-        ask("Type the name of the object to move this end of the line to", beside(end.from()), text -> named(text)
-                .flatMap(element -> end.on(model.session().design(), model.session().facts(), element.id()).choices().stream().limit(1)
-                        .map(offer -> row(element, () -> model.session().commit(offer.edit())))));
+        Point2D place = beside(end.from());
+        model.catchUp();
+        ask("Type the name of the object to move this end of the line to", place, text -> named(text)
+                .filter(element -> !end.on(model, element.id()).choices().isEmpty()).map(element -> row(element,
+                        () -> LinkGesture.commit(model, chooser, end.on(model, element.id()).choices(), place.getX(), place.getY()))));
     }
 
     /// Where the list has room beside an object.
@@ -83,20 +94,11 @@ final class LinkSearch {
     }
 
     private List<Offer> offers(ElementId from, Element to) {
-        return Linking.of(model.session().design(), model.session().facts(), from, to.id()).choices();
+        return Linking.of(model.session().design(), model.session().facts(), from, to.id(), model.selection().ids()).choices();
     }
 
     private void link(ElementId from, Element to, Point2D place) {
         model.connect(false);
-        List<Offer> offers = offers(from, to);
-        Consumer<Offer> commit = offer -> {
-            model.session().commit(offer.edit());
-            model.selection().set(offer.shows());
-        };
-        if (offers.size() > 1) {
-            chooser.choose(offers, place.getX(), place.getY(), commit);
-        } else {
-            offers.forEach(commit);
-        }
+        ConnectGesture.commit(model, chooser, offers(from, to), place.getX(), place.getY());
     }
 }

@@ -13,17 +13,12 @@ import javafx.scene.input.ZoomEvent;
 import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 import org.quorate.app.canvas.gesture.Chooser;
-import org.quorate.app.canvas.gesture.ConnectGesture;
 import org.quorate.app.canvas.gesture.Gesture;
-import org.quorate.app.canvas.gesture.LinkGesture;
 import org.quorate.app.canvas.gesture.PanGesture;
 import org.quorate.app.canvas.gesture.Pointer;
-import org.quorate.app.canvas.gesture.Press;
+import org.quorate.app.canvas.gesture.Pointing;
 import org.quorate.app.canvas.gesture.ProbeGesture;
-import org.quorate.app.canvas.gesture.ResizeGesture;
 import org.quorate.app.canvas.state.CanvasModel;
-import org.quorate.app.canvas.state.Handles;
-import org.quorate.drawing.Link;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
 import org.quorate.model.ElementId;
@@ -140,25 +135,8 @@ final class PointerInput {
     }
 
     private Gesture primary(Pointer start) {
-        Optional<ElementId> under = under(start.x(), start.y());
-        if (model.probe().isPresent()) {
-            return new ProbeGesture(model, model.probe().get(), boxUnder(start.x(), start.y()), start);
-        }
-        if (model.isConnecting() && under.isPresent()) {
-            return new ConnectGesture(model, chooser, under.get(), start);
-        }
-        Optional<Link> link = LinkGesture.at(model, start);
-        Optional<Handles.Handle> handle = model.links().selected().isPresent() ? Optional.empty() : Handles.at(model, start.x(), start.y());
-        if (link.isPresent() && handle.isEmpty()) {
-            return new LinkGesture(model, link.get(), start);
-        }
-        ElementId selected = model.selection().primary().orElse(null);
-        if (handle.isPresent() && selected != null) {
-            return handle.get().use() == Handles.Use.RESIZE ? new ResizeGesture(model, selected, handle.get(), start)
-                    : new ConnectGesture(model, chooser, selected, start);
-        }
-        model.links().clear();
-        return new Press(model, chooser, start);
+        return model.probe().isPresent() ? new ProbeGesture(model, model.probe().get(), boxUnder(start.x(), start.y()), start)
+                : Pointing.press(model, chooser, start);
     }
 
     private Optional<ElementId> under(double x, double y) {
@@ -221,17 +199,15 @@ final class PointerInput {
             view.setCursor(panning ? Cursor.OPEN_HAND : Cursor.CROSSHAIR);
             return;
         }
-        boolean handle = Handles.at(model, x, y).isPresent();
-        boolean link = !handle && model.links().point(x, y);
-        model.hover(handle ? model.selection().primary() : link ? Optional.empty() : under(x, y));
-        view.setCursor(panning ? Cursor.OPEN_HAND : handle || model.isConnecting() ? Cursor.CROSSHAIR : Cursor.DEFAULT);
+        boolean drawsLine = Pointing.hover(model, x, y);
+        view.setCursor(panning ? Cursor.OPEN_HAND : drawsLine || model.isConnecting() ? Cursor.CROSSHAIR : Cursor.DEFAULT);
     }
 
     private void clicked(MouseEvent event) {
         if (event.getButton() == MouseButton.PRIMARY && event.getClickCount() == 2 && event.isStillSincePress() && model.probe().isEmpty()) {
             if (model.links().selected().isPresent()) {
                 model.links().turn(event.getX(), event.getY()).ifPresent(model.session()::commit);
-            } else {
+            } else if (model.links().at(event.getX(), event.getY()).isEmpty()) {
                 under(event.getX(), event.getY()).ifPresent(rename);
             }
         }

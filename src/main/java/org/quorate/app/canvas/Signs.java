@@ -15,6 +15,8 @@ import org.quorate.app.canvas.state.Feedback;
 import org.quorate.drawing.Drawing;
 import org.quorate.drawing.Group;
 import org.quorate.drawing.Link;
+import org.quorate.drawing.LinkKind;
+import org.quorate.drawing.Statement;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.model.Diagram.Point;
@@ -78,8 +80,15 @@ final class Signs extends Pane {
     /// What a link says, beside the pointer.
     private void say(Link link) {
         Point at = model.links().pointer();
-        say(new Feedback.Target(Optional.empty(), true, link.caption(), at.x(), at.y()));
+        say(new Feedback.Target(Optional.empty(), true, link.caption() + advice(link), at.x(), at.y()));
         sentence.setVisible(true);
+    }
+
+    private static String advice(Link link) {
+        if (!(link.states() instanceof Statement.Cable)) {
+            return "";
+        }
+        return link.kind() == LinkKind.OPEN_PORT ? ". Drag to a switch, or click the question mark" : ". Drag to another switch";
     }
 
     private void say(Feedback.Target target) {

@@ -17,6 +17,7 @@ public final class PaletteLook {
     public static Map<Command, PaletteItem> commands() {
         Map<Command, PaletteItem> items = new LinkedHashMap<>();
         items.put(Command.INSERT_SITE, PaletteItem.SITE);
+        items.put(Command.INSERT_SITE_LINK, PaletteItem.SITE_LINK);
         items.put(Command.INSERT_RACK, PaletteItem.RACK);
         items.put(Command.INSERT_PDU, PaletteItem.PDU);
         items.put(Command.INSERT_SWITCH, PaletteItem.SWITCH);
@@ -47,6 +48,7 @@ public final class PaletteLook {
     static Kind kind(PaletteItem item) {
         return switch (item) {
             case SITE -> Kind.SITE;
+            case SITE_LINK -> Kind.SITE_LINK;
             case RACK -> Kind.RACK;
             case PDU -> Kind.PDU;
             case SWITCH -> Kind.SWITCH;

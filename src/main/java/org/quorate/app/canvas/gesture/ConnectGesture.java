@@ -1,76 +1,79 @@
 package org.quorate.app.canvas.gesture;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.quorate.app.canvas.state.CanvasModel;
 import org.quorate.app.canvas.state.Feedback;
-import org.quorate.app.canvas.state.Feedback.Target;
+import org.quorate.app.canvas.state.Picture;
 import org.quorate.compose.Linking;
 import org.quorate.compose.Offer;
 import org.quorate.compose.Verdict;
-import org.quorate.layout.Placed;
-import org.quorate.layout.Rect;
+import org.quorate.model.Diagram.Point;
 import org.quorate.model.ElementId;
+import org.quorate.model.Site;
+import org.quorate.text.Count;
 
 /// Draws a link from an element to another one. Where several kinds are possible, it asks which.
 public final class ConnectGesture implements Gesture {
 
-    private static final int MOST_TARGETS = 150;
+    private static final double DRAG_PX = 4;
 
     private final CanvasModel model;
     private final Chooser chooser;
     private final ElementId from;
-    private final double startX;
-    private final double startY;
-    private final List<Rect> targets;
+    private final Pointer start;
+    private final LooseEnd end;
+    private boolean dragged;
 
     public ConnectGesture(CanvasModel model, Chooser chooser, ElementId from, Pointer start) {
         this.model = model;
         this.chooser = chooser;
         this.from = from;
-        this.startX = model.viewport().worldX(start.x());
-        this.startY = model.viewport().worldY(start.y());
-        this.targets = targets();
-    }
-
-    /// where the link may end; not shown where so much is in view that nobody could tell
-    private List<Rect> targets() {
-        List<Placed> visible = model.picture().in(model.viewport().visible()).stream()
-                .filter(placed -> placed.id().isElement() && model.shown().find(placed.id()).isPresent()).toList();
-        return visible.size() > MOST_TARGETS ? List.of()
-                : visible.stream().filter(placed -> verdict(placed) instanceof Verdict.Offers).map(Placed::bounds).toList();
+        this.start = start;
+        Point fixed = new Point(model.viewport().worldX(start.x()), model.viewport().worldY(start.y()));
+        Picture picture = model.picture();
+        this.end = new LooseEnd(model, fixed, picture.design().topology().find(from, Site.class).isPresent(),
+                to -> Linking.of(picture.design(), picture.facts(), from, to, model.selection().ids()));
     }
 
     @Override
     public void drag(Pointer pointer) {
-        double x = model.viewport().worldX(pointer.x());
-        double y = model.viewport().worldY(pointer.y());
-        Optional<Target> target = over(pointer).map(placed -> {
-            Verdict verdict = verdict(placed);
-            return new Target(Optional.of(placed.bounds()), verdict instanceof Verdict.Offers, verdict.sentence(), x, y);
-        });
-        model.give(Feedback.linking(new Feedback.Link(startX, startY, x, y, targets), target));
+        if (isDragged(pointer)) {
+            end.show(pointer, ConnectGesture::hint);
+        }
     }
 
-    private Optional<Placed> over(Pointer pointer) {
-        return model.hit(pointer.x(), pointer.y()).stream().findFirst().filter(placed -> !placed.id().element().equals(Optional.of(from)));
+    private boolean isDragged(Pointer pointer) {
+        dragged |= Math.hypot(pointer.x() - start.x(), pointer.y() - start.y()) > DRAG_PX;
+        return dragged;
     }
 
-    private Verdict verdict(Placed over) {
-        return Linking.of(model.picture().design(), model.picture().facts(), from, over.id().element().orElseThrow());
+    private static String hint(Verdict verdict) {
+        int others = verdict.choices().size() - 1;
+        return verdict.sentence() + (others > 0 ? " (or " + Count.of(others, "other choice") + ")" : "");
     }
 
+    /// A click on a handle selects its object.
     @Override
     public void finish(Pointer pointer) {
         cancel();
-        List<Offer> offers = over(pointer).map(this::verdict).map(Verdict::choices).orElse(List.of());
+        if (isDragged(pointer)) {
+            commit(model, chooser, end.offers(pointer), pointer.x(), pointer.y());
+        } else if (pointer.shift() || pointer.control()) {
+            model.selection().toggle(from);
+        } else {
+            model.selection().set(from);
+        }
+    }
+
+    /// Commits the only offer, or asks which one at a point of the screen.
+    public static void commit(CanvasModel model, Chooser chooser, List<Offer> offers, double x, double y) {
         Consumer<Offer> commit = offer -> {
             model.session().commit(offer.edit());
             model.selection().set(offer.shows());
         };
         if (offers.size() > 1) {
-            chooser.choose(offers, pointer.x(), pointer.y(), commit);
+            chooser.choose(offers, x, y, commit);
         } else {
             offers.forEach(commit);
         }

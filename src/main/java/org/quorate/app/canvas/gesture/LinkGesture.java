@@ -2,59 +2,59 @@ package org.quorate.app.canvas.gesture;
 
 import java.util.List;
 import java.util.Optional;
+import org.quorate.analysis.Part;
+import org.quorate.app.canvas.state.CableHits;
 import org.quorate.app.canvas.state.CanvasModel;
 import org.quorate.app.canvas.state.Feedback;
 import org.quorate.app.canvas.state.LinkHandle;
 import org.quorate.app.canvas.state.LinkPick.Grip;
+import org.quorate.app.document.OwnStep;
+import org.quorate.compose.Offer;
+import org.quorate.compose.Patching;
 import org.quorate.compose.Verdict;
 import org.quorate.drawing.Lanes;
 import org.quorate.drawing.Link;
+import org.quorate.drawing.LinkKind;
+import org.quorate.drawing.Statement;
 import org.quorate.layout.Placed;
-import org.quorate.layout.Rect;
+import org.quorate.model.Diagram.Point;
 
-/// A click on a link selects it; dragging an end of the selected one puts that on another element, dragging a bend or its middle
-/// puts its parts into other lanes.
+/// A click on a link selects it, and a click on a question mark offers the switches. Dragging an end puts that on another element,
+/// dragging a bend or the middle of the selected link puts its parts into other lanes.
 public final class LinkGesture implements Gesture {
 
     private static final double DRAG_PX = 4;
-    private static final int MOST_TARGETS = 150;
 
     private final CanvasModel model;
+    private final Chooser chooser;
     private final Link link;
     private final Pointer start;
-    private final Optional<Grip> grip;
+    private final Optional<LooseEnd> end;
     private final Optional<LinkHandle> bend;
-    private final List<Rect> targets;
     private boolean dragged;
 
-    public LinkGesture(CanvasModel model, Link link, Pointer start) {
+    public LinkGesture(CanvasModel model, Chooser chooser, Link link, Pointer start) {
         this.model = model;
+        this.chooser = chooser;
         this.link = link;
         this.start = start;
-        this.grip = model.links().grip(start.x(), start.y());
-        this.bend = grip.isPresent() ? Optional.empty() : model.links().bend(start.x(), start.y());
-        this.targets = grip.map(this::targets).orElse(List.of());
+        this.end = model.links().grip(link, start.x(), start.y())
+                .map(grip -> new LooseEnd(model, fixedEnd(model, grip), link.kind() == LinkKind.SITES, to -> grip.on(model, to)));
+        this.bend = end.isPresent() ? Optional.empty() : model.links().bend(start.x(), start.y());
     }
 
-    private List<Rect> targets(Grip end) {
-        List<Placed> visible = model.seen().in(model.viewport().visible()).stream().filter(placed -> placed.id().isElement()).toList();
-        return visible.size() > MOST_TARGETS ? List.of()
-                : visible.stream().filter(placed -> verdict(end, placed) instanceof Verdict.Offers).map(Placed::bounds).toList();
-    }
-
-    private Verdict verdict(Grip end, Placed over) {
-        return end.on(model.picture().design(), model.picture().facts(), over.id().element().orElseThrow());
-    }
-
-    private Optional<Placed> over(Pointer pointer) {
-        return model.hit(pointer.x(), pointer.y()).stream().findFirst();
+    private static Point fixedEnd(CanvasModel model, Grip grip) {
+        Point first = grip.link().route().getFirst();
+        return grip.link().states() instanceof Statement.Cable ? first
+                : model.seen().show(grip.stays()).map(Placed::bounds).map(box -> new Point(box.centerX(), box.centerY())).orElse(first);
     }
 
     @Override
     public void drag(Pointer pointer) {
         dragged |= Math.hypot(pointer.x() - start.x(), pointer.y() - start.y()) > DRAG_PX;
         if (dragged) {
-            grip.ifPresent(end -> show(end, pointer));
+            model.links().leave();
+            end.ifPresent(loose -> loose.show(pointer, Verdict::sentence));
             bend.ifPresent(handle -> model.links().preview(handle, lanes(pointer.x() - start.x()), lanes(pointer.y() - start.y())));
         }
     }
@@ -63,34 +63,55 @@ public final class LinkGesture implements Gesture {
         return (int) Math.round(pixels / (Lanes.pitch(model.view()) * model.viewport().zoom()));
     }
 
-    private void show(Grip end, Pointer pointer) {
-        double x = model.viewport().worldX(pointer.x());
-        double y = model.viewport().worldY(pointer.y());
-        Optional<Feedback.Target> target = over(pointer).map(placed -> {
-            Verdict verdict = verdict(end, placed);
-            return new Feedback.Target(Optional.of(placed.bounds()), verdict instanceof Verdict.Offers, verdict.sentence(), x, y);
-        });
-        Rect box = model.seen().show(end.stays()).map(Placed::bounds).orElse(new Rect(x, y, 0, 0));
-        model.give(Feedback.linking(new Feedback.Link(box.centerX(), box.centerY(), x, y, targets), target));
-    }
-
     @Override
     public void finish(Pointer pointer) {
         cancel();
         if (!dragged) {
-            model.links().select(link);
+            click();
         } else if (bend.isPresent()) {
             model.links().move(bend.get(), lanes(pointer.x() - start.x()), lanes(pointer.y() - start.y()))
                     .ifPresent(model.session()::commit);
         } else {
-            grip.flatMap(end -> over(pointer).map(placed -> verdict(end, placed)))
-                    .flatMap(verdict -> verdict.choices().stream().findFirst())
-                    .ifPresent(offer -> model.session().commit(offer.edit()));
+            end.ifPresent(loose -> commit(model, chooser, loose.offers(pointer), pointer.x(), pointer.y()));
+        }
+    }
+
+    private void click() {
+        if (!(link.states() instanceof Statement.Cable(Part port)) || !CableHits.isOnQuestionMark(link, model.viewport(), start.x(), start.y())) {
+            model.links().select(link);
+            return;
+        }
+        Verdict switches = new Patching(model.draft(Optional.empty()), port, model.selection().ids()).choices();
+        if (switches.choices().isEmpty()) {
+            model.session().refuse(switches.sentence() + ".");
+        } else {
+            chooser.choose(switches.choices(), start.x(), start.y(), offer -> model.session().commit(offer.edit()));
+        }
+    }
+
+    /// Commits the first offer for a moved end, and shows the alternatives at a point of the screen. The selection stays.
+    public static void commit(CanvasModel model, Chooser chooser, List<Offer> offers, double x, double y) {
+        if (offers.isEmpty()) {
+            return;
+        }
+        OwnStep done = OwnStep.commit(model.session(), offers.getFirst().edit());
+        if (offers.size() > 1) {
+            chooser.reconsider(offers, x, y, other -> {
+                if (done.takeBack()) {
+                    model.session().commit(other.edit());
+                }
+            });
         }
     }
 
     @Override
+    public boolean goesFurther() {
+        return dragged && end.isPresent();
+    }
+
+    @Override
     public void cancel() {
+        model.connect(false);
         model.links().endPreview();
         model.give(Feedback.NONE);
     }

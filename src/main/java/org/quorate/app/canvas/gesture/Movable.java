@@ -40,6 +40,11 @@ public final class Movable {
         };
     }
 
+    /// Whether the layout always places a box, so that it can be neither moved nor dropped anywhere.
+    static boolean isFixed(Placed placed) {
+        return placed.kind() == Box.Kind.SITE_LINK || placed.kind() == Box.Kind.NETWORK;
+    }
+
     /// The boxes of elements, without those that stand inside of another one of them.
     static List<Placed> roots(Picture picture, Collection<ElementId> ids) {
         List<Placed> boxes = ids.stream().flatMap(id -> picture.arrangement().show(id).stream()).distinct().toList();

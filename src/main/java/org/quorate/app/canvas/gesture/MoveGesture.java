@@ -20,7 +20,10 @@ import org.quorate.layout.BoxId;
 import org.quorate.layout.Landing;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
+import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.Machine;
+import org.quorate.model.Network;
 import org.quorate.model.edit.Edit;
 
 /// Moves elements, and puts them into another container when they are held over it.
@@ -68,7 +71,7 @@ public final class MoveGesture implements Gesture {
         this.picture = model.picture();
         this.startX = model.viewport().worldX(start.x());
         this.startY = model.viewport().worldY(start.y());
-        this.moved = Movable.roots(picture, model.selection().ids());
+        this.moved = Movable.roots(picture, model.selection().ids()).stream().filter(placed -> !Movable.isFixed(placed)).toList();
         this.ids = Movable.elements(moved);
         this.own = moved.stream().flatMap(placed -> picture.tree(placed.id()).stream()).map(Placed::id).collect(Collectors.toSet());
         this.home = moved.stream().findFirst().flatMap(picture::around);
@@ -108,7 +111,7 @@ public final class MoveGesture implements Gesture {
     /// Who has to make room, and where the elements come to stand when that is not under the pointer.
     private List<Rect> room(Pointer pointer) {
         Optional<Goal> taken = goal.filter(_ -> isTaken(pointer));
-        if (taken.isPresent() && !(taken.get().verdict instanceof Verdict.Offers && standsThere())) {
+        if (taken.isPresent() && !(taken.get().verdict instanceof Verdict.Offers && standsThere(taken.get()))) {
             return List.of();
         }
         List<Rect> room = new ArrayList<>();
@@ -161,8 +164,9 @@ public final class MoveGesture implements Gesture {
         double y = model.viewport().worldY(pointer.y());
         boolean leavesHome = home.isPresent() && !home.get().bounds().contains(x, y);
         boolean getsFirstPlace = home.isEmpty() && goal.filter(over -> over.verdict instanceof Verdict.Offers)
-                .flatMap(over -> Movable.place(picture, over.container)).isPresent() && standsThere();
-        return !free || leavesHome || getsFirstPlace || pointer.millis() - enteredAt >= DWELL_MILLIS;
+                .filter(this::standsThere).flatMap(over -> Movable.place(picture, over.container)).isPresent();
+        boolean isAimed = goal.filter(over -> over.verdict instanceof Verdict.Offers && takesIn(over)).isPresent();
+        return !free || leavesHome || getsFirstPlace || isAimed || pointer.millis() - enteredAt >= DWELL_MILLIS;
     }
 
     private static Target target(Goal goal, double x, double y) {
@@ -194,12 +198,28 @@ public final class MoveGesture implements Gesture {
     }
 
     /// A fence device that is dropped on a machine fences it and stays where it is.
-    private boolean standsThere() {
-        return free && moved.stream().noneMatch(placed -> placed.kind() == Box.Kind.FENCE_DEVICE);
+    private boolean standsThere(Goal over) {
+        return free && moved.stream().noneMatch(placed -> placed.kind() == Box.Kind.FENCE_DEVICE) && !takesIn(over);
+    }
+
+    /// Whether a switch is over the box for missing switches, or a quorum device over a host or VM. Neither gets a position there.
+    private boolean takesIn(Goal over) {
+        Optional<Element> target = over.container.flatMap(placed -> placed.id().element()).flatMap(model::element);
+        return target.filter(element -> element instanceof Network || (element instanceof Machine && isQuorumDevice())).isPresent();
+    }
+
+    private boolean isQuorumDevice() {
+        return moved.size() == 1 && moved.getFirst().kind() == Box.Kind.QUORUM_DEVICE;
     }
 
     private OwnStep commit(Goal goal, Offer offer) {
-        Edit edit = standsThere() ? offer.edit().then(Movable.into(picture, moved, Movable.place(picture, goal.container), dx, dy)) : offer.edit();
+        Optional<Placed> place = Movable.place(picture, goal.container);
+        Edit edit = offer.edit();
+        if (standsThere(goal)) {
+            edit = edit.then(Movable.into(picture, moved, place, dx, dy));
+        } else if (isQuorumDevice() && !takesIn(goal)) {
+            edit = edit.then(Movable.dropped(picture, ids.getFirst(), place, bounds.x() + dx, bounds.y() + dy));
+        }
         OwnStep done = OwnStep.commit(model.session(), edit);
         model.selection().set(offer.shows());
         return done;

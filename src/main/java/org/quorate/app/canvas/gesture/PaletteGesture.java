@@ -50,7 +50,8 @@ public final class PaletteGesture implements Gesture {
         }
         Optional<Placed> over = over(pointer);
         Verdict verdict = verdict(over);
-        model.give(Feedback.over(new Target(over.map(Placed::bounds), verdict instanceof Verdict.Offers, verdict.sentence(),
+        String hint = item.asksFirst() && verdict.choices().size() > 1 ? "Release to choose the sites" : verdict.sentence();
+        model.give(Feedback.over(new Target(over.map(Placed::bounds), verdict instanceof Verdict.Offers, hint,
                 model.viewport().worldX(pointer.x()), model.viewport().worldY(pointer.y()))));
     }
 
@@ -76,6 +77,10 @@ public final class PaletteGesture implements Gesture {
         if (isInside(pointer)) {
             Optional<Placed> over = over(pointer);
             List<Offer> offers = verdict(over).choices();
+            if (item.asksFirst() && offers.size() > 1) {
+                chooser.choose(offers, pointer.x(), pointer.y(), chosen -> commit(chosen, over, pointer));
+                return;
+            }
             if (pointer.shift() && !offers.isEmpty()) {
                 askHowMany(over, pointer);
                 return;
@@ -122,7 +127,7 @@ public final class PaletteGesture implements Gesture {
         return switch (item) {
             case SITE, RACK, STORAGE, CLUSTER_NODE, REMOTE_NODE, HOST, QUORUM_DEVICE, NOTE -> true;
             case PDU, SWITCH, VIRTUAL_MACHINE, SERVICE, FENCE_DEVICE, BUNDLE, TEMPLATE, TAG, TICKET, ACL_ROLE, ACL_USER, ACL_GROUP, ALERT, NETWORK,
-                    LOCATION, FENCING_LEVEL, NODE_ATTRIBUTES -> false;
+                    SITE_LINK, LOCATION, FENCING_LEVEL, NODE_ATTRIBUTES -> false;
         };
     }
 

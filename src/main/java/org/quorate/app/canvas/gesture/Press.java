@@ -40,6 +40,10 @@ public final class Press implements Gesture {
     }
 
     private Gesture begin() {
+        Optional<Placed> fixed = hit.stream().findFirst().filter(Movable::isFixed);
+        if (fixed.isPresent()) {
+            return new RefusedMove(model, fixed.get());
+        }
         Optional<ElementId> grabbed = hit.stream().findFirst().filter(this::isGrabbed).flatMap(placed -> placed.id().element());
         if (grabbed.isEmpty()) {
             return new RubberBand(model, start);

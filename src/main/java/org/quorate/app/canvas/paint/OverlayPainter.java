@@ -13,6 +13,7 @@ import org.quorate.drawing.Ink;
 import org.quorate.drawing.Link;
 import org.quorate.drawing.Palette;
 import org.quorate.drawing.SearchMark;
+import org.quorate.drawing.Statement;
 import org.quorate.drawing.Token;
 import org.quorate.drawing.ZoomedArrangement;
 import org.quorate.layout.Placed;
@@ -59,8 +60,11 @@ public final class OverlayPainter {
         model.hovered().filter(id -> !model.selection().contains(id)).stream().flatMap(id -> model.seen().instances(id).stream()).map(Placed::bounds)
                 .forEach(bounds -> frame(screen(bounds).grown(1), Token.ACCENT, 1));
         sought(model);
-        model.links().pointed().ifPresent(link -> line(link, link.kind().token(), Math.max(2, link.kind().px())));
-        model.links().shown().ifPresentOrElse(link -> selected(link, model.links().held()), () -> selection(model, focused));
+        model.links().pointed().ifPresent(this::pointed);
+        model.links().shown().ifPresentOrElse(link -> selected(link, model.links().held()), () -> selection(model, drawing, focused));
+        if (feedback == Feedback.NONE) {
+            Handles.of(model).forEach(this::handle);
+        }
         feedback.room().forEach(place -> dashed(screen(place)));
         feedback.band().ifPresent(this::band);
         feedback.resized().ifPresent(bounds -> frame(screen(bounds), Token.ACCENT, 2));
@@ -75,7 +79,10 @@ public final class OverlayPainter {
     }
 
     private Rect screen(Rect world) {
-        Rect rect = viewport.screen(world);
+        return snapped(viewport.screen(world));
+    }
+
+    private Rect snapped(Rect rect) {
         double x = snap(rect.x());
         double y = snap(rect.y());
         return new Rect(x, y, snap(rect.right()) - x, snap(rect.bottom()) - y);
@@ -97,34 +104,52 @@ public final class OverlayPainter {
     private void dragged(CanvasModel model) {
         Feedback feedback = model.feedback();
         feedback.dragged().stream().flatMap(id -> model.picture().arrangement().find(id).stream())
-                .forEach(root -> frame(screen(root.bounds().moved(feedback.dx(), feedback.dy())).grown(Handles.gap(model.viewport())), Token.ACCENT, 2));
+                .forEach(root -> frame(screen(root.bounds().moved(feedback.dx(), feedback.dy())).grown(Handles.gap(model.viewport())), Token.SELECTION, 2));
     }
 
-    private void selection(CanvasModel model, boolean focused) {
+    private void selection(CanvasModel model, Drawing drawing, boolean focused) {
         ZoomedArrangement seen = model.seen();
-        boolean thick = colours.palette() == Palette.HIGH_CONTRAST;
-        model.links().ofSelection().forEach(link -> line(link, Token.ACCENT, 3));
+        double px = colours.palette() == Palette.HIGH_CONTRAST ? 3 : 2;
+        model.links().ofSelection().forEach(link -> line(link, Token.SELECTION, 3));
         for (ElementId id : model.selection().ids()) {
-            seen.instances(id).stream().map(Placed::bounds).map(this::screen).forEach(bounds -> frame(bounds.grown(Handles.gap(model.viewport())), Token.ACCENT, thick ? 3 : 2));
-        }
-        Optional<ElementId> primary = model.selection().primary();
-        if (model.selection().ids().size() == 1 && model.feedback() == Feedback.NONE) {
-            boolean pointed = model.hovered().equals(primary);
-            Handles.of(model).stream().filter(handle -> pointed || handle.use() != Handles.Use.LINK).forEach(handle -> handle(handle, model));
-        } else if (model.selection().ids().size() > 1) {
-            model.selection().ids().stream().flatMap(id -> seen.show(id).stream()).map(Placed::bounds).reduce(Rect::union).map(this::screen).ifPresent(all -> frame(all.grown(Handles.gap(model.viewport()) + FOCUS_GAP), Token.ACCENT, 1));
+            for (Placed placed : seen.instances(id)) {
+                if (placed.bounds().overlaps(viewport.visible())) {
+                    selectionFrame(snapped(Handles.frame(placed, viewport)), drawing.badgeArea(placed, model.view()).map(this::screen), px);
+                }
+            }
         }
         if (focused) {
-            primary.flatMap(seen::show).map(Placed::bounds).map(this::screen).ifPresent(bounds -> dashed(bounds.grown(Handles.gap(model.viewport()) + FOCUS_GAP)));
+            model.selection().primary().flatMap(seen::show)
+                    .ifPresent(placed -> dashed(snapped(Handles.frame(placed, viewport)).grown(FOCUS_GAP)));
         }
     }
 
-    private void handle(Handles.Handle handle, CanvasModel model) {
-        Rect square = handle.square(model.viewport());
+    /// The frame stays open at a badge on its upper right corner.
+    private void selectionFrame(Rect rect, Optional<Rect> badge, double px) {
+        Optional<Rect> corner = badge.filter(area -> area.y() < rect.y() + px).map(area -> area.grown(2));
+        double right = corner.map(Rect::x).orElse(rect.right());
+        double top = corner.map(Rect::bottom).orElse(rect.y());
+        fill(new Rect(rect.x(), rect.y(), right - rect.x(), px), Token.SELECTION);
+        fill(new Rect(rect.x(), rect.bottom() - px, rect.width(), px), Token.SELECTION);
+        fill(new Rect(rect.x(), rect.y(), px, rect.height()), Token.SELECTION);
+        fill(new Rect(rect.right() - px, top, px, rect.bottom() - top), Token.SELECTION);
+    }
+
+    /// A cable shows that it can be dragged by a handle at its port.
+    private void pointed(Link link) {
+        boolean isCable = link.states() instanceof Statement.Cable;
+        line(link, link.ink(), isCable ? 3 : Math.max(2, link.kind().px()));
+        if (isCable) {
+            frame(around(link.route().getFirst(), Math.max(7, 3.5 * viewport.zoom() + 3)), Token.ACCENT, 2);
+        }
+    }
+
+    private void handle(Handles.Handle handle) {
+        Rect square = handle.square(viewport);
         switch (handle.use()) {
-            case CORNER, RESIZE -> {
+            case RESIZE -> {
                 fill(square, Token.HOST);
-                frame(square, Token.ACCENT, 2);
+                frame(square, Token.SELECTION, 2);
             }
             case LINK -> {
                 fill(square, Token.ACCENT);
@@ -155,14 +180,14 @@ public final class OverlayPainter {
     ///
     /// @param held the handle that the keys move
     private void selected(Link link, Optional<LinkHandle> held) {
-        line(link, Token.ACCENT, 3);
+        line(link, Token.SELECTION, 3);
         for (LinkHandle handle : LinkHandle.of(link)) {
             Point at = handle.place();
             if (handle.use() == LinkHandle.Use.BEND) {
-                square(at, 8, Token.ACCENT);
+                square(at, 8, Token.SELECTION);
             } else {
                 square(at, 10, Token.HOST);
-                frame(around(at, 5), Token.ACCENT, 2);
+                frame(around(at, 5), Token.SELECTION, 2);
             }
         }
         held.ifPresent(handle -> frame(around(handle.place(), 8), Token.INK, 2));
@@ -188,7 +213,13 @@ public final class OverlayPainter {
 
     /// out of the element straight, and round one corner
     private void link(Feedback.Link link) {
-        link.targets().forEach(target -> frame(screen(target), Token.ACCENT, 2));
+        for (Rect target : link.targets()) {
+            if (target.width() == 0 || target.height() == 0) {
+                marks.fill(screen(target).grown(4), colours.of(Token.ACCENT), 0.25);
+            } else {
+                frame(screen(target), Token.ACCENT, 2);
+            }
+        }
         double x1 = snap(viewport.screenX(link.x1()));
         double y1 = snap(viewport.screenY(link.y1()));
         double x2 = snap(viewport.screenX(link.x2()));

@@ -27,7 +27,7 @@ public record Feedback(Set<BoxId> dragged, double dx, double dy, List<Rect> room
     public record Guide(boolean vertical, double at) {
     }
 
-    /// @param targets where it may end, as far as in view
+    /// @param targets where it may end, as far as in view; those without width or height are segments of trunks
     public record Link(double x1, double y1, double x2, double y2, List<Rect> targets) {
 
         public Link {

@@ -1,14 +1,18 @@
 package org.quorate.app.canvas.state;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.quorate.drawing.LinkKind;
 import org.quorate.layout.Box;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
+import org.quorate.model.ElementId;
 
-/// The handles of the one selected element: at its corners, to resize what has a free size, and at the middles of its edges,
-/// to draw links from. Something small has them only at its corners.
+/// The handles on the canvas: at the corners of the selected site or rack to resize it, and at the edges of the object under the pointer
+/// to draw lines. The upper right corner is left to the badge, and an edge with ports or a trunk has no handle.
 public final class Handles {
 
     private static final double GAP_PX = 4;
@@ -16,14 +20,16 @@ public final class Handles {
     private static final double GAP_FROM_AFAR_PX = 1;
     private static final double AFAR = 0.5;
     private static final double SMALL_PX = 60;
+    /// How far a port reaches beyond its card, in world units.
+    private static final double PORT = 3.5;
+    private static final Set<Box.Kind> WITHOUT_LINES = EnumSet.of(Box.Kind.RACK, Box.Kind.SITE_LINK, Box.Kind.NETWORK, Box.Kind.NOTE);
 
     private Handles() {
     }
 
     /// What a handle is for.
     public enum Use {
-        /// a sign of selection only
-        CORNER(8), RESIZE(8), LINK(10);
+        RESIZE(8), LINK(12);
 
         private final double px;
 
@@ -41,9 +47,7 @@ public final class Handles {
         public Rect square(Viewport viewport) {
             Rect frame = viewport.screen(bounds).grown(gap(viewport));
             double x = frame.centerX() + across * frame.width() / 2;
-            // from afar a name stands right above
-            double inward = use == Use.CORNER && viewport.zoom() < AFAR ? use.px / 2 : 0;
-            double y = frame.centerY() + down * (frame.height() / 2 - inward);
+            double y = frame.centerY() + down * frame.height() / 2;
             return new Rect(Math.round(x - use.px / 2), Math.round(y - use.px / 2), use.px, use.px);
         }
     }
@@ -53,35 +57,64 @@ public final class Handles {
         return viewport.zoom() < AFAR ? GAP_FROM_AFAR_PX : GAP_PX;
     }
 
-    /// Those of the selected element; none where several are selected or it is not in the picture.
-    public static List<Handle> of(CanvasModel model) {
-        if (model.selection().ids().size() != 1) {
-            return List.of();
-        }
-        Optional<Placed> placed = model.selection().primary().flatMap(model.seen()::show);
-        return placed.map(box -> around(box, model.viewport())).orElse(List.of());
+    /// Returns the selection frame of a box on the screen. It passes outside the ports.
+    public static Rect frame(Placed placed, Viewport viewport) {
+        Rect frame = viewport.screen(placed.bounds()).grown(gap(viewport));
+        double ports = placed.box().cabling().ports().isEmpty() ? 0 : PORT * viewport.zoom();
+        return new Rect(frame.x(), frame.y(), frame.width() + ports, frame.height());
     }
 
-    private static List<Handle> around(Placed placed, Viewport viewport) {
-        boolean resizable = (placed.kind() == Box.Kind.RACK || placed.kind() == Box.Kind.SITE) && !placed.isClosed();
+    public static List<Handle> of(CanvasModel model) {
         List<Handle> handles = new ArrayList<>();
-        for (int across = -1; across <= 1; across += 2) {
-            for (int down = -1; down <= 1; down += 2) {
-                handles.add(new Handle(resizable ? Use.RESIZE : Use.CORNER, across, down, placed.bounds()));
-            }
+        if (model.selection().ids().size() == 1 && model.links().selected().isEmpty()) {
+            model.selection().primary().flatMap(model.seen()::show).ifPresent(placed -> handles.addAll(corners(placed)));
         }
-        if (Math.max(placed.bounds().width(), placed.bounds().height()) * viewport.zoom() < SMALL_PX) {
-            return handles;
+        if (model.probe().isEmpty()) {
+            model.hovered().flatMap(model.seen()::show).ifPresent(placed -> handles.addAll(edges(placed, model.viewport())));
         }
-        handles.add(new Handle(Use.LINK, -1, 0, placed.bounds()));
-        handles.add(new Handle(Use.LINK, 1, 0, placed.bounds()));
-        handles.add(new Handle(Use.LINK, 0, -1, placed.bounds()));
-        handles.add(new Handle(Use.LINK, 0, 1, placed.bounds()));
+        handles.removeIf(handle -> handle.use() == Use.LINK && coversEnd(handle, model));
         return handles;
     }
 
-    /// The handle at a point of the screen that does something.
+    /// The ends of uplinks and site links can be dragged themselves.
+    private static boolean coversEnd(Handle handle, CanvasModel model) {
+        Viewport viewport = model.viewport();
+        Rect area = handle.square(viewport).grown(GAP_PX);
+        return model.links().drawn().stream().filter(link -> link.kind() == LinkKind.UPLINK || link.kind() == LinkKind.SITES)
+                .flatMap(link -> LinkHandle.of(link).stream())
+                .anyMatch(end -> area.contains(viewport.screenX(end.place().x()), viewport.screenY(end.place().y())));
+    }
+
+    private static List<Handle> corners(Placed placed) {
+        Rect box = placed.bounds();
+        return (placed.kind() != Box.Kind.RACK && placed.kind() != Box.Kind.SITE) || placed.isClosed() ? List.of()
+                : List.of(new Handle(Use.RESIZE, -1, -1, box), new Handle(Use.RESIZE, -1, 1, box), new Handle(Use.RESIZE, 1, 1, box));
+    }
+
+    private static List<Handle> edges(Placed placed, Viewport viewport) {
+        Rect box = placed.bounds();
+        boolean isSwitch = placed.kind() == Box.Kind.SWITCH;
+        double least = isSwitch ? SMALL_PX / 2 : SMALL_PX;
+        if (WITHOUT_LINES.contains(placed.kind()) || Math.max(box.width(), box.height()) * viewport.zoom() < least) {
+            return List.of();
+        }
+        List<Handle> handles = new ArrayList<>(List.of(new Handle(Use.LINK, -1, 0, box), new Handle(Use.LINK, 0, -1, box)));
+        if (placed.box().cabling().ports().isEmpty()) {
+            handles.add(new Handle(Use.LINK, 1, 0, box));
+        }
+        if (!isSwitch) {
+            handles.add(new Handle(Use.LINK, 0, 1, box));
+        }
+        return handles;
+    }
+
+    /// The handle at a point of the screen.
     public static Optional<Handle> at(CanvasModel model, double x, double y) {
-        return of(model).stream().filter(handle -> handle.use() != Use.CORNER && handle.square(model.viewport()).grown(2).contains(x, y)).findFirst();
+        return of(model).stream().filter(handle -> handle.square(model.viewport()).grown(2).contains(x, y)).findFirst();
+    }
+
+    /// Returns the object to which a handle belongs.
+    public static Optional<ElementId> owner(CanvasModel model, Handle handle) {
+        return handle.use() == Use.LINK ? model.hovered() : model.selection().primary();
     }
 }

@@ -2,7 +2,9 @@ package org.quorate.app.canvas.state;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.quorate.drawing.Lanes;
 import org.quorate.drawing.Link;
@@ -18,6 +20,9 @@ public record LinkHandle(Use use, int at, Point place) {
     /// in world units
     private static final double BEFORE_CHIP = 6;
 
+    private static final Set<LinkKind> ROUTED =
+            EnumSet.of(LinkKind.RING, LinkKind.CABLE, LinkKind.OPEN_PORT, LinkKind.TRUNK, LinkKind.UPLINK, LinkKind.SITES);
+
     /// What comes of dragging it.
     public enum Use {
         /// another object
@@ -32,6 +37,10 @@ public record LinkHandle(Use use, int at, Point place) {
     public static List<LinkHandle> of(Link link) {
         List<LinkHandle> handles = new ArrayList<>();
         List<Point> route = link.route();
+        if (isRouted(link)) {
+            LinkHandle last = new LinkHandle(Use.END, route.size() - 1, route.getLast());
+            return link.kind() == LinkKind.UPLINK ? List.of(new LinkHandle(Use.END, 0, route.getFirst()), last) : List.of(last);
+        }
         int longest = IntStream.rangeClosed(1, Lanes.inner(link)).boxed()
                 .max(Comparator.comparingDouble(part -> Link.length(route.get(part), route.get(part + 1)))).orElse(-1);
         for (int i = 0; i < route.size(); i++) {
@@ -46,6 +55,11 @@ public record LinkHandle(Use use, int at, Point place) {
             }
         }
         return handles;
+    }
+
+    /// Whether the layout decides the route. Only the ends of such a line can be moved.
+    static boolean isRouted(Link link) {
+        return ROUTED.contains(link.kind());
     }
 
     /// Before a chip, so that its sign stays to be seen.

@@ -7,11 +7,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Part;
+import org.quorate.compose.Draft;
+import org.quorate.compose.Patching;
 import org.quorate.compose.Relinking;
+import org.quorate.compose.Uplinks;
 import org.quorate.compose.Verdict;
 import org.quorate.drawing.Lanes;
 import org.quorate.drawing.Link;
 import org.quorate.drawing.LinkCourse;
+import org.quorate.drawing.LinkKind;
 import org.quorate.drawing.Statement;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.BoxId;
@@ -58,7 +63,18 @@ public final class LinkPick {
     }
 
     /// The link at a point of the screen: it lies above racks and sites, and below all that stands in them.
+    /// A port and its label belong to their cable.
     public Optional<Link> at(double x, double y) {
+        return CableHits.at(model, x, y).or(() -> lineAt(x, y));
+    }
+
+    /// Returns the switch or network whose trunk is nearest to a point of the screen, if one is within reach.
+    public Optional<ElementId> trunkAt(double x, double y) {
+        return drawn.stream().filter(link -> link.kind() == LinkKind.TRUNK && distance(link, x, y) <= END_PX)
+                .min(Comparator.comparingDouble(link -> distance(link, x, y))).flatMap(link -> link.states().element());
+    }
+
+    private Optional<Link> lineAt(double x, double y) {
         boolean covered = model.hit(x, y).stream().findFirst().map(Placed::kind).filter(kind -> switch (kind) {
             case ROOT, SITE, RACK, FENCE_STRIP, TRAY -> false;
             case SWITCH, SITE_LINK, NETWORK, HOST, VM, GROUP, SERVICE, STORAGE, QUORUM_DEVICE, PDU, FENCE_DEVICE, NOTE -> true;
@@ -188,7 +204,8 @@ public final class LinkPick {
 
     /// Gives the selected link a bend at a point of the screen, or takes away the one that was added there. Other corners stay.
     public Optional<Edit> turn(double x, double y) {
-        return selected().filter(link -> distance(link, x, y) <= END_PX && grip(x, y).isEmpty()).flatMap(link -> {
+        Optional<Link> bendable = selected().filter(link -> !LinkHandle.isRouted(link));
+        return bendable.filter(link -> distance(link, x, y) <= END_PX && grip(x, y).isEmpty()).flatMap(link -> {
             List<Point> route = link.route();
             LinkCourse course = course(link);
             Point place = new Point(model.viewport().worldX(x), model.viewport().worldY(y));
@@ -221,10 +238,10 @@ public final class LinkPick {
                                 course.lanes()))))));
     }
 
-    /// Selects a link, and with it the element that speaks for it.
+    /// Selects a link, and with it the element that speaks for it. A trunk is part of its switch.
     public void select(Link link) {
         held = -1;
-        selected = Optional.of(link.id());
+        selected = link.kind() == LinkKind.TRUNK ? Optional.empty() : Optional.of(link.id());
         link.states().element().ifPresent(model.selection()::set);
         model.tell();
     }
@@ -241,15 +258,20 @@ public final class LinkPick {
     public record Grip(Link link, ElementId from, ElementId stays) {
 
         /// What comes of putting the end on an element.
-        public Verdict on(Design design, Facts facts, ElementId to) {
-            if (to.equals(stays)) {
+        public Verdict on(CanvasModel model, ElementId to) {
+            Design design = model.picture().design();
+            Facts facts = model.picture().facts();
+            if (to.equals(stays) && !(link.states() instanceof Statement.Cable)) {
                 return new Verdict.Refusal("A line must connect two different objects");
             }
             return switch (link.states()) {
                 case Statement.Whole(ElementId id) -> Relinking.end(design, facts, id, from, to);
                 case Statement.Supply(ElementId machine, int number) when stays.equals(machine) ->
                         Relinking.supply(design, machine, number, to);
-                case Statement.Supply _, Statement.Cable _, Statement.Uplink _ -> new Verdict.Refusal("This end of the line is fixed to the host");
+                case Statement.Cable(Part port) -> new Patching(new Draft(design, facts), port, model.selection().ids()).to(to);
+                case Statement.Uplink(ElementId lower, ElementId upper) ->
+                        Uplinks.moved(design, lower, upper, from.equals(lower) ? to : lower, from.equals(upper) ? to : upper);
+                case Statement.Supply _ -> new Verdict.Refusal("This end of the line is fixed to the host");
                 case Statement.Consequence _ ->
                         new Verdict.Refusal("This line shows a target of the fence device. Edit the targets in the inspector");
             };
@@ -258,17 +280,47 @@ public final class LinkPick {
 
     /// The end of the selected link at a point of the screen.
     public Optional<Grip> grip(double x, double y) {
-        return selected().stream().flatMap(link -> LinkHandle.of(link).stream())
-                .filter(handle -> handle.use() == LinkHandle.Use.END && isNear(handle.place(), x, y)).findFirst().flatMap(this::grip);
+        return selected().flatMap(link -> endAt(link, x, y));
+    }
+
+    /// Returns the end of a link that a drag from a point of the screen moves. Network lines need not be selected first, and a cable can
+    /// be dragged anywhere.
+    public Optional<Grip> grip(Link link, double x, double y) {
+        if (link.states() instanceof Statement.Cable) {
+            return farEnd(link);
+        }
+        return LinkHandle.isRouted(link) ? endAt(link, x, y) : grip(x, y);
+    }
+
+    private Optional<Grip> endAt(Link link, double x, double y) {
+        return LinkHandle.of(link).stream().filter(handle -> handle.use() == LinkHandle.Use.END && isNear(handle.place(), x, y)).findFirst()
+                .flatMap(handle -> grip(link, handle));
+    }
+
+    /// Returns the end of a network line at its switch or site.
+    public Optional<Grip> farEnd(Link link) {
+        return LinkHandle.isRouted(link) ? grip(link, LinkHandle.of(link).getLast()) : Optional.empty();
     }
 
     /// The end of the selected link that a handle stands for.
     public Optional<Grip> grip(LinkHandle handle) {
-        return selected().filter(_ -> handle.use() == LinkHandle.Use.END).flatMap(link -> {
-            Point other = handle.at() == 0 ? link.route().getLast() : link.route().getFirst();
-            return end(link, handle.place(), Optional.empty())
-                    .flatMap(from -> end(link, other, Optional.of(from)).map(stays -> new Grip(link, from, stays)));
-        });
+        return selected().filter(_ -> handle.use() == LinkHandle.Use.END).flatMap(link -> grip(link, handle));
+    }
+
+    private Optional<Grip> grip(Link link, LinkHandle handle) {
+        if (link.states() instanceof Statement.Cable(Part port)) {
+            return Optional.of(new Grip(link, port.element(), port.element()));
+        }
+        if (link.states() instanceof Statement.Uplink(ElementId lower, ElementId upper)) {
+            return Optional.of(handle.at() == 0 ? new Grip(link, lower, upper) : new Grip(link, upper, lower));
+        }
+        if (link.kind() == LinkKind.SITES) {
+            return end(link, handle.place(), link.states().element())
+                    .flatMap(site -> link.states().element().map(label -> new Grip(link, site, label)));
+        }
+        Point other = handle.at() == 0 ? link.route().getLast() : link.route().getFirst();
+        return end(link, handle.place(), Optional.empty())
+                .flatMap(from -> end(link, other, Optional.of(from)).map(stays -> new Grip(link, from, stays)));
     }
 
     private boolean isNear(Point world, double x, double y) {
@@ -291,11 +343,13 @@ public final class LinkPick {
     }
 
     /// What removes a link; it changes nothing where the link follows from something else.
-    public static Edit removal(Link link) {
+    public Edit removal(Link link) {
         return switch (link.states()) {
             case Statement.Whole(ElementId id) -> Edit.remove("Delete diagram line", List.of(id));
             case Statement.Supply(ElementId machine, int number) -> Relinking.unplugged(machine, number);
-            case Statement.Cable _, Statement.Uplink _, Statement.Consequence _ -> Edit.of("Delete diagram line", design -> design);
+            case Statement.Cable(Part port) -> Patching.removal(model.session().design(), port);
+            case Statement.Uplink(ElementId from, ElementId to) -> Uplinks.removal(from, to);
+            case Statement.Consequence _ -> Edit.of("Delete diagram line", design -> design);
         };
     }
 }

@@ -82,7 +82,8 @@ final class PhysicalForms {
                         Field.of("amperes", "Rated current", Editors.optional(Codec.number(1, 100_000, "A"), "unknown"))),
                 section("Management interface",
                         Field.of("address", "Address", Editors.optionalText("unknown")),
-                        Field.of("port", "Network connection", optionalPort()).help("Network, IP address and switch of the management interface"))));
+                        Field.of("port", "Network connection", managementPort())
+                                .help("Network, IP address and switch of the management interface"))));
     }
 
     private static Form<Network> network() {
@@ -192,6 +193,13 @@ final class PhysicalForms {
         return OptionalEditor.of(RecordEditor.of(port()), "port", PhysicalForms::firstPort);
     }
 
+    /// The port of a BMC or PDU. A new one is on a management network, if there is one.
+    private static EditorType<Optional<Port>> managementPort() {
+        return OptionalEditor.of(RecordEditor.of(port()), "port", context -> context.candidates(List.of(Network.class)).stream()
+                .filter(each -> each instanceof Network network && network.purpose() == Network.Purpose.MANAGEMENT).findFirst()
+                .map(network -> new Port(network.id(), Optional.empty(), Optional.empty())).or(() -> firstPort(context)));
+    }
+
     private static Optional<Port> firstPort(FormContext context) {
         return context.candidates(List.of(Network.class)).stream().findFirst()
                 .map(network -> new Port(network.id(), Optional.empty(), Optional.empty()));
@@ -201,6 +209,7 @@ final class PhysicalForms {
         return Form.of(ManagementController.class,
                 Field.of("address", "Address", Editors.optionalText("unknown")),
                 Field.of("power", "Power source", Controls.reference("same as the host", Pdu.class, PowerFeed.class)),
-                Field.of("port", "Network connection", optionalPort()).help("Network, IP address and switch of the management interface"));
+                Field.of("port", "Network connection", managementPort())
+                                .help("Network, IP address and switch of the management interface"));
     }
 }

@@ -4,22 +4,30 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.FixedDesigns;
 import org.quorate.app.canvas.state.CanvasModel;
+import org.quorate.app.canvas.state.Feedback;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
 import org.quorate.compose.Offer;
 import org.quorate.compose.Repetition;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
+import org.quorate.drawing.BundledFonts;
+import org.quorate.drawing.Drawing;
+import org.quorate.drawing.Link;
+import org.quorate.drawing.LinkSet;
+import org.quorate.drawing.Scene;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.model.Design;
+import org.quorate.model.Diagram.Point;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 
@@ -106,6 +114,36 @@ final class Bench implements Chooser {
 
     void click(Pointer pointer) {
         new Press(model, this, pointer).finish(pointer);
+    }
+
+    /// Draws the lines, as the view does in each frame.
+    List<Link> lines() {
+        Scene scene = new Scene(design(), model.picture().facts(), model.picture().arrangement(), List.of());
+        model.links().show(new Drawing(scene, new BundledFonts()).lines(model.view(), LinkSet.of(Set.of())));
+        return model.links().drawn();
+    }
+
+    Pointer at(Point world) {
+        return Pointer.at(model.viewport().screenX(world.x()), model.viewport().screenY(world.y()));
+    }
+
+    /// Moves the pointer to a point and presses there, which starts whatever gesture the window would start.
+    Gesture press(Pointer at) {
+        lines();
+        asked.clear();
+        Pointing.hover(model, at.x(), at.y());
+        return Pointing.press(model, this, at);
+    }
+
+    /// Presses, drags and releases.
+    ///
+    /// @return the hint before the release
+    String pull(Pointer from, Pointer to) {
+        Gesture gesture = press(from);
+        gesture.drag(to);
+        String hint = model.feedback().target().map(Feedback.Target::sentence).orElse("");
+        gesture.finish(to);
+        return hint;
     }
 
     /// Chooses one of those that were offered.

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.quorate.app.canvas.state.LinkPick;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.drawing.BundledFonts;
@@ -52,7 +51,7 @@ class LinkGestureTest {
     }
 
     private void click(Pointer pointer) {
-        new LinkGesture(bench.model, LinkGesture.at(bench.model, pointer).orElseThrow(), pointer).finish(pointer);
+        new LinkGesture(bench.model, bench, LinkGesture.at(bench.model, pointer).orElseThrow(), pointer).finish(pointer);
     }
 
     @Test
@@ -69,7 +68,7 @@ class LinkGestureTest {
         assertThat(bench.model.selection().ids()).containsExactly(level);
         assertThat(bench.model.links().selected()).contains(link());
         Design before = bench.design();
-        bench.model.session().commit(LinkPick.removal(link()));
+        bench.model.session().commit(bench.model.links().removal(link()));
         assertThat(bench.design().topology().find(level)).isEmpty();
         assertThat(bench.design().topology().elements()).hasSize(before.topology().elements().size() - 1);
     }
@@ -79,7 +78,7 @@ class LinkGestureTest {
         click(at(LinkPoints.middle(link())));
         Pointer end = at(link().route().getLast());
         Pointer other = bench.on(bench.id(Primitive.class, "fence-remote1"));
-        LinkGesture drag = new LinkGesture(bench.model, link(), end);
+        LinkGesture drag = new LinkGesture(bench.model, bench, link(), end);
         drag.drag(other);
         assertThat(bench.model.feedback().link().orElseThrow().targets()).contains(bench.bounds(bench.id(Primitive.class, "fence-node3")))
                 .doesNotContain(bench.bounds(bench.id(Host.class, "node2")));
@@ -99,7 +98,7 @@ class LinkGestureTest {
         click(at(LinkPoints.middle(link())));
         List<Point> before = link().route();
         Pointer middle = at(LinkPoints.middle(link()));
-        LinkGesture drag = new LinkGesture(bench.model, link(), middle);
+        LinkGesture drag = new LinkGesture(bench.model, bench, link(), middle);
         drag.drag(Bench.moved(middle, 16, 60));
         assertThat(bench.model.links().shown().orElseThrow().route().get(1).x()).as("shown before it is let go")
                 .isEqualTo(before.get(1).x() + 14);
@@ -129,7 +128,7 @@ class LinkGestureTest {
         Point bend = link().route().get(2);
         assertThat(bend.x()).isEqualTo(place.x());
         assertThat(bend.y()).isCloseTo(place.y(), within(2.0));
-        LinkGesture drag = new LinkGesture(bench.model, link(), at(bend));
+        LinkGesture drag = new LinkGesture(bench.model, bench, link(), at(bend));
         drag.drag(Bench.moved(at(bend), 15, 0));
         drag.finish(Bench.moved(at(bend), 15, 0));
         assertThat(route()).as("up to the bend in another lane, from there where it was").containsExactly(before.getFirst(),
@@ -175,9 +174,9 @@ class LinkGestureTest {
         click(at(LinkPoints.middle(link())));
         List<Point> before = link().route();
         Pointer bend = at(before.get(2));
-        LinkGesture drag = new LinkGesture(bench.model, link(), bend);
+        LinkGesture drag = new LinkGesture(bench.model, bench, link(), bend);
         drag.finish(bend);
-        drag = new LinkGesture(bench.model, link(), bend);
+        drag = new LinkGesture(bench.model, bench, link(), bend);
         drag.drag(Bench.moved(bend, 8, 15));
         drag.finish(Bench.moved(bend, 8, 15));
         assertThat(route().get(2)).isEqualTo(new Point(before.get(2).x() + 7, before.get(2).y() + 14));

@@ -17,7 +17,10 @@ import org.quorate.compose.Naming;
 import org.quorate.compose.Numbering;
 import org.quorate.compose.Offer;
 import org.quorate.compose.PaletteItem;
+import org.quorate.drawing.Link;
+import org.quorate.drawing.Statement;
 import org.quorate.finding.Fix;
+import org.quorate.layout.Box;
 import org.quorate.layout.Rect;
 import org.quorate.model.Components;
 import org.quorate.model.Design;
@@ -54,7 +57,7 @@ final class RandomUser {
         touched.clear();
         bench.asked.clear();
         List<ElementId> shown = bench.model.selectable();
-        String done = shown.isEmpty() ? drop(shown) : switch (random.nextInt(17)) {
+        String done = shown.isEmpty() ? drop(shown) : switch (random.nextInt(21)) {
             case 0, 1, 2 -> drop(shown);
             case 3, 4, 5 -> move(shown);
             case 6 -> delete(some(shown));
@@ -66,6 +69,9 @@ final class RandomUser {
             case 13 -> resize(one(shown));
             case 14 -> onTheDrawing(some(shown));
             case 15 -> setUpAll();
+            case 16, 17 -> moveCable(shown);
+            case 18 -> cable(some(shown));
+            case 19 -> removeLine();
             default -> fix();
         };
         if (!bench.asked.isEmpty()) {
@@ -129,6 +135,50 @@ final class RandomUser {
         bench.model.selection().set(from);
         new ConnectGesture(bench.model, bench, from, bench.on(from)).finish(bench.on(to));
         return "link " + from + " to " + to;
+    }
+
+    private String moveCable(List<ElementId> shown) {
+        List<Link> lines = networkLines();
+        if (lines.isEmpty()) {
+            return "nothing";
+        }
+        Link line = one(lines);
+        bench.model.selection().set(some(shown));
+        line.states().element().filter(_ -> random.nextBoolean()).ifPresent(bench.model.selection()::toggle);
+        Pointer from = bench.at(random.nextBoolean() ? line.route().getFirst() : line.route().getLast());
+        LinkGesture gesture = new LinkGesture(bench.model, bench, line, from);
+        Pointer to = onSwitch(shown);
+        gesture.drag(to);
+        gesture.finish(to);
+        return "drag " + line.caption() + ": " + bench.model.session().undoLabel().orElse("nothing");
+    }
+
+    private String cable(List<ElementId> ids) {
+        bench.model.selection().set(ids);
+        bench.lines();
+        new ConnectGesture(bench.model, bench, ids.getFirst(), bench.on(ids.getFirst())).finish(onSwitch(ids));
+        return "cable " + ids + ": " + bench.model.session().undoLabel().orElse("nothing");
+    }
+
+    private Pointer onSwitch(List<ElementId> otherwise) {
+        List<ElementId> switches = bench.model.picture().arrangement().boxes().stream().filter(placed -> placed.kind() == Box.Kind.SWITCH)
+                .flatMap(placed -> placed.id().element().stream()).toList();
+        return switches.isEmpty() ? somewhere(otherwise) : bench.on(one(switches));
+    }
+
+    private String removeLine() {
+        List<Link> lines = networkLines();
+        if (lines.isEmpty()) {
+            return "nothing";
+        }
+        Link line = one(lines);
+        bench.model.session().commit(bench.model.links().removal(line));
+        return "remove " + line.caption();
+    }
+
+    private List<Link> networkLines() {
+        return bench.lines().stream().filter(line -> line.states() instanceof Statement.Cable || line.states() instanceof Statement.Uplink)
+                .toList();
     }
 
     /// Gives one field the value that another element of the kind has there.

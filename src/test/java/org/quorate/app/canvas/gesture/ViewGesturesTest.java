@@ -65,13 +65,14 @@ class ViewGesturesTest {
     }
 
     @Test
-    void one_selected_element_has_handles_to_draw_links_from() {
-        bench.model.selection().set(node1);
-        assertThat(Handles.of(bench.model)).extracting(Handles.Handle::use).containsOnly(Handles.Use.CORNER, Handles.Use.LINK);
-        Rect host = bench.bounds(node1);
-        assertThat(Handles.at(bench.model, host.right() + 4, host.centerY())).map(Handles.Handle::use).isEqualTo(Optional.of(Handles.Use.LINK));
-        bench.model.selection().set(rackA, node1);
+    void theObjectUnderThePointerHasHandlesAwayFromItsPortsAndBadge() {
         assertThat(Handles.of(bench.model)).isEmpty();
+        Pointing.hover(bench.model, bench.on(node1).x(), bench.on(node1).y());
+        Rect host = bench.bounds(node1);
+        assertThat(Handles.of(bench.model)).hasSize(3).allMatch(handle -> handle.square(bench.model.viewport()).right() < host.right());
+        Pointing.hover(bench.model, host.centerX(), host.y() - 6);
+        assertThat(bench.model.hovered()).as("on the handle, outside the host").contains(node1);
+        assertThat(Handles.at(bench.model, host.centerX(), host.y() - 6)).map(Handles.Handle::use).isEqualTo(Optional.of(Handles.Use.LINK));
     }
 
     @Test
