@@ -14,6 +14,7 @@ import org.quorate.model.Diagram.Point;
 import org.quorate.model.ElementId;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.SharedStorage;
+import org.quorate.model.SiteLink;
 import org.quorate.model.VirtualMachine;
 
 /// Connects the quorum device, and storage without network ports, to the machines that use them: one line per site, rack or host.
@@ -46,7 +47,8 @@ record AccessLinks(Scene scene, Directory directory, ZoomedArrangement seen, Vie
                     .filter(user -> lineage(user).noneMatch(box -> box.kind() == Kind.TRAY))
                     .flatMap(user -> lineage(user).map(Placed::id).takeWhile(id -> !around.contains(id)).reduce((_, outer) -> outer)
                             .stream())
-                    .distinct().flatMap(id -> seen.find(id).stream()).toList();
+                    .distinct().filter(id -> kind == LinkKind.STORAGE || !hasSiteLink(id, around))
+                    .flatMap(id -> seen.find(id).stream()).toList();
             return targets.stream()
                     .map(target -> new Link(BoxId.of(element, "to " + target.id()), kind,
                             captions.of(target) + " uses " + captions.of(source),
@@ -55,6 +57,12 @@ record AccessLinks(Scene scene, Directory directory, ZoomedArrangement seen, Vie
                                     .orElseGet(() -> new Routes(seen).beside(source, target, 0)),
                             Link.End.JOINT, Link.End.JOINT, ""));
         });
+    }
+
+    /// Whether a site link already shows the way to a site from one of some places.
+    private boolean hasSiteLink(BoxId site, List<BoxId> places) {
+        return scene.topology().all(SiteLink.class).map(link -> List.of(BoxId.of(link.from()), BoxId.of(link.to())))
+                .anyMatch(ends -> ends.contains(site) && ends.stream().anyMatch(places::contains));
     }
 
     /// A box and the boxes around it, from the inside.

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.quorate.analysis.Part;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Cable;
@@ -27,12 +28,22 @@ final class CableLinks {
     private final LineGaps gaps;
     private final List<Link> links = new ArrayList<>();
 
-    CableLinks(Topology topology, Directory directory, List<CableLine> lines) {
+    CableLinks(Topology topology, Directory directory, List<CableLine> lines, CableStates states) {
         this.topology = topology;
         this.directory = directory;
         this.lines = lines;
         gaps = new LineGaps(lines);
-        lines.forEach(line -> links.add(link(line)));
+        lines.forEach(line -> links.add(inState(link(line), states.of(line))));
+    }
+
+    /// In a comparison, a port can have its removed cable beside its new one.
+    private static Link inState(Link link, CableState state) {
+        BoxId id = state == CableState.REMOVED ? link.id().part(link.id().part() + " removed") : link.id();
+        return state == CableState.NORMAL ? link : link.withState(state).withId(id);
+    }
+
+    List<DrawnCable> drawn() {
+        return IntStream.range(0, lines.size()).mapToObj(i -> new DrawnCable(lines.get(i), links.get(i))).toList();
     }
 
     List<CableLine> lines() {
@@ -49,7 +60,7 @@ final class CableLinks {
         for (int i = 0; i < lines.size() && !selected.isEmpty(); i++) {
             CableLine line = lines.get(i);
             Link link = links.get(i);
-            if (line.kind() == CableLine.Kind.CABLE && link.ends().stream().anyMatch(selected::contains)) {
+            if (line.kind() == CableLine.Kind.CABLE && !link.state().isOut() && link.ends().stream().anyMatch(selected::contains)) {
                 Link trace = new Link(link.id().part(link.id().part() + " route"), LinkKind.CABLE_ROUTE, link.caption(), link.ends(),
                         NO_STATEMENT, line.wholeRoute(), Link.End.NONE, Link.End.NONE, "");
                 traces.add(trace.asCable(link.ink(), gaps.in(trace.route())));

@@ -1,17 +1,14 @@
 package org.quorate.drawing;
 
 import java.util.List;
-import org.quorate.analysis.Part;
 import org.quorate.drawing.Font.Weight;
 import org.quorate.layout.Box;
 import org.quorate.layout.Cable;
 import org.quorate.layout.Lead;
 import org.quorate.layout.Placed;
-import org.quorate.layout.Rect;
-import org.quorate.model.Diagram.Point;
 
 /// Draws the ports on the right edge of a card, each with its network. A port that stands for several cables has their number.
-record CardPorts(NetworkColours colours) {
+record CardPorts(NetworkColours colours, CableStates states) {
 
     private static final double SIDE = 7;
     private static final double PDU_LABEL = 110;
@@ -27,7 +24,8 @@ record CardPorts(NetworkColours colours) {
         double side = pen.view().isFull() ? SIDE : Math.min(SIDE, 10 * pen.view().zoom());
         for (int i = 0; i < leads.size() && !Summary.is(card); i++) {
             List<Cable> cables = leads.get(i).cables();
-            Token colour = colours.ofAll(cables.stream().flatMap(cable -> cable.network().stream()).toList());
+            Token colour = states.of(leads.get(i)).isOut() ? Token.FAILED_MARK
+                    : colours.ofAll(cables.stream().flatMap(cable -> cable.network().stream()).toList());
             double y = (card.port(i).y() - card.bounds().y()) / unit;
             pen.fill(pen.width() - side / 2, y - side / 2, side, side, colour);
             if (pen.view().isFull() || smallLabels > 0) {
@@ -40,20 +38,6 @@ record CardPorts(NetworkColours colours) {
                 }
             }
         }
-    }
-
-    /// Whether a shape of a card is the square or the label of a port.
-    static boolean isOfPort(Shape shape, Placed card, Part port) {
-        List<Lead> leads = card.box().cabling().ports();
-        for (int i = 0; i < leads.size(); i++) {
-            if (leads.get(i).cables().getFirst().from().equals(port)) {
-                Point at = card.port(i);
-                return shape instanceof Shape.Text text
-                        ? new Rect(at.x() - room(card), at.y(), room(card), 2 * SIDE).contains(text.x(), text.baseline())
-                        : shape instanceof Shape.Fill fill && fill.rect().contains(at.x() + 1, at.y());
-            }
-        }
-        return false;
     }
 
     /// Returns the width of the labels below 100 %, in pixels; 0 if they have no room.

@@ -16,8 +16,8 @@ import org.quorate.layout.Rect;
 import org.quorate.layout.Sizes;
 import org.quorate.model.Diagram.Point;
 
-/// Leads links round boxes: one that passes behind a box seems to end there. The work for one view is bounded, so where there are very
-/// many links, the later ones keep their plain ways.
+/// Leads links round boxes and cables: one that passes behind a box seems to end there. The work for one view is bounded, so
+/// where there are very many links, the later ones keep their plain ways.
 final class Detours {
 
     /// so many links are looked at
@@ -32,6 +32,8 @@ final class Detours {
     private static final double ARROW = STRAIGHT + 9;
     /// a diamond and the gap after it
     private static final double DIAMOND = 12;
+    /// A line that is nearer to a cable seems to be one, in pixels.
+    private static final double BESIDE_CABLE = 4;
 
     private final ZoomedArrangement seen;
     private final View view;
@@ -62,7 +64,7 @@ final class Detours {
         boolean crossesAnEnd = inward && parts(route)
                 .anyMatch(part -> Stream.of(from, to).anyMatch(end -> end.kind() == Kind.SERVICE && end.bounds().grown(-2).overlaps(part)));
         // racks and sites hide nothing
-        if (!crossesAnEnd
+        if (!crossesAnEnd && !meetsCables(route)
                 && parts(route).noneMatch(part -> seen.in(part).stream().anyMatch(box -> isWall(box, around)
                         && Captions.layer(box.kind()) == Group.Layer.ELEMENTS
                         && !box.equals(from) && !box.equals(to) && box.bounds().overlaps(part)))) {
@@ -72,6 +74,13 @@ final class Detours {
         List<Door> ends = sides(to.bounds(), to.bounds().centerY(), true, inward ? ARROW : 2);
         return way(from, starts, to, link.end() == Link.End.DIAMOND ? roomy(ends, to, around) : ends,
                 all.stream().filter(other -> other != link).toList());
+    }
+
+    private boolean meetsCables(List<Point> route) {
+        double near = BESIDE_CABLE * view.unit();
+        CableSpace space = CableSpace.in(parts(route).reduce(Rect::union).orElseThrow().grown(near), seen);
+        return parts(route).anyMatch(part -> space.isFollowedBy(part, near)
+                || seen.in(part).stream().anyMatch(box -> CableSpace.ports(box).filter(part::overlaps).isPresent()));
     }
 
     /// The doors at which a diamond touches no other box; all where there is none.
@@ -112,6 +121,7 @@ final class Detours {
         List<Rect> lines = new ArrayList<>();
         Set<BoxId> walled = new HashSet<>();
         for (Placed box : seen.in(area)) {
+            CableSpace.ports(box).ifPresent(walls::add);
             if (walled.contains(box.parent())) {
                 walled.add(box.id());
             } else if (isWall(box, around) || box.equals(from) || box.equals(to)) {
@@ -127,7 +137,8 @@ final class Detours {
         }
         others.stream().flatMap(other -> parts(other.route())).filter(area::overlaps).forEach(lines::add);
         OrthogonalRouter maze =
-                new OrthogonalRouter(area, walls, lines, Stream.concat(starts.stream(), ends.stream()).toList(), view.unit());
+                new OrthogonalRouter(area, walls, lines, CableSpace.in(area, seen),
+                        Stream.concat(starts.stream(), ends.stream()).toList(), view.unit());
         left -= maze.crossings() + lines.size() + walled.size();
         return left < 0 ? Optional.empty() : maze.way(open(starts, walls), open(ends, walls));
     }
@@ -147,7 +158,7 @@ final class Detours {
         Rect heading = new Rect(all.x(), all.y(), all.width(), Math.clamp(first - all.y(), 0, Sizes.HOST_HEADER * view.unit()));
         double foot = Sizes.foot(box.box()) * view.unit();
         return box.kind() == Kind.HOST && view.level().compareTo(Level.OVERVIEW) >= 0
-                ? Stream.of(heading, new Rect(all.x(), all.bottom() - foot, all.width(), foot))
+                ? Stream.of(heading, new Rect(all.x(), all.bottom() - foot, all.width() - box.box().cabling().width(), foot))
                 : Stream.of(heading);
     }
 
@@ -196,7 +207,7 @@ final class Detours {
         return IntStream.range(1, route.size()).mapToObj(i -> part(route.get(i - 1), route.get(i)));
     }
 
-    private static Rect part(Point from, Point to) {
+    static Rect part(Point from, Point to) {
         return new Rect(from.x(), from.y(), 0, 0).union(new Rect(to.x(), to.y(), 0, 0));
     }
 }

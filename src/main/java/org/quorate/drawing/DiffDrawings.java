@@ -8,8 +8,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.quorate.layout.Arrangement;
 import org.quorate.layout.Box;
 import org.quorate.layout.BoxId;
+import org.quorate.layout.CableChanges;
 import org.quorate.layout.Overlaid;
 import org.quorate.layout.Placed;
 import org.quorate.model.Design;
@@ -26,28 +28,31 @@ public record DiffDrawings(Drawing over, Drawing before, Drawing after) {
 
     /// @param changed the elements of which the two say different things
     public static DiffDrawings of(Scene before, Scene after, Collection<ElementId> changed, TextMeasure measure) {
-        Overlaid overlaid = Overlaid.of(before.whole(), before.design().diagram(), after.whole(), after.design().diagram());
+        CableChanges cables = CableChanges.between(before.topology(), after.topology());
+        Overlaid overlaid =
+                Overlaid.of(before.whole(), before.design().diagram(), after.whole(), after.design().diagram(), cables);
         Map<BoxId, Difference> signs = signs(before.topology(), overlaid, changed);
-        return new DiffDrawings(over(before, after, overlaid, signs, measure),
-                alone(before, overlaid.earlier(before.whole(), before.design().diagram()), signs, measure),
-                alone(after, overlaid.later(after.whole(), after.design().diagram()), signs, measure));
+        DiffMarks marks = DiffMarks.of(signs, cables, measure);
+        return new DiffDrawings(over(before, after, overlaid, marks),
+                alone(before, overlaid.earlier(before.whole(), before.design().diagram()), marks),
+                alone(after, overlaid.later(after.whole(), after.design().diagram()), marks));
     }
 
-    private static Drawing alone(Scene scene, org.quorate.layout.Arrangement arrangement, Map<BoxId, Difference> signs,
-            TextMeasure measure) {
-        return new Drawing(new Scene(scene.design(), scene.facts(), arrangement, List.of()).showing(marked(signs)), measure,
-                DiffMarks.of(signs, measure));
+    private static Drawing alone(Scene scene, Arrangement arrangement, DiffMarks marks) {
+        return new Drawing(new Scene(scene.design(), scene.facts(), arrangement, List.of()).showing(marked(marks.signs())),
+                marks.measure(), marks);
     }
 
-    private static Drawing over(Scene before, Scene after, Overlaid overlaid, Map<BoxId, Difference> signs, TextMeasure measure) {
+    private static Drawing over(Scene before, Scene after, Overlaid overlaid, DiffMarks marks) {
+        TextMeasure measure = marks.measure();
         Map<BoxId, Optional<String>> gone = new HashMap<>();
         overlaid.gone().forEach(id -> gone.put(id, Optional.empty()));
         overlaid.moved().forEach((spot, now) -> gone.put(spot, Optional.of(name(after.topology(), now))));
         List<Standings.Move> moves = overlaid.moved().entrySet().stream()
                 .map(move -> new Standings.Move(name(after.topology(), move.getValue()), move.getKey(), move.getValue())).toList();
-        DiffMarks traces = new DiffMarks(signs, Optional.of(new Drawing(before, measure)), gone, moves, measure);
+        DiffMarks traces = new DiffMarks(marks.signs(), marks.cables(), Optional.of(new Drawing(before, measure)), gone, moves, measure);
         return new Drawing(new Scene(both(before, after, overlaid.gone()), after.facts(), overlaid.arrangement(), List.of())
-                .showing(marked(signs)), measure, traces);
+                .showing(marked(marks.signs())), measure, traces);
     }
 
     /// A fence device that differs is not hidden.
@@ -74,7 +79,7 @@ public record DiffDrawings(Drawing over, Drawing before, Drawing after) {
         overlaid.moved().values().forEach(box -> signs.put(box, Difference.MOVED));
         Map<BoxId, Placed> placed = overlaid.arrangement().boxes().stream().collect(Collectors.toMap(Placed::id, each -> each));
         overlaid.gone().stream().map(placed::get).filter(Objects::nonNull)
-                .filter(box -> box.id().isElement() && !goesWithAnother(box, overlaid))
+                .filter(box -> (box.id().isElement() || box.kind() == Box.Kind.NETWORK) && !goesWithAnother(box, overlaid))
                 .forEach(box -> signs.put(box.id(), Difference.REMOVED));
         return signs;
     }

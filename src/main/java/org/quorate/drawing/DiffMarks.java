@@ -7,6 +7,7 @@ import org.quorate.drawing.Font.Weight;
 import org.quorate.layout.Box;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.BoxId;
+import org.quorate.layout.CableChanges;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 
@@ -16,16 +17,17 @@ import org.quorate.layout.Rect;
 /// @param earlier how the boxes looked that are gone; empty: none is
 /// @param gone    the boxes that are no longer there, and those that stand for the old place of another one, with its name
 /// @param moves   from the old place to the new one
-record DiffMarks(Map<BoxId, Difference> signs, Optional<Drawing> earlier, Map<BoxId, Optional<String>> gone, List<Standings.Move> moves,
+record DiffMarks(Map<BoxId, Difference> signs, CableChanges cables, Optional<Drawing> earlier, Map<BoxId, Optional<String>> gone,
+        List<Standings.Move> moves,
         TextMeasure measure) {
 
-    static final DiffMarks NONE = new DiffMarks(Map.of(), Optional.empty(), Map.of(), List.of(), (_, _) -> 0);
+    static final DiffMarks NONE = new DiffMarks(Map.of(), CableChanges.NONE, Optional.empty(), Map.of(), List.of(), (_, _) -> 0);
 
     private static final double FRAME_PX = 2;
 
     /// Signs alone.
-    static DiffMarks of(Map<BoxId, Difference> signs, TextMeasure measure) {
-        return new DiffMarks(signs, Optional.empty(), Map.of(), List.of(), measure);
+    static DiffMarks of(Map<BoxId, Difference> signs, CableChanges cables, TextMeasure measure) {
+        return new DiffMarks(signs, cables, Optional.empty(), Map.of(), List.of(), measure);
     }
 
     DiffMarks {

@@ -75,12 +75,13 @@ public final class Drawing {
         containers = new ContainerLook(scene, directory, names);
         pdus = new PduLook(scene, directory);
         networks = new NetworkLook(scene, directory.colours(), names);
-        ports = new CardPorts(directory.colours());
+        CableStates states = new CableStates(prospect.now().down(), traces.cables());
+        ports = new CardPorts(directory.colours(), states);
         equipment = new EquipmentLook(scene, names);
         strips = new StripLook(scene);
         notes = new NoteLook(scene);
         summaries = new SummaryLook(scene, directory, names);
-        links = new Links(scene, directory, measure);
+        links = new Links(scene, directory, measure, states);
         linkLook = new LinkLook(measure);
         this.prospect = prospect;
         standing = new StandingLook(prospect, measure, names);
@@ -256,7 +257,18 @@ public final class Drawing {
     public List<Link> lines(View view, LinkSet wanted) {
         ZoomedArrangement seen = scene.seen(view);
         return new MoveLinks(seen, view, !prospect.isUndisturbed())
-                .after(links.of(view, wanted), Stream.concat(prospect.now().moves().stream(), traces.moves().stream()).toList());
+                .after(links.of(view, wanted).stream().map(lights::on).toList(),
+                        Stream.concat(prospect.now().moves().stream(), traces.moves().stream()).toList());
+    }
+
+    /// The cables, trunks, uplinks and site links among the [#lines].
+    public List<DrawnCable> cables(View view) {
+        return links.cables(scene.seen(view)).drawn();
+    }
+
+    /// What is painted of one link.
+    public Stream<Group> look(Link link, View view) {
+        return linkLook.draw(link, view, scene.seen(view));
     }
 
     /// What is painted of links, with the chips at which those of fencing end.
@@ -266,13 +278,13 @@ public final class Drawing {
 
     /// The same of links that are known already.
     public List<Group> links(View view, LinkSet wanted, List<Link> lines) {
-        return Stream.concat(lines.stream().sorted(Comparator.comparing(Link::faint).reversed()).flatMap(link -> linkLook.draw(link, view, scene.seen(view))),
-                Stream.concat(links.chips(view, wanted, lines), paths(view, wanted, lines))).toList();
+        return Stream.concat(lines.stream().sorted(Comparator.comparing(Link::faint).reversed()).flatMap(link -> look(link, view)),
+                Stream.concat(links.chips(view, wanted, lines), paths(view, wanted))).toList();
     }
 
-    private Stream<Group> paths(View view, LinkSet wanted, List<Link> lines) {
+    private Stream<Group> paths(View view, LinkSet wanted) {
         List<PathTrace> traces = Stream.concat(wanted.paths().stream(), prospect.now().cuts().stream()).toList();
-        return traces.isEmpty() ? Stream.empty() : new PathLook(scene, view, lines).draw(traces, measure).stream();
+        return traces.isEmpty() ? Stream.empty() : new PathLook(scene, view).draw(traces, measure).stream();
     }
 
     /// The boxes on some paths, with their contents.

@@ -1,5 +1,6 @@
 package org.quorate.drawing;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -10,42 +11,55 @@ import org.quorate.layout.Box.Kind;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
+import org.quorate.model.Element;
 import org.quorate.model.Equipment;
 import org.quorate.model.PowerFeed;
+import org.quorate.model.PowerSupply;
 
-/// Shows the feed of each power supply that has no line in the Power overlay, unless its box shows the supplies itself.
+/// Shows the source of each power supply that has no line in the Power overlay, unless its box shows the supplies itself.
 record FeedChips(Scene scene, Directory directory, TextMeasure measure) {
 
     private static final double WIDTH = 16;
     private static final double HEIGHT = 15;
+    private static final double GAP = 3;
+    private static final Font SOURCE = Font.text(10, Font.Weight.MEDIUM);
 
     Stream<Group> draw(View view, List<Link> drawn) {
         Set<BoxId> wired = drawn.stream().map(Link::id).collect(Collectors.toSet());
         boolean hostsShowSupplies = view.level() != Level.NAMES;
-        return scene.arrangement().boxes().stream()
-                .filter(box -> box.kind() == Kind.STORAGE || box.kind() == Kind.HOST && !hostsShowSupplies)
-                .flatMap(box -> scene.seen(view).find(box.id()).stream())
-                .flatMap(box -> scene.topology().find(box.id().element(), Equipment.class).stream()
-                        .flatMap(equipment -> IntStream.range(0, equipment.supplies().size())
-                                .filter(number -> !wired.contains(PowerLinks.id(box, number)))
-                                .mapToObj(number -> chip(box, number, equipment.supplies().size(),
-                                        directory.feed(equipment.supplies().get(number).source()), view))));
+        List<Group> chips = new ArrayList<>();
+        for (Placed box : scene.seen(view).boxes()) {
+            if (box.kind() == Kind.STORAGE || box.kind() == Kind.SWITCH || (box.kind() == Kind.HOST && !hostsShowSupplies)) {
+                List<PowerSupply> supplies =
+                        scene.topology().find(box.id().element(), Equipment.class).map(Equipment::supplies).orElse(List.of());
+                IntStream.range(0, supplies.size()).filter(number -> !wired.contains(PowerLinks.id(box, number)))
+                        .forEach(number -> chips.add(chip(box, number, supplies, view)));
+            }
+        }
+        return chips.stream();
     }
 
-    /// At the right end of the lower edge.
-    private Group chip(Placed box, int number, int count, Optional<PowerFeed> feed, View view) {
+    /// The chips of a switch are rows below it, which name the PDU and outlet. Others are at the right end of the lower edge.
+    private Group chip(Placed box, int number, List<PowerSupply> supplies, View view) {
+        PowerSupply supply = supplies.get(number);
+        Optional<PowerFeed> feed = directory.feed(supply.source());
+        Optional<String> source = scene.topology().find(supply.source(), Element.class).map(Element::name);
+        boolean isRow = box.kind() == Kind.SWITCH && view.isFull();
         double unit = view.unit();
-        Rect place = new Rect(box.bounds().right() - (count - number) * (WIDTH + 3) * unit,
-                box.bounds().bottom() - (box.kind() == Kind.HOST ? HEIGHT - 5 : 1) * unit, WIDTH * unit, HEIGHT * unit);
+        Rect bounds = box.bounds();
+        Rect place = isRow ? new Rect(bounds.x(), bounds.bottom() + 1 + number * (HEIGHT + 1), bounds.width(), HEIGHT)
+                : new Rect(bounds.right() - (supplies.size() - number) * (WIDTH + GAP) * unit,
+                        bounds.bottom() - (box.kind() == Kind.HOST ? HEIGHT - 5 : 1) * unit, WIDTH * unit, HEIGHT * unit);
         Pen pen = new Pen(view, measure, place);
+        List<String> parts = isRow ? Stream.concat(source.stream(), supply.outlet().stream()).toList() : List.of();
+        pen.fill(0, 0, Math.min(pen.width(), WIDTH + 2 * GAP + pen.textWidth(String.join(" · ", parts), SOURCE)), HEIGHT, Token.HOST);
         if (feed.isPresent()) {
             pen.block(0, 0, WIDTH, HEIGHT, Directory.color(feed), Directory.letter(feed), 10.5, Token.HOST);
         } else {
-            pen.fill(0, 0, WIDTH, HEIGHT, Token.HOST);
             pen.outlined(0, 0, WIDTH, HEIGHT, Token.HOST_LINE, "?", 10.5, Token.MUTED);
         }
+        pen.parts(WIDTH + GAP, HEIGHT / 2 + view.text(10) * 0.36, parts, SOURCE, Token.INK, pen.width());
         return new Group(box.id().part("feed " + (number + 1)),
-                "power supply %d: %s".formatted(number + 1, feed.map(PowerFeed::name).orElse("source unknown")), Group.Layer.LABELS, place,
-                pen.shapes());
+                "power supply %d: %s".formatted(number + 1, source.orElse("source unknown")), Group.Layer.LABELS, place, pen.shapes());
     }
 }

@@ -167,7 +167,8 @@ public record Legend(String title, String remark, List<Entry> entries) {
 
     private static Entry arrow(LinkKind kind, Link.End end, String text) {
         return entry(pen -> {
-            pen.shapes().add(Shape.Line.solid(0, HEIGHT / 2, WIDTH - 4, HEIGHT / 2, kind.token(), kind.px()));
+            double right = WIDTH - (end == Link.End.QUESTION ? 16 : 4);
+            pen.shapes().add(new Shape.Line(0, HEIGHT / 2, right, HEIGHT / 2, kind.token(), kind.px(), kind.dash(), 0));
             LinkLook.end(end, new Point(0, HEIGHT / 2), new Point(end == Link.End.QUESTION ? WIDTH - 16 : end == Link.End.JOINT ? WIDTH - 4 : WIDTH, HEIGHT / 2), kind.token(), 1, pen.shapes());
         }, text);
     }

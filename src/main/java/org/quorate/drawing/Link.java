@@ -16,7 +16,7 @@ import org.quorate.model.Diagram.Point;
 /// @param faint   whether it steps back behind those of what is selected
 /// @param gaps    where other lines cross it, in the order of its route
 public record Link(BoxId id, LinkKind kind, String caption, Set<BoxId> ends, Statement states, List<Point> route, End start, End end, String label, boolean faint,
-                   Token ink, List<Point> gaps) {
+                   Token ink, List<Point> gaps, CableState state) {
 
     public Link {
         ends = Set.copyOf(ends);
@@ -25,19 +25,34 @@ public record Link(BoxId id, LinkKind kind, String caption, Set<BoxId> ends, Sta
     }
 
     Link(BoxId id, LinkKind kind, String caption, Set<BoxId> ends, Statement states, List<Point> route, End start, End end, String label) {
-        this(id, kind, caption, ends, states, route, start, end, label, false, kind.token(), List.of());
+        this(id, kind, caption, ends, states, route, start, end, label, false, kind.token(), List.of(), CableState.NORMAL);
     }
 
     Link withRoute(List<Point> other) {
-        return new Link(id, kind, caption, ends, states, other, start, end, label, faint, ink, gaps);
+        return new Link(id, kind, caption, ends, states, other, start, end, label, faint, ink, gaps, state);
     }
 
     Link withFaint(boolean back) {
-        return new Link(id, kind, caption, ends, states, route, start, end, label, back, ink, gaps);
+        return new Link(id, kind, caption, ends, states, route, start, end, label, back, ink, gaps, state);
     }
 
     Link asCable(Token colour, List<Point> crossings) {
-        return new Link(id, kind, caption, ends, states, route, start, end, label, faint, colour, crossings);
+        return new Link(id, kind, caption, ends, states, route, start, end, label, faint, colour, crossings, state);
+    }
+
+    /// A line that is out loses its colour.
+    Link withState(CableState other) {
+        Token colour = other.isOut() ? Token.DIM : ink;
+        return new Link(id, kind, caption + other.suffix(), ends, states, route, start, end, label, faint, colour, gaps, other);
+    }
+
+    /// The same on another route with other crossings.
+    public Link along(List<Point> other, List<Point> crossings) {
+        return withRoute(other).asCable(ink, crossings);
+    }
+
+    Link withId(BoxId other) {
+        return new Link(other, kind, caption, ends, states, route, start, end, label, faint, ink, gaps, state);
     }
 
     public static double length(Point from, Point to) {

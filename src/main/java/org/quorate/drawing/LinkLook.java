@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.drawing.Font.Weight;
 import org.quorate.drawing.Shape.Anchor;
+import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.model.Diagram.Point;
@@ -31,6 +32,9 @@ final class LinkLook {
     private static final double GAP = 4;
     /// the same at least, in pixels
     private static final double SMALLEST_GAP = 1.6;
+    /// The size of the sign of a state, and its distance from the port, in world units.
+    private static final double SIGN = 14;
+    private static final double SIGN_DISTANCE = 14;
 
     private final TextMeasure measure;
 
@@ -42,7 +46,22 @@ final class LinkLook {
     Stream<Group> draw(Link link, View view, ZoomedArrangement seen) {
         Optional<Group> label = view.isFull() && !link.faint() && !link.label().isBlank() ? Optional.of(label(link, view)) : Optional.empty();
         Group line = line(link, view);
+        if (link.state() != CableState.NORMAL && link.kind() != LinkKind.TRUNK) {
+            return Stream.concat(Stream.of(line, sign(link, view)), label.stream());
+        }
         return Stream.concat(INWARD.contains(link.kind()) ? Stream.of(line, inner(link, line, view, seen)) : Stream.of(line), label.stream());
+    }
+
+    /// The sign of a cable's state is near the start of its line.
+    private static Group sign(Link link, View view) {
+        Point from = link.route().getFirst();
+        Point to = link.route().get(1);
+        double along = Math.min(SIGN_DISTANCE, Link.length(from, to) / 2);
+        double side = Math.max(SIGN, SMALLEST_MARK * SIGN * view.unit());
+        Rect square = new Rect(from.x() + Math.signum(to.x() - from.x()) * along, from.y() + Math.signum(to.y() - from.y()) * along, 0, 0)
+                .grown(side / 2);
+        BoxId id = link.id().part(link.id().part() + " state");
+        return new Group(id, link.caption(), Group.Layer.MARKS, square, link.state().sign(square));
     }
 
     /// Lines run behind machines, so what leads to a service in one is painted again over it, with the marks that say which way it goes.
@@ -97,6 +116,7 @@ final class LinkLook {
         Ink ink = ink(link);
         // Bundles run through gaps of a few pixels.
         double px = view.isFull() ? link.kind().px() : THIN.contains(link.kind()) ? link.kind().px() - 1 : Math.min(2, link.kind().px());
+        Shape.Dash dash = link.state().dash(link.kind().dash());
         double phase = 0;
         int gap = 0;
         double half = Math.max(GAP, SMALLEST_GAP * view.unit());
@@ -108,11 +128,11 @@ final class LinkLook {
                 double down = Math.signum(to.y() - from.y());
                 double y = link.gaps().get(gap).y();
                 if ((y - from.y()) * down > half) {
-                    shapes.add(Shape.Line.solid(from.x(), from.y(), from.x(), y - down * half, ink, px));
+                    shapes.add(new Shape.Line(from.x(), from.y(), from.x(), y - down * half, ink, px, dash, 0));
                 }
                 from = new Point(from.x(), y + down * Math.min(half, Math.abs(to.y() - y)));
             }
-            shapes.add(new Shape.Line(from.x(), from.y(), to.x(), to.y(), ink, px, link.kind().dash(), phase));
+            shapes.add(new Shape.Line(from.x(), from.y(), to.x(), to.y(), ink, px, dash, phase));
             phase += Link.length(from, to) * view.zoom();
         }
         if (!INWARD.contains(link.kind()) && (view.isFull() || ALWAYS_MARKED.contains(link.end()) || link.kind() == LinkKind.UPLINK)) {
@@ -120,8 +140,16 @@ final class LinkLook {
             end(link.start(), route.get(1), route.getFirst(), ink, size, shapes);
             end(link.end(), route.get(route.size() - 2), route.getLast(), ink, size, shapes);
         }
+        if (isPower(link) && route.size() > 2 && view.isFull()) {
+            // The branch to a supply leaves the lane of its PDU.
+            end(Link.End.JOINT, route.getLast(), route.get(route.size() - 2), ink, 1, shapes);
+        }
         Rect bounds = route.stream().map(point -> new Rect(point.x(), point.y(), 0, 0)).reduce(Rect::union).orElseThrow().grown(18);
         return new Group(link.id(), link.caption(), Group.Layer.LINKS, bounds, shapes);
+    }
+
+    private static boolean isPower(Link link) {
+        return link.kind() == LinkKind.POWER_A || link.kind() == LinkKind.POWER_B;
     }
 
     private static boolean isOn(Point gap, Point from, Point to) {
@@ -161,7 +189,7 @@ final class LinkLook {
         Font font = Font.text(view.text(10), Weight.BOLD);
         Point from = link.route().getFirst();
         Point to = link.route().get(1);
-        boolean outlet = link.kind() == LinkKind.POWER_A || link.kind() == LinkKind.POWER_B;
+        boolean outlet = isPower(link);
         for (int i = 2; i < link.route().size(); i++) {
             if (outlet || Link.length(link.route().get(i - 1), link.route().get(i)) > Link.length(from, to)) {
                 from = link.route().get(i - 1);
@@ -170,7 +198,8 @@ final class LinkLook {
         }
         double width = measure.width(link.label(), font) + 6;
         boolean beside = outlet && from.y() == to.y() && from.x() < to.x();
-        double x = Math.floor(beside ? to.x() - width / 2 - 1 : (from.x() + to.x()) / 2);
+        // An outlet without room on its branch reaches into the card.
+        double x = Math.floor(beside ? Math.max(to.x() - width - 1, from.x() + 5) + width / 2 : (from.x() + to.x()) / 2);
         double y = Math.floor((from.y() + to.y()) / 2);
         Rect frame = new Rect(x - width / 2, y - 7, width, 14);
         Ink ink = link.kind().token();

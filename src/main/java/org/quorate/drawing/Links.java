@@ -23,12 +23,14 @@ final class Links {
 
     private final Scene scene;
     private final Directory directory;
+    private final CableStates states;
     private final FenceLinks fencing;
     private volatile @Nullable CableLinks cables;
     private final LocationPins pins;
     private final FeedChips feeds;
 
-    Links(Scene scene, Directory directory, TextMeasure measure) {
+    Links(Scene scene, Directory directory, TextMeasure measure, CableStates states) {
+        this.states = states;
         this.scene = scene;
         this.directory = directory;
         fencing = new FenceLinks(scene, directory, measure);
@@ -52,9 +54,8 @@ final class Links {
         if (wanted.kinds().contains(LinkKind.FENCING) && !selected.isEmpty()) {
             selected.addAll(fencing.targets(selected));
         }
-        boolean bundled = overlay && !view.isFull();
-        PowerLinks power = new PowerLinks(scene, directory, seen, routes, view);
-        List<Family> families = List.of(new Family(Overlay.POWER.kinds(), bundled ? power::bundled : power::all),
+        PowerLinks power = new PowerLinks(scene, directory, view);
+        List<Family> families = List.of(new Family(Overlay.POWER.kinds(), () -> power.of(box -> overlay || selected.contains(box))),
                 new Family(Overlay.NETWORK.kinds(), () -> !overlay ? Stream.empty() : new AccessLinks(scene, directory, seen, view).all()),
                 new Family(Set.of(LinkKind.STORAGE), () -> equipment.storage(view)),
                 new Family(Set.of(LinkKind.FENCING), () -> overlay ? fencing.links(view, selected).stream() : Stream.empty()),
@@ -83,11 +84,11 @@ final class Links {
         return all;
     }
 
-    private CableLinks cables(ZoomedArrangement seen) {
+    CableLinks cables(ZoomedArrangement seen) {
         List<CableLine> lines = seen.cables();
         CableLinks known = cables;
         if (known == null || known.lines() != lines) {
-            known = new CableLinks(scene.topology(), directory, lines);
+            known = new CableLinks(scene.topology(), directory, lines, states);
             cables = known;
         }
         return known;

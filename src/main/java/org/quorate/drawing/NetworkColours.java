@@ -49,7 +49,7 @@ public final class NetworkColours {
     }
 
     /// Returns the colour that some networks have in common, or else a neutral one.
-    Token ofAll(List<ElementId> networks) {
+    public Token ofAll(List<ElementId> networks) {
         return of(networks.stream().distinct().count() == 1 ? Optional.of(networks.getFirst()) : Optional.empty());
     }
 

@@ -18,12 +18,15 @@ final class OrthogonalRouter {
     private static final double CLEAR = 8;
     /// the detour that is as bad as a bend
     private static final double BEND = 20;
+    /// The surcharge for running beside a cable, per unit of length.
+    private static final double BESIDE_CABLE = 4;
     private static final int[] DX = {1, 0, -1, 0};
     private static final int[] DY = {0, 1, 0, -1};
 
     private final double px;
     private final List<Rect> walls;
     private final List<Rect> lines;
+    private final CableSpace cables;
     private final double[] xs;
     private final double[] ys;
 
@@ -46,11 +49,13 @@ final class OrthogonalRouter {
     /// @param walls what no way crosses
     /// @param lines what a way may cross but should not follow: the edges of these
     /// @param px    a pixel in world units
-    OrthogonalRouter(Rect area, List<Rect> walls, List<Rect> lines, List<Door> doors, double px) {
+    OrthogonalRouter(Rect area, List<Rect> walls, List<Rect> lines, CableSpace cables, List<Door> doors, double px) {
+        this.cables = cables;
         this.px = px;
         this.walls = walls;
         this.lines = new ArrayList<>(lines);
         this.lines.addAll(walls);
+        this.lines.addAll(cables.trunks());
         xs = streets(this.lines.stream().flatMapToDouble(rect -> DoubleStream.of(rect.x(), rect.right())), area.x(), area.right(),
                 doors.stream().mapToDouble(door -> door.porch.x()));
         ys = streets(this.lines.stream().flatMapToDouble(rect -> DoubleStream.of(rect.y(), rect.bottom())), area.y(), area.bottom(),
@@ -155,6 +160,10 @@ final class OrthogonalRouter {
                 }
             }
         }
+        cables.all().forEach(cable -> {
+            int axis = cable.width() == 0 ? 1 : 0;
+            streets(CableSpace.band(cable, (CLEAR - 0.5) * px), axis, at -> prices[axis][at] += BESIDE_CABLE);
+        });
         for (Rect wall : walls) {
             streets(wall.grown(px / 4), 0, at -> prices[0][at] = Double.POSITIVE_INFINITY);
             streets(wall.grown(px / 4), 1, at -> prices[1][at] = Double.POSITIVE_INFINITY);

@@ -25,6 +25,18 @@ record OverlayEmphasis(Optional<Set<BoxId>> boxes) {
         return new Group(group.id(), group.name(), group.layer(), group.bounds(), shapes);
     }
 
+    /// A cable is dimmed with its card, and a trunk with its switch.
+    Link on(Link link) {
+        if (boxes.isEmpty()) {
+            return link;
+        }
+        boolean isLit = switch (link.kind()) {
+            case RING, CABLE, OPEN_PORT, TRUNK, UPLINK, SITES -> link.id().element().map(BoxId::of).filter(boxes.get()::contains).isPresent();
+            default -> true;
+        };
+        return isLit ? link : link.withFaint(true);
+    }
+
     private static Shape faded(Shape shape) {
         return shape.inked(ink -> ink instanceof Token token ? Ink.faded(token, Token.HOST, SHARE) : ink);
     }

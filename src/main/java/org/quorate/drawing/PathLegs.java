@@ -10,7 +10,7 @@ import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.model.Diagram.Point;
 
-/// Routes the lines between the stops of highlighted paths. They avoid boxes and headings.
+/// Routes lines between boxes that no cable joins. They avoid boxes, headings and cables.
 final class PathLegs {
 
     /// Bounds the work for one view. Later lines get one plain bend.
@@ -55,12 +55,15 @@ final class PathLegs {
                 }
                 case ROOT, FENCE_STRIP -> {
                 }
-                default -> walls.add(routes.outer(box).bounds());
+                default -> {
+                    walls.add(routes.outer(box).bounds());
+                    CableSpace.ports(box).ifPresent(walls::add);
+                }
             }
         }
         List<Door> starts = doors(from, to);
         List<Door> ends = doors(to, from);
-        OrthogonalRouter router = new OrthogonalRouter(area, walls.stream().distinct().toList(), edges,
+        OrthogonalRouter router = new OrthogonalRouter(area, walls.stream().distinct().toList(), edges, CableSpace.in(area, seen),
                 Stream.concat(starts.stream(), ends.stream()).toList(), unit);
         budget -= router.crossings() + walls.size();
         return budget < 0 ? Optional.empty() : router.way(starts, ends);

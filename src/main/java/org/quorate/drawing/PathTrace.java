@@ -13,7 +13,10 @@ import org.quorate.analysis.Route;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Network;
+import org.quorate.model.Pdu;
+import org.quorate.model.Port;
 import org.quorate.model.Rack;
+import org.quorate.model.SharedStorage;
 import org.quorate.model.Site;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
@@ -23,9 +26,8 @@ import org.quorate.model.Switch;
 /// @param reason why the path is cut; empty text: none is shown
 public record PathTrace(List<Stop> stops, Route.Status status, String reason) {
 
-    /// @param network for a switch or network, the network whose bar shows it
-    /// @param site    the site of that bar
-    public record Stop(ElementId element, Optional<ElementId> network, Optional<ElementId> site) {}
+    /// @param port the port or BMC whose cable the path uses
+    public record Stop(ElementId element, Optional<Part> port) {}
 
     public PathTrace {
         stops = List.copyOf(stops);
@@ -55,25 +57,60 @@ public record PathTrace(List<Stop> stops, Route.Status status, String reason) {
         List<Stop> stops = new ArrayList<>();
         for (Part part : inCableOrder(isReversed ? chain.reversed() : chain, near, facts)) {
             Element element = facts.topology().find(part.element()).orElse(null);
-            if (element instanceof Switch device) {
-                Optional<ElementId> network = side.network().filter(device::carries).or(near::network);
-                stops.add(new Stop(device.id(), network, site(part, facts).or(side.endpoint()::site)));
-            } else if (element instanceof Network) {
-                if (stops.stream().noneMatch(stop -> stop.network.equals(Optional.of(part.element())))) {
-                    boolean hasSwitch = side.attachment().flatMap(Attachment::through).isPresent();
-                    if (!hasSwitch || cutBy.contains(part)) {
-                        stops.add(new Stop(part.element(), Optional.of(part.element()), side.endpoint().site()));
-                    }
-                }
-                side = far;
-            } else if (element != null && !(element instanceof Site || element instanceof Rack)) {
-                stops.add(new Stop(part.element(), Optional.empty(), Optional.empty()));
+            boolean isEnd = endsAt(part, cutBy, facts);
+            Stop stop = new Stop(part.element(), portOf(side, facts).filter(port -> port.element().equals(part.element())));
+            if (element instanceof Network && isEnd && side.network().equals(Optional.of(part.element()))) {
+                // A network that is down cuts the path at the port, before its switch.
+                side.attachment().flatMap(Attachment::through).ifPresent(device -> stops.remove(new Stop(device, Optional.empty())));
             }
-            if (endsAt(part, cutBy, facts)) {
+            if (isEnd) {
+                stops.remove(stop);
+            }
+            boolean isPassed = element instanceof Site || element instanceof Rack
+                    || (element instanceof Network && !isEnd && hasSwitch(path, part.element()));
+            if (element != null && !isPassed && !stops.contains(stop)) {
+                stops.add(stop);
+            }
+            if (isEnd) {
                 break;
             }
+            if (element instanceof Network) {
+                side = far;
+            }
         }
-        return stops.stream().distinct().toList();
+        return stops;
+    }
+
+    private static boolean hasSwitch(NetworkPath path, ElementId network) {
+        return Stream.of(path.from(), path.to()).flatMap(end -> end.attachment().stream())
+                .anyMatch(each -> each.network().equals(network) && each.through().isPresent());
+    }
+
+    /// The ports of storage, PDUs and BMCs cannot fail, so an attachment does not list them.
+    private static Optional<Part> portOf(NetworkPath.End end, Facts facts) {
+        Attachment attachment = end.attachment().orElse(null);
+        if (attachment == null || end.endpoint().needs().isEmpty()) {
+            return Optional.empty();
+        }
+        if (!attachment.ports().isEmpty()) {
+            return Optional.of(attachment.ports().getLast());
+        }
+        for (Part part : end.endpoint().needs()) {
+            if (part.aspect() == Part.Aspect.CONTROLLER) {
+                return Optional.of(part);
+            }
+            List<Port> ports = switch (facts.topology().find(part.element()).orElse(null)) {
+                case SharedStorage storage -> storage.ports();
+                case Pdu pdu -> pdu.port().stream().toList();
+                case null, default -> List.of();
+            };
+            for (int i = 0; i < ports.size(); i++) {
+                if (ports.get(i).network().equals(attachment.network()) && ports.get(i).through().equals(attachment.through())) {
+                    return Optional.of(Part.port(part.element(), i + 1));
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /// A port whose switch is not known is cut by the last switch of its network.

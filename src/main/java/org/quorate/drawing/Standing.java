@@ -20,7 +20,7 @@ public record Standing(State state, String words, String brief, String least) {
         return switch (state) {
             case DEAD -> before.state == State.DEAD || before.state == State.LOST;
             case FENCED, UNFENCEABLE, BLOCKED, LOST, UNAVAILABLE -> before.state == state;
-            case UNQUORATE, CUT_OFF, RESTING, STARTING, RECOVERED, MOVED -> before.equals(this);
+            case UNQUORATE, CUT_OFF, DEGRADED, RESTING, STARTING, RECOVERED, MOVED -> before.equals(this);
         };
     }
 
@@ -36,6 +36,8 @@ public record Standing(State state, String words, String brief, String least) {
         UNQUORATE(Icon.QUORUM_DEVICE, Token.ERROR, Token.ERROR_SOFT),
         /// it lives, and others do not hear it
         CUT_OFF(Icon.WARNING, Token.WARNING, Token.WARNING_SOFT),
+        /// it works, but one of its ports, supplies or links, or its BMC, has failed
+        DEGRADED(Icon.ACCEPTED, Token.WARNING, Token.WARNING_SOFT),
         /// a node that was taken out of service on purpose
         RESTING(Icon.PAUSED, Token.WARNING, Token.WARNING_SOFT),
         /// on its way up
@@ -77,7 +79,7 @@ public record Standing(State state, String words, String brief, String least) {
         boolean isOut() {
             return switch (this) {
                 case DEAD, FENCED, UNFENCEABLE, MOVED -> true;
-                case UNQUORATE, CUT_OFF, RESTING, STARTING, RECOVERED, BLOCKED, LOST, UNAVAILABLE -> false;
+                case UNQUORATE, CUT_OFF, DEGRADED, RESTING, STARTING, RECOVERED, BLOCKED, LOST, UNAVAILABLE -> false;
             };
         }
     }

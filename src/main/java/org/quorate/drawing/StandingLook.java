@@ -5,7 +5,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.quorate.analysis.Part;
 import org.quorate.drawing.StandingTags.Style;
 import org.quorate.layout.Box;
 import org.quorate.layout.Placed;
@@ -39,9 +38,9 @@ final class StandingLook {
     private Group standing(Placed placed, Group group, Standing now, View view) {
         Standing.State state = now.state();
         Pen pen = new Pen(view, measure, placed.bounds());
-        // a management controller outlives the crash of its host, which is fenced through it
-        boolean answers = placed.kind() == Box.Kind.HOST && !prospect.now().dark().contains(placed.id());
-        group.shapes().forEach(shape -> pen.shapes().add(state.isOut() && !(answers && isOfController(shape, placed)) ? faded(shape, placed.bounds()) : grounded(shape, placed.bounds(), state)));
+        for (Shape shape : group.shapes()) {
+            pen.shapes().add(state.isOut() && !isOfLivePort(shape, placed) ? faded(shape, placed.bounds()) : grounded(shape, placed.bounds(), state));
+        }
         switch (state) {
             case DEAD, FENCED, UNFENCEABLE -> {
                 hatch(pen, placed);
@@ -55,14 +54,15 @@ final class StandingLook {
             }
             case STARTING, RECOVERED -> pen.brackets(Token.RECOVER, Math.min(14, pen.height() / 2), 3);
             case UNQUORATE -> pen.fill(0, 0, pen.width(), pen.px(6), Token.ERROR);
-            case CUT_OFF, RESTING -> pen.strongFrame(Token.WARNING);
+            case CUT_OFF, DEGRADED, RESTING -> pen.strongFrame(Token.WARNING);
             case BLOCKED, LOST, UNAVAILABLE -> pen.strongFrame(Token.ERROR);
         }
         return new Group(group.id(), group.name() + ", " + now.words(), group.layer(), group.bounds(), pen.shapes());
     }
 
-    private static boolean isOfController(Shape shape, Placed host) {
-        return host.id().element().filter(id -> CardPorts.isOfPort(shape, host, Part.controller(id))).isPresent();
+    /// A port has the colour of its network only while its cable is up. A BMC outlives the crash of its host, which is fenced through it.
+    private static boolean isOfLivePort(Shape shape, Placed placed) {
+        return placed.kind() == Box.Kind.HOST && shape.ink() instanceof Token token && NetworkColours.isOfNetwork(token);
     }
 
     private Group outlined(Placed placed, Group group, Standing then, View view) {

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.quorate.drawing.Font.Weight;
 import org.quorate.drawing.Shape.Anchor;
 import org.quorate.layout.Box;
+import org.quorate.layout.NetworkBoxes;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.layout.Sizes;
@@ -15,6 +16,8 @@ final class StandingTags {
 
     /// of a state without words, in pixels
     static final double SIGN = 13;
+    /// The space before and after the name of a site or rack, in pixels.
+    private static final double HEADING_INDENT = 54;
 
     private final TextMeasure measure;
     private final Function<Placed, String> names;
@@ -109,15 +112,19 @@ final class StandingTags {
             return new Rect(box.right() - side - Math.min(2 * unit, box.width() - side), box.y() + Math.min(2 * unit, box.height() - side), side, side);
         }
         double words = wanted(standing, view);
+        box = withoutPorts(placed, view);
         return switch (placed.kind()) {
             // over the vote
             case HOST -> isFilled(placed, view) ? new Rect(box.right() - 21 * unit, box.y() + 3.5 * unit, 16 * unit, 16 * unit) : row(placed, view);
-            case SITE, RACK -> beside(placed, words, (view.isFull() ? 5 : 1) * unit, (view.isFull() ? 18 : 14) * unit);
+            case SITE, RACK -> inHeading(placed, beside(placed, words, (view.isFull() ? 5 : 1) * unit, (view.isFull() ? 18 : 14) * unit), view);
             case VM -> beside(placed, words, placed.compact() ? 5 : 9, Math.min(18, box.height() - 2));
             case SERVICE, GROUP -> afterName(placed, beside(placed, words, 4, Math.min(18, box.height() - 4)), standing, view);
-            case NETWORK, PDU -> beside(placed, words, 0, box.height());
+            case PDU -> beside(placed, words, 0, box.height()).moved(box.right() - placed.bounds().right(), 0);
+            case NETWORK -> afterName(placed, beside(placed, words, 0, box.height()), standing, view);
             case FENCE_DEVICE -> new Rect(box.x() + 9, box.bottom() - 21, box.width() - 11, 18);
-            case SWITCH, SITE_LINK, STORAGE, QUORUM_DEVICE -> new Rect(box.x() + 6, box.bottom() - 21, box.width() - 10, 18);
+            case SWITCH -> new Rect(box.x() + 4, box.bottom() - 23, box.width() - 8, 18);
+            case SITE_LINK -> new Rect(box.x() + 4, box.bottom() - 19, box.width() - 8, 16);
+            case STORAGE, QUORUM_DEVICE -> new Rect(box.x() + 6, box.bottom() - 21, box.width() - 10, 18);
             case ROOT, FENCE_STRIP, TRAY, NOTE -> new Rect(box.right() - 18, box.y(), 18, 18);
         };
     }
@@ -139,9 +146,25 @@ final class StandingTags {
         return new Rect(box.x() + 10, box.bottom() - Sizes.foot(placed.box()) - 28, box.width() - CardPorts.room(placed) - 20, 22);
     }
 
+    /// Switches and trunks use the right end of a heading, so there the tag follows the name.
+    private Rect inHeading(Placed place, Rect tag, View view) {
+        if (place.box().cabling().tracks() == 0 && place.box().children(Box.Kind.SWITCH).findAny().isEmpty()) {
+            return tag;
+        }
+        double name = measure.width(names.apply(place), Font.text(view.text(12.5), Weight.SEMI_BOLD));
+        return tag.moved(Math.min(0, place.bounds().x() + (HEADING_INDENT + name) * view.unit() - tag.x()), 0);
+    }
+
+    /// Returns a box without the labels of its ports.
+    private static Rect withoutPorts(Placed placed, View view) {
+        Rect box = placed.bounds();
+        return new Rect(box.x(), box.y(), box.width() - (view.isFull() ? CardPorts.room(placed) : 0), box.height());
+    }
+
     /// Narrows a tag so that it leaves a resource's name free. Without room for words, the sign remains.
     private Rect afterName(Placed placed, Rect tag, Standing standing, View view) {
-        double name = ServiceLook.NAME_INDENT + measure.width(names.apply(placed), Font.text(view.text(11.5), Weight.SEMI_BOLD));
+        double indent = placed.kind() == Box.Kind.NETWORK ? NetworkBoxes.SWATCH + 6 : ServiceLook.NAME_INDENT;
+        double name = indent + measure.width(names.apply(placed), Font.text(view.text(11.5), Weight.SEMI_BOLD));
         double free = Math.min(tag.width(), tag.right() - placed.bounds().x() - name - 2);
         double width = free < measure.width(standing.least(), Font.text(view.text(10), Weight.SEMI_BOLD)) + 26 ? tag.height() : free;
         return new Rect(tag.right() - width, tag.y(), width, tag.height());
@@ -164,7 +187,9 @@ final class StandingTags {
     }
 
     private boolean isFree(Shape.Text text, List<Group> tags) {
-        if (text.font().weight() == Weight.SEMI_BOLD || text.anchor() == Anchor.MIDDLE) {
+        // The networks of a switch are written on their colours.
+        boolean isName = text.font().weight() == Weight.SEMI_BOLD && text.ink() != Token.HOST;
+        if (isName || text.anchor() == Anchor.MIDDLE) {
             return true;
         }
         double width = measure.width(text.text(), text.font());

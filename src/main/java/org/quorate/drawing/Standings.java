@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.quorate.analysis.Part;
 import org.quorate.layout.BoxId;
 import org.quorate.model.Ordered;
 
@@ -15,9 +16,9 @@ import org.quorate.model.Ordered;
 /// @param states   of boxes
 /// @param arrivals what has come to the machine of a box
 /// @param moves    from where things were to where they go
-/// @param dark     hosts whose management controller is dead
+/// @param down     the parts that do not work
 /// @param cuts     the paths of the flows that are cut
-public record Standings(Map<BoxId, Standing> states, Map<BoxId, List<Arrival>> arrivals, List<Move> moves, Set<BoxId> dark,
+public record Standings(Map<BoxId, Standing> states, Map<BoxId, List<Arrival>> arrivals, List<Move> moves, Set<Part> down,
                         List<PathTrace> cuts) {
 
     /// nothing has happened
@@ -29,12 +30,12 @@ public record Standings(Map<BoxId, Standing> states, Map<BoxId, List<Arrival>> a
         arrivals.forEach((box, names) -> copies.put(box, List.copyOf(names)));
         arrivals = Collections.unmodifiableMap(copies);
         moves = List.copyOf(moves);
-        dark = Set.copyOf(dark);
+        down = Set.copyOf(down);
         cuts = List.copyOf(cuts);
     }
 
-    public Standings(Map<BoxId, Standing> states, Map<BoxId, List<Arrival>> arrivals, List<Move> moves, Set<BoxId> dark) {
-        this(states, arrivals, moves, dark, List.of());
+    public Standings(Map<BoxId, Standing> states, Map<BoxId, List<Arrival>> arrivals, List<Move> moves, Set<Part> down) {
+        this(states, arrivals, moves, down, List.of());
     }
 
     /// @param name  of the machine or service

@@ -2,6 +2,7 @@ package org.quorate.drawing;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,6 +20,7 @@ import org.quorate.drawing.Standings.Move;
 import org.quorate.layout.Arrangement;
 import org.quorate.layout.Box;
 import org.quorate.layout.BoxId;
+import org.quorate.layout.NetworkBoxes;
 import org.quorate.layout.Placed;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -71,11 +73,18 @@ public final class StandingsReading {
         snapshot.runs().stream().sorted(Comparator.comparing(run -> !reading.isMachine(run.fate()))).forEach(run -> reading.instance(snapshot, run, disturbed.contains(run.fate().instance())));
         now.fates().stream().filter(fate -> fate.turn() == Turn.IDLE && disturbed.contains(fate.instance()))
                 .forEach(fate -> reading.instance(snapshot, new Snapshot.Run(fate, Progress.SETTLED, Optional.empty(), List.of()), true));
-        Set<BoxId> dark = now.dead().stream().map(Death::part).filter(part -> part.aspect() == Part.Aspect.CONTROLLER)
-                .flatMap(part -> arrangement.show(part.element()).stream()).map(Placed::id).collect(Collectors.toSet());
+        Set<Part> down = now.dead().stream().map(Death::part).collect(Collectors.toCollection(HashSet::new));
+        reading.states.forEach((box, standing) -> box.element().filter(_ -> standing.state() == State.FENCED).map(Part::of).ifPresent(down::add));
         List<PathTrace> cuts = snapshot.cutFlows().stream()
-                .flatMap(cut -> PathTrace.of(cut.route(), cut.state(), cut.reason(), snapshot.facts()).stream()).toList();
-        return new Standings(reading.states, reading.arrivals, reading.moves, dark, cuts);
+                .flatMap(cut -> avoiding(down, PathTrace.of(cut.route(), cut.state(), cut.reason(), snapshot.facts())).stream()).toList();
+        return new Standings(reading.states, reading.arrivals, reading.moves, down, cuts);
+    }
+
+    /// Prefers the alternatives of a flow that reach their cut without passing another failed part.
+    private static List<PathTrace> avoiding(Set<Part> down, List<PathTrace> alternatives) {
+        List<PathTrace> direct = alternatives.stream().filter(trace -> trace.stops().stream().skip(1).limit(Math.max(0, trace.stops().size() - 2))
+                .noneMatch(stop -> stop.port().isEmpty() && down.contains(Part.of(stop.element())))).toList();
+        return direct.isEmpty() ? alternatives : direct;
     }
 
     /// Minutes and seconds: `1:05`.
@@ -101,16 +110,19 @@ public final class StandingsReading {
             boolean whole = death.part().aspect() == Part.Aspect.WHOLE;
             boolean told = arrangement.show(death.part().element()).filter(placed -> states.containsKey(placed.id())).isPresent();
             if (whole && !told) {
-                put(death.part().element(), new Standing(State.DEAD, death.cause().map(cause -> lost(death.part(), cause)).orElse("failed")));
+                Standing standing = death.cause().map(cause -> lost(death.part(), cause)).orElse(new Standing(State.DEAD, "failed"));
+                put(death.part().element(), standing);
+                arrangement.find(NetworkBoxes.inList(death.part().element())).ifPresent(listed -> states.put(listed.id(), standing));
             } else if (!whole && death.cause().isEmpty()) {
                 arrangement.show(death.part().element()).filter(placed -> !states.containsKey(placed.id()))
-                        .ifPresent(placed -> states.put(placed.id(), new Standing(State.UNQUORATE, death.part().aspect().word() + " failed")));
+                        .ifPresent(placed -> states.put(placed.id(), new Standing(State.DEGRADED, death.part().suffix().replace("/", "") + " failed")));
             }
         }
     }
 
-    private String lost(Part part, Part cause) {
-        return facts.topology().find(part.element(), Pdu.class).isPresent() ? "no power" : "down with " + name(cause);
+    private Standing lost(Part part, Part cause) {
+        return facts.topology().find(part.element(), Pdu.class).isPresent() ? new Standing(State.DEAD, "no power")
+                : new Standing(State.DEAD, "down with " + name(cause), "down");
     }
 
     private void devices(Outcome now) {

@@ -1,8 +1,11 @@
 package org.quorate.export;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.drawing.BundledFonts;
 import org.quorate.drawing.DisplayList;
@@ -10,25 +13,29 @@ import org.quorate.drawing.Drawing;
 import org.quorate.drawing.Group;
 import org.quorate.drawing.Legend;
 import org.quorate.drawing.LegendFoot;
+import org.quorate.drawing.Link;
 import org.quorate.drawing.LinkSet;
 import org.quorate.drawing.Overlay;
 import org.quorate.drawing.Prospect;
 import org.quorate.drawing.Scene;
 import org.quorate.drawing.StandingsReading;
 import org.quorate.drawing.View;
-import org.quorate.drawing.ZoomedArrangement;
-import org.quorate.layout.Placed;
+import org.quorate.layout.BoxId;
 import org.quorate.layout.Rect;
 import org.quorate.model.Design;
+import org.quorate.model.Diagram.Point;
+import org.quorate.model.ElementId;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.whatif.playback.Snapshot;
 
-/// Draws the Hardware view at the picture's scale. A selection limits it to the selected objects, their contents and their links.
+/// Draws the Hardware view at the picture's scale. A selection limits it to a [PictureSelection].
 ///
 /// @param step the what-if step; empty: normal operation
 public record HardwarePicture(Optional<Snapshot> step) implements ViewPicture {
 
     public static final HardwarePicture NORMAL = new HardwarePicture(Optional.empty());
+    /// How far the marks of a box may reach beyond it, in world units.
+    private static final double MARKS = 16;
 
     @Override
     public Drawn draw(Design design, Facts facts, ExportOptions options) {
@@ -41,7 +48,7 @@ public record HardwarePicture(Optional<Snapshot> step) implements ViewPicture {
                         new Prospect(StandingsReading.at(scene.arrangement(), now), Optional.empty())))
                 .orElseGet(() -> new Drawing(scene, new BundledFonts()));
         View view = View.at(Math.min(1, options.look().scale())).withSpare(step.isPresent());
-        DisplayList list = selected(drawing.lighting(overlay.lit(drawing)).list(view, links), scene.seen(view), options);
+        DisplayList list = selected(drawing.lighting(overlay.lit(drawing)), view, links, options.select());
         return new Drawn(
                 options.look().legend()
                         ? LegendFoot.under(list, scene,
@@ -51,14 +58,32 @@ public record HardwarePicture(Optional<Snapshot> step) implements ViewPicture {
                         + " objects");
     }
 
-    private static DisplayList selected(DisplayList list, ZoomedArrangement seen, ExportOptions options) {
-        List<Rect> wanted = options.select().stream().flatMap(id -> seen.show(id).stream()).map(Placed::bounds).toList();
-        if (wanted.isEmpty()) {
+    /// Returns the part of a drawing that shows some objects.
+    public static DisplayList selected(Drawing drawing, View asked, LinkSet links, List<ElementId> selected) {
+        DisplayList list = drawing.list(asked, links);
+        View view = list.view();
+        PictureSelection selection = new PictureSelection(drawing, view, selected);
+        if (selection.isWhole()) {
             return list;
         }
-        Rect bounds = wanted.stream().reduce(Rect::union).orElseThrow();
-        List<Group> groups =
-                list.groups().stream().filter(group -> wanted.stream().anyMatch(rect -> rect.grown(16).contains(group.bounds()))).toList();
-        return new DisplayList(list.view(), bounds, groups);
+        List<Link> lines = drawing.lines(view, links);
+        Set<BoxId> ofLines = lines.stream().flatMap(link -> drawing.look(link, view)).map(Group::id).collect(Collectors.toSet());
+        List<Rect> areas = selection.areas();
+        List<Group> groups = new ArrayList<>();
+        for (Group group : list.groups()) {
+            if (!ofLines.contains(group.id()) && areas.stream().anyMatch(area -> area.grown(MARKS).contains(group.bounds()))) {
+                groups.add(group);
+            }
+        }
+        Rect bounds = areas.stream().reduce(Rect::union).orElseThrow();
+        for (Link link : selection.links(lines).stream().sorted(Comparator.comparing(Link::faint).reversed()).toList()) {
+            drawing.look(link, view).forEach(groups::add);
+            double end = link.end() == Link.End.QUESTION ? MARKS / 2 : 0;
+            for (Point corner : link.route()) {
+                bounds = bounds.union(new Rect(corner.x(), corner.y(), end, 0));
+            }
+        }
+        groups.sort(Comparator.comparing(Group::layer));
+        return new DisplayList(view, bounds, groups);
     }
 }

@@ -3,6 +3,7 @@ package org.quorate.layout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.analysis.Part;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -12,6 +13,7 @@ import org.quorate.model.Network;
 import org.quorate.model.Pdu;
 import org.quorate.model.Port;
 import org.quorate.model.SharedStorage;
+import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 
@@ -26,6 +28,17 @@ public record Cable(Part from, Optional<ElementId> network, Optional<ElementId> 
     /// The estimated width of the label, in world units.
     public double labelWidth() {
         return TextWidths.of(label);
+    }
+
+    /// Returns the uplinks of a switch, or the two halves of a site link. Two switches that name each other have one line.
+    static List<Cable> links(Element element, Topology topology) {
+        Stream<ElementId> targets = switch (element) {
+            case Switch device -> device.uplinks().stream().distinct().filter(id -> topology.find(id, Switch.class)
+                    .filter(other -> !other.uplinks().contains(device.id()) || device.id().compareTo(id) < 0).isPresent());
+            case SiteLink link -> Stream.of(link.from(), link.to());
+            default -> Stream.empty();
+        };
+        return targets.map(to -> new Cable(Part.of(element.id()), Optional.empty(), Optional.of(to), "")).toList();
     }
 
     /// Lists the cables of the ports of hosts, storage and PDUs.

@@ -1,6 +1,8 @@
 package org.quorate.layout;
 
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /// The lines of a box, and the space that the layout reserves for them.
 ///
@@ -31,6 +33,18 @@ public record Cabling(List<Lead> ports, List<Lead> links, double width, double m
 
     Cabling withoutLines() {
         return new Cabling(List.of(), List.of(), width, margin, 0);
+    }
+
+    /// Adds the lines of an earlier design that consist of removed cables, with the space that they need.
+    Cabling withRemoved(Cabling earlier, Set<Cable> removed) {
+        List<Lead> allPorts = withRemoved(ports, earlier.ports, removed);
+        double spare = allPorts.size() > ports.size() ? TRACK : 0;
+        return new Cabling(allPorts, withRemoved(links, earlier.links, removed), Math.max(width, earlier.width),
+                Math.max(margin, earlier.margin) + spare, Math.max(tracks, earlier.tracks));
+    }
+
+    private static List<Lead> withRemoved(List<Lead> leads, List<Lead> earlier, Set<Cable> removed) {
+        return Stream.concat(leads.stream(), earlier.stream().filter(lead -> removed.containsAll(lead.cables()))).toList();
     }
 
     /// The height that a card needs for its ports.

@@ -8,12 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.quorate.analysis.Part;
 import org.quorate.layout.Box.Kind;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.SiteLink;
-import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 
 /// Gives each visible box its [Cabling]: the lines that leave it, and the space that they need.
@@ -68,29 +66,18 @@ final class CablingPlan {
         List<Cable> fromLinks = new ArrayList<>();
         for (Box each : box.folded() ? box.all().toList() : List.of(box)) {
             Element element = topology.find(each.id().element(), Element.class).orElse(null);
-            if (element instanceof Switch device) {
-                fromLinks.addAll(uplinks(device));
-            } else if (element instanceof SiteLink link) {
+            if (element instanceof SiteLink link) {
                 for (ElementId site : List.of(link.from(), link.to())) {
-                    fromLinks.add(new Cable(Part.of(link.id()), Optional.empty(), Optional.of(site), ""));
                     siteMargins.merge(BoxId.of(site), NetworkBoxes.width(each, link, topology) + SITE_LINK_LEG, Math::max);
                 }
-            } else if (element != null) {
+            }
+            if (element != null) {
+                fromLinks.addAll(Cable.links(element, topology));
                 fromPorts.addAll(portCables.of(element));
             }
         }
         ports.put(box.id(), leads(box, fromPorts));
         links.put(box.id(), leads(box, fromLinks));
-    }
-
-    /// Two switches that name each other have one line.
-    private List<Cable> uplinks(Switch device) {
-        List<Cable> cables = new ArrayList<>();
-        for (ElementId id : device.uplinks().stream().distinct().toList()) {
-            topology.find(id, Switch.class).filter(other -> !other.uplinks().contains(device.id()) || device.id().compareTo(id) < 0)
-                    .ifPresent(_ -> cables.add(new Cable(Part.of(device.id()), Optional.empty(), Optional.of(id), "")));
-        }
-        return cables;
     }
 
     private List<Lead> leads(Box box, List<Cable> cables) {

@@ -32,8 +32,8 @@ public record Overlaid(Arrangement arrangement, Set<BoxId> gone, Map<BoxId, BoxI
 
     /// @param decided of the earlier one
     /// @param diagram what is decided of the later one
-    public static Overlaid of(Arrangement before, Diagram decided, Arrangement after, Diagram diagram) {
-        return new Weaving(before, after).woven(decided, diagram);
+    public static Overlaid of(Arrangement before, Diagram decided, Arrangement after, Diagram diagram, CableChanges cables) {
+        return new Weaving(before, after, cables).woven(decided, diagram);
     }
 
     /// The earlier one alone, with everything where it stands here.
@@ -57,12 +57,14 @@ public record Overlaid(Arrangement arrangement, Set<BoxId> gone, Map<BoxId, BoxI
 
         private final Arrangement before;
         private final Arrangement after;
+        private final CableChanges cables;
         private final Map<BoxId, BoxId> parents;
         private final Map<BoxId, Box> old;
         private final Set<BoxId> gone = new HashSet<>();
         private final Map<BoxId, BoxId> moved = new HashMap<>();
 
-        Weaving(Arrangement before, Arrangement after) {
+        Weaving(Arrangement before, Arrangement after, CableChanges cables) {
+            this.cables = cables;
             this.before = before;
             this.after = after;
             parents = parents(after.containment().root());
@@ -88,8 +90,12 @@ public record Overlaid(Arrangement arrangement, Set<BoxId> gone, Map<BoxId, BoxI
 
         private Box woven(Box box) {
             List<Box> children = new ArrayList<>(box.children().stream().map(this::woven).toList());
-            Optional.ofNullable(old.get(box.id())).ifPresent(earlier -> children.addAll(remains(earlier, box.id())));
-            return box.withChildren(children);
+            Box earlier = old.get(box.id());
+            if (earlier == null) {
+                return box.withChildren(children);
+            }
+            children.addAll(remains(earlier, box.id()));
+            return box.withChildren(children).with(box.cabling().withRemoved(earlier.cabling(), cables.removed()));
         }
 
         private List<Box> remains(Box earlier, BoxId place) {

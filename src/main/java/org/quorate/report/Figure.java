@@ -2,20 +2,24 @@ package org.quorate.report;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.quorate.analysis.Links;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportOptions.Look;
+import org.quorate.export.svg.PlacePictures;
 import org.quorate.export.svg.SvgExporter;
+import org.quorate.layout.Rect;
 import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// The drawing on a page that it fits, across it where that makes its text larger. A large design is drawn as the window shows it from
-/// afar, so that what is there can be read.
+/// afar, so that what is there can be read; its sites or racks then follow in full detail.
 final class Figure {
 
     private static final Room UPRIGHT = new Room(178, 235);
@@ -24,6 +28,7 @@ final class Figure {
     /// the text of a drawing has 8 pt; on paper 6 pt can be read
     private static final double LEGIBLE = 0.72;
     private static final int NAMED = 12;
+    private static final int MOST_PLACES = 8;
     private static final Pattern SIZE = Pattern.compile("viewBox=\"\\S+ \\S+ (\\S+) (\\S+)\"");
 
     private Figure() {
@@ -34,7 +39,11 @@ final class Figure {
 
         /// 1: as the window shows it at 100 %
         double scale(Picture picture) {
-            return Math.min(width / picture.width(), height / picture.height()) * PIXELS_PER_MM;
+            return scale(picture.width(), picture.height());
+        }
+
+        double scale(double pictureWidth, double pictureHeight) {
+            return Math.min(width / pictureWidth, height / pictureHeight) * PIXELS_PER_MM;
         }
     }
 
@@ -51,15 +60,12 @@ final class Figure {
         }
     }
 
-    static Html of(Review review) {
+    static List<Html> of(Review review) {
         Picture whole = Picture.of(review, 1);
-        boolean isAcross = UPRIGHT.scale(whole) < LEGIBLE && ACROSS.scale(whole) > UPRIGHT.scale(whole);
-        Room room = isAcross ? ACROSS : UPRIGHT;
+        Room room = room(whole);
         Picture shown = room.scale(whole) < LEGIBLE ? Picture.of(review, room.scale(whole)) : whole;
-        String width = String.format(Locale.ROOT, "%.1fmm", shown.width() * Math.min(1, room.scale(shown)) / PIXELS_PER_MM);
-        String sized = shown.svg().replaceFirst("<svg ", "<svg class=\"drawing\" style=\"width:" + width + "\" ");
-        return Html
-                .of("section", List.of(Html.of("h2", "Diagram"), Html.of("figure", new Html.Made(sized))), promoted(review),
+        Html diagram = Html
+                .of("section", List.of(Html.of("h2", "Diagram"), figure(shown, room)), promoted(review),
                         shown.equals(whole) ? List.of() : virtualNodes(review),
                         review.leftElsewhere()
                                 .map(left -> Html.of("p",
@@ -67,7 +73,32 @@ final class Figure {
                                                 .formatted(left)))
                                 .stream().toList(),
                         undrawn(review))
-                .styled(isAcross ? "figure keep wide new" : "figure keep");
+                .styled(style(room));
+        return Stream.concat(Stream.of(diagram), shown.equals(whole) ? Stream.empty() : places(review)).toList();
+    }
+
+    private static Room room(Picture picture) {
+        return UPRIGHT.scale(picture) < LEGIBLE && ACROSS.scale(picture) > UPRIGHT.scale(picture) ? ACROSS : UPRIGHT;
+    }
+
+    private static String style(Room room) {
+        return room.equals(ACROSS) ? "figure keep wide new" : "figure keep";
+    }
+
+    private static Html figure(Picture picture, Room room) {
+        String width = String.format(Locale.ROOT, "%.1fmm", picture.width() * Math.min(1, room.scale(picture)) / PIXELS_PER_MM);
+        return Html.of("figure",
+                new Html.Made(picture.svg().replaceFirst("<svg ", "<svg class=\"drawing\" style=\"width:" + width + "\" ")));
+    }
+
+    /// A reduced drawing has no labels of ports.
+    private static Stream<Html> places(Review review) {
+        Predicate<Rect> fits = size -> Stream.of(UPRIGHT, ACROSS).anyMatch(room -> room.scale(size.width(), size.height()) >= LEGIBLE);
+        return new PlacePictures(review.design(), review.facts()).of(fits, MOST_PLACES).stream().map(place -> {
+            Picture picture = new Picture(place.svg(), place.width(), place.height());
+            Room room = room(picture);
+            return Html.of("section", Html.of("h3", "Cables of " + place.place()), figure(picture, room)).styled(style(room));
+        });
     }
 
     /// A reduced drawing may have no room for the VMs of a host.

@@ -76,7 +76,7 @@ public final class ReportText {
 
     /// Five parts take long for a large design, and none needs another: they are made at the same time.
     private static List<Object> body(Review review) {
-        ForkJoinTask<Html> figure = LongWork.fork(() -> Figure.of(review));
+        ForkJoinTask<List<Html>> figure = LongWork.fork(() -> Figure.of(review));
         ForkJoinTask<List<Html>> services = LongWork.fork(() -> ServicesSection.of(review));
         ForkJoinTask<List<Html>> sizing = forked(review, () -> SizingSection.of(review));
         ForkJoinTask<List<Html>> upkeep = forked(review, () -> new RollingUpdateSection(review).section());

@@ -3,6 +3,7 @@ package org.quorate.drawing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -10,10 +11,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.FixedDesigns;
+import org.quorate.analysis.CabledDesigns;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
-import org.quorate.model.Diagram.Point;
+import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 
 /// Checks the overlays of the 16/64/64 sample at the zooms that fit it into a large and a small window.
@@ -45,35 +47,47 @@ class CableOverlaysTest {
     }
 
     @ParameterizedTest
-    @ValueSource(doubles = {0.55, 0.38, 0.23})
-    void eachHostHasABranchFromTheLaneOfEachOfItsNetworks(double zoom) {
-        List<Link> links = lines(Overlay.NETWORK, zoom);
-        assertThat(boxes(Kind.HOST, zoom)).hasSize(16).allSatisfy(host -> assertThat(of(host.id(), links))
-                .allMatch(link -> !link.faint() && link.route().getLast().x() == host.bounds().x()).extracting(Link::kind)
-                .containsExactlyInAnyOrder(LinkKind.RING, LinkKind.CABLE));
-        assertThat(boxes(Kind.HOST, zoom).stream().flatMap(host -> of(host.id(), links)).map(CableOverlaysTest::lane).distinct())
-                .hasSize(4 * 3);
+    @ValueSource(doubles = {1, 0.55, 0.38})
+    void theQuorumOverlayDimsTheCablesThatCarryNoVotes(double zoom) {
+        assertThat(lines(Overlay.NETWORK, zoom)).noneMatch(Link::faint).extracting(Link::kind).contains(LinkKind.RING, LinkKind.CABLE);
+        assertThat(lines(Overlay.QUORUM, zoom)).allMatch(link -> link.faint() == (link.kind() == LinkKind.CABLE));
     }
 
     @ParameterizedTest
-    @ValueSource(doubles = {0.55, 0.38, 0.23})
+    @ValueSource(doubles = {1, 0.55, 0.38, 0.23})
     void eachPduHasOneLaneToTheHostsOfItsRack(double zoom) {
-        List<Link> links = lines(Overlay.POWER, zoom);
+        List<Link> links = lines(Overlay.POWER, zoom).stream().filter(link -> Overlay.POWER.kinds().contains(link.kind())).toList();
         assertThat(boxes(Kind.PDU, zoom)).hasSize(8).allSatisfy(pdu -> {
             assertThat(of(pdu.id(), links)).hasSize(4).noneMatch(Link::faint);
             assertThat(of(pdu.id(), links).map(CableOverlaysTest::lane).distinct()).hasSize(1);
         });
     }
 
-    @ParameterizedTest
-    @ValueSource(doubles = {0.38, 0.23})
-    void networksSideBySideHaveNamesAndLinesAcrossAllRacks(double zoom) {
-        double right = boxes(Kind.RACK, zoom).getLast().bounds().right();
-        assertThat(boxes(Kind.NETWORK, zoom)).hasSize(3).allSatisfy(network -> {
-            assertThat(DRAWING.group(network, View.at(zoom)).shapes()).anyMatch(Shape.Text.class::isInstance);
-            assertThat(of(network.id(), lines(Overlay.NONE, zoom)).map(link -> link.route().getLast()).map(Point::x))
-                    .anyMatch(x -> x >= right);
+    @Test
+    void eachSupplyHasItsOutletOnABranchOfItsOwn() {
+        List<Group> outlets = DRAWING.links(View.at(1), new LinkSet(Set.of(), Overlay.POWER.kinds())).stream()
+                .filter(group -> group.id().part().matches("power . label")).toList();
+
+        assertThat(outlets).hasSize(2 * 16).allSatisfy(outlet -> {
+            assertThat(outlets).filteredOn(other -> other.bounds().overlaps(outlet.bounds())).containsExactly(outlet);
+            assertThat(boxes(Kind.HOST, 1)).noneMatch(host -> host.bounds().overlaps(outlet.bounds()));
         });
+    }
+
+    @Test
+    void aSwitchNamesItsPduAndStorageHasALineToIt() {
+        Design design = CabledDesigns.design("mirrored-rooms", "  storage:\n", """
+                  racks: [{name: r1, site: room-a}]
+                  pdus: [{name: pdu1, rack: r1}]
+                  storage:
+                    - {name: shelf, place: r1, supplies: [{source: pdu1, outlet: "4"}]}
+                """, "name: sw-a,", "name: sw-a, supplies: [{source: pdu1, outlet: \"3\"}],");
+        List<Group> groups =
+                new Drawing(Scene.of(design), new BundledFonts()).links(View.at(1), new LinkSet(Set.of(), Overlay.POWER.kinds()));
+
+        assertThat(groups).extracting(Group::name).contains("power supply 1 of shelf", "4", "power supply 1: pdu1");
+        assertThat(groups.stream().flatMap(group -> group.shapes().stream()))
+                .anyMatch(shape -> shape instanceof Shape.Text text && text.text().equals("pdu1 · 3"));
     }
 
     @Test
@@ -86,10 +100,26 @@ class CableOverlaysTest {
     }
 
     @Test
+    void aSiteLinkStandsForTheLineToTheQuorumDevice() {
+        Drawing drawing = new Drawing(Scene.of(FixedDesigns.named("stretched-two-site")), new BundledFonts());
+
+        assertThat(drawing.lines(View.at(1), new LinkSet(Set.of(), Overlay.QUORUM.kinds()))).filteredOn(link -> !link.faint())
+                .extracting(Link::kind).contains(LinkKind.SITES).doesNotContain(LinkKind.QUORUM_DEVICE);
+    }
+
+    @Test
+    void cablesAreDimmedWithTheirCards() {
+        assertThat(DRAWING.lighting(Optional.of(Set.of(id("node06")))).lines(View.at(1), LinkSet.NONE)).filteredOn(link -> !link.faint())
+                .isNotEmpty().allMatch(link -> link.ends().contains(id("node06")));
+    }
+
+    @Test
     void aSupplyWithoutALineShowsItsFeed() {
         assertThat(DRAWING.links(View.at(0.38), new LinkSet(Set.of(), Overlay.POWER.kinds())))
-                .filteredOn(group -> group.layer() == Group.Layer.LABELS).extracting(Group::id)
-                .containsExactly(id("san-1").part("feed 1"), id("san-1").part("feed 2"));
+                .extracting(Group::id).filteredOn(id -> id.part().startsWith("feed "))
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.concat(boxes(Kind.SWITCH, 0.38).stream().map(Placed::id), Stream.of(id("san-1")))
+                                .flatMap(box -> Stream.of(box.part("feed 1"), box.part("feed 2"))).toList());
     }
 
     @Test

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.FixedDesigns;
 import org.quorate.RandomShop;
+import org.quorate.analysis.CabledDesigns;
 import org.quorate.export.change.Differences;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
@@ -54,6 +55,44 @@ class DiffDrawingsTest {
         Rect was = Scene.of(before).arrangement().bounds(rack).orElseThrow();
         assertThat(over.over().scene().arrangement().bounds(rack).orElseThrow()).isEqualTo(was);
         assertThat(over.before().scene().arrangement().bounds(rack).orElseThrow()).isEqualTo(was);
+    }
+
+    private static List<String> changedLines(Drawing drawing) {
+        return drawing.lines(View.at(1), LinkSet.NONE).stream().filter(link -> link.state() != CableState.NORMAL).map(Link::caption)
+                .toList();
+    }
+
+    @Test
+    void aMovedCableIsDrawnToBothSwitches() {
+        DiffDrawings drawn = drawn(CabledDesigns.design("mirrored-rooms"),
+                CabledDesigns.design("mirrored-rooms", "public, through: sw-a", "public, through: san-a"));
+
+        assertThat(changedLines(drawn.over())).containsExactlyInAnyOrder("n1/port2 on public to sw-a, removed",
+                "n1/port2 on public to san-a, moved");
+        assertThat(changedLines(drawn.before())).containsExactly("n1/port2 on public to sw-a, removed");
+        assertThat(changedLines(drawn.after())).containsExactly("n1/port2 on public to san-a, moved");
+        assertThat(drawn.over().list(View.at(1), LinkSet.NONE).groups()).extracting(Group::id).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void portsAfterARemovedOneAreUnchanged() {
+        Design before = CabledDesigns.design("mirrored-rooms");
+        Design after = CabledDesigns.design("mirrored-rooms", "{network: public, through: sw-b}, ", "");
+
+        assertThat(changedLines(drawn(before, after).over())).containsExactly("n2/port2 on public to sw-b, removed");
+        assertThat(changedLines(drawn(after, before).over())).containsExactly("n2/port2 on public to sw-b, added");
+    }
+
+    @Test
+    void removedUplinksSwitchesAndSiteLinksStayVisible() {
+        Design before = CabledDesigns.design("mirrored-rooms", "  switches:\n", "  switches:\n    - {name: spare, place: room-a}\n");
+        Design after = CabledDesigns.design("mirrored-rooms", ", uplinks: [san-a]", "",
+                "    - {name: out-of-band, from: room-a, to: room-b, networks: [bmc]}\n", "");
+        Drawing over = drawn(before, after).over();
+
+        assertThat(names(over)).contains("switch spare, removed", "site link out-of-band, removed");
+        assertThat(changedLines(over)).containsExactlyInAnyOrder("uplink from san-b to san-a, removed",
+                "site link out-of-band to room-a, removed", "site link out-of-band to room-b, removed");
     }
 
     /// Whatever two designs have in common, they can be drawn over each other at every zoom, and nothing lies over its neighbour.

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Designs;
 import org.quorate.EveryKind;
 import org.quorate.layout.Box.Kind;
+import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.model.Design;
@@ -62,7 +63,7 @@ class LinkWaysTest {
 
     @ParameterizedTest
     @ValueSource(doubles = {1, 0.6, 0.36})
-    void anArrowLeadsBetweenFacingSidesToTheRowOfWhatHasArrived(double zoom) {
+    void anArrowLeadsRoundThePortsToTheRowOfWhatHasArrived(double zoom) {
         Drawing drawing = drawing(THREE);
         View view = View.at(zoom).withSpare(true);
         ZoomedArrangement seen = drawing.scene().seen(view);
@@ -73,11 +74,28 @@ class LinkWaysTest {
                 .after(drawing.lines(view, LinkSet.NONE), List.of(new Standings.Move("guest", from.id(), to.id()))).getLast();
 
         List<Point> route = arrow.route();
-        assertThat(route.getFirst().x()).isEqualTo(from.bounds().right());
+        assertThat(route.getFirst().x()).isIn(from.bounds().x(), from.bounds().right());
         assertThat(route.getLast()).isEqualTo(new Point(to.bounds().x(), StandingTags.row(to, view).centerY()));
-        assertThat(route).hasSizeLessThanOrEqualTo(4);
+        assertThat(route).hasSizeLessThanOrEqualTo(6);
         assertThat(Link.length(route.get(route.size() - 2), route.getLast()) / view.unit()).as("head and shaft").isGreaterThan(16.9);
         assertThat(crossed(arrow, seen)).isEmpty();
+    }
+
+    @Test
+    void constraintsAndArrowsKeepOffCablesAndPortLabels() {
+        Drawing drawing = drawing(THREE);
+        View view = View.at(1);
+        ZoomedArrangement seen = drawing.scene().seen(view);
+        Placed guest = seen.children(seen.show(host(drawing, "node1")).orElseThrow()).getFirst();
+        List<Link> constraints = drawing.lines(view, new LinkSet(Set.of(), Overlay.SERVICES.kinds()));
+        List<Link> links = new MoveLinks(seen, view, true).after(constraints, Stream.of("node2", "node3")
+                .map(to -> new Standings.Move("guest", guest.id(), BoxId.of(host(drawing, to)))).toList());
+        CableSpace cables = CableSpace.in(drawing.scene().arrangement().bounds(), seen);
+        List<Rect> ports = seen.boxes().stream().flatMap(box -> CableSpace.ports(box).stream()).toList();
+
+        assertThat(links).filteredOn(link -> LinkLook.isInward(link.kind())).hasSizeGreaterThan(1)
+                .allSatisfy(link -> assertThat(Detours.parts(link.route())).as(link.caption())
+                        .noneMatch(part -> cables.isFollowedBy(part, 4) || ports.stream().anyMatch(part::overlaps)));
     }
 
     @Test
@@ -149,8 +167,9 @@ class LinkWaysTest {
 
     @Test
     void aLinkBetweenSitesIsNotDrawnLikeTheirBorders() {
-        assertThat(drawing("stretched-two-site").links(View.at(0.46), LinkSet.NONE).stream().filter(group -> group.id().isElement())
-                .flatMap(group -> group.shapes().stream()))
-                .isNotEmpty().allMatch(shape -> shape instanceof Shape.Line line && !line.dash().equals(Shape.Dash.SOLID));
+        assertThat(drawing("stretched-two-site").links(View.at(0.46), LinkSet.NONE).stream()
+                .filter(group -> group.name().startsWith("site link"))
+                .flatMap(group -> group.shapes().stream())).filteredOn(Shape.Line.class::isInstance)
+                .isNotEmpty().allMatch(shape -> shape.ink() != Token.SITE_LINE && ((Shape.Line) shape).px() > 1);
     }
 }

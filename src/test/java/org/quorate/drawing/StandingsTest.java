@@ -183,8 +183,8 @@ class StandingsTest {
         Standings standings = new Standings(Map.of(box("host:node3").id(), new Standing(Standing.State.DEAD, "failed")), Map.of(), List.of(), Set.of());
         Group dead = drawn(standings, "host:node3", zoom);
         assertThat(dead.name()).isEqualTo("cluster node node3, failed");
-        assertThat(dead.shapes()).contains(new Shape.Fill(box("host:node3").bounds(), Token.FAILED, 6),
-                new Shape.Frame(box("host:node3").bounds(), Token.ERROR, 2, 6));
+        assertThat(dead.shapes()).contains(new Shape.Fill(box("host:node3").bounds(), Token.FAILED, zoom == 1 ? 6 : 0),
+                new Shape.Frame(box("host:node3").bounds(), Token.ERROR, 2, zoom == 1 ? 6 : 0));
         assertThat(dead.shapes().stream().filter(shape -> shape.ink() == Token.MEMBER)).isEmpty();
         assertThat(dead.shapes().stream().filter(shape -> shape.ink() instanceof Ink.Blend)).hasSizeGreaterThan(3);
     }
@@ -280,8 +280,8 @@ class StandingsTest {
 
     @Test
     void aControllerOutlivesACrashButNotItsRack() throws UnclearEventException {
-        assertThat(controller("host:node3")).isEqualTo(Token.MGMT);
-        assertThat(controller("rack-c")).isEqualTo(Token.FAILED_INK);
+        assertThat(controller("host:node3")).isEqualTo(Token.NET_ORANGE);
+        assertThat(controller("rack-c")).isEqualTo(Token.FAILED_MARK);
     }
 
     private static Ink controller(String failed) throws UnclearEventException {

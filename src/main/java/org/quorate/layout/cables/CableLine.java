@@ -40,6 +40,13 @@ public record CableLine(Kind kind, BoxId from, Lead lead, List<Point> points, Op
         return route;
     }
 
+    /// Returns the corners of this line from a point on it.
+    public List<Point> routeFrom(Point joint) {
+        List<Point> route = new ArrayList<>(List.of(joint));
+        after(joint).forEach(corner -> extend(route, corner));
+        return route;
+    }
+
     private List<Point> after(Point joint) {
         for (int i = 1; i < points.size(); i++) {
             if (isOn(joint, points.get(i - 1), points.get(i))) {
