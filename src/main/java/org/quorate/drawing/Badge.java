@@ -27,7 +27,7 @@ final class Badge {
         Rect box = placed.bounds();
         if (view.isFull()) {
             double middle = placed.kind() == Kind.FENCE_DEVICE ? box.height() - 12 : Math.min(box.height(), Sizes.SERVICE) / 2;
-            return isRow(placed) ? new Rect(box.right() - 20, box.y() + middle - 8, 16, 16) : new Rect(box.right() - 10, box.y() - 8, 18, 18);
+            return isRow(placed) ? new Rect(box.right() - CardPorts.room(placed) - 20, box.y() + middle - 8, 16, 16) : new Rect(box.right() - 10, box.y() - 8, 18, 18);
         }
         if (isCrowded(placed, view)) {
             return corner(placed, view);

@@ -57,6 +57,6 @@ final class BoxNames {
     }
 
     private Abbreviations collect(Kind kind) {
-        return new Abbreviations(scene.arrangement().boxes().stream().filter(placed -> placed.kind() == kind).map(this::of).toList());
+        return new Abbreviations(scene.whole().boxes().stream().filter(placed -> placed.kind() == kind).map(this::of).toList());
     }
 }

@@ -35,11 +35,8 @@ final class Chips {
 
     /// The largest size at which the chips fit between the box on the left and the content of the machine.
     private Measures measures(Placed machine, int count) {
-        double free = free(machine) / view.unit();
-        double height = machine.bounds().height() / view.unit();
-        boolean outside = free >= 25;
-        boolean astride = view.isFull() && free + inset(machine) > MEDIUM.width;
-        return (outside || astride) && count * MEDIUM.step <= height + (outside ? MEDIUM.step : 0) ? MEDIUM : SMALL;
+        boolean isWide = view.isFull() && free(machine) + inset(machine) > MEDIUM.width;
+        return isWide && count * MEDIUM.step <= machine.bounds().height() ? MEDIUM : SMALL;
     }
 
     /// The distance to the next box on the left, or to the edge of the box around the machine.
@@ -62,12 +59,12 @@ final class Chips {
                 || count * SMALL.step * view.unit() <= machine.bounds().height() + view.unit();
     }
 
-    /// Where a chip lies: on the left border of a host, which leaves the gutter to the lines. From afar it is left of it, if there is room.
+    /// Where a chip lies: on the left border of a host, which leaves the gutter to the lines.
     Rect place(Placed machine, int index, int count) {
         Measures measures = measures(machine, count);
         double unit = view.unit();
         Rect box = machine.bounds();
-        double right = view.isFull() && machine.kind() == Kind.HOST ? inset(machine)
+        double right = machine.kind() == Kind.HOST ? inset(machine)
                 : Math.clamp(measures.width + 1 - free(machine) / unit, -measures.gap, inset(machine));
         double top = Math.min((view.isFull() ? 6 : Pixels.HOST_HEADER) * unit,
                 (box.height() - (count * measures.step - 4) * unit) / 2);

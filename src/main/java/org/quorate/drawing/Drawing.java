@@ -69,8 +69,8 @@ public final class Drawing {
         captions = new Captions(scene, directory);
         names = new BoxNames(scene, directory);
         Crowns crowns = new Crowns(scene, prospect.now());
-        hosts = new HostLook(scene, directory, names, prospect.now().moves());
-        machines = new MachineLook(scene, directory, names, crowns);
+        hosts = new HostLook(scene, directory, names, prospect);
+        machines = new MachineLook(scene, directory, names, crowns, prospect.hasShields());
         services = new ServiceLook(scene, directory, names, crowns);
         containers = new ContainerLook(scene, directory, names);
         pdus = new PduLook(scene, directory);

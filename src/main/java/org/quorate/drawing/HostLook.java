@@ -17,13 +17,15 @@ final class HostLook implements Look {
     private final Directory directory;
     private final BoxNames names;
     private final PortRow portRow;
+    private final boolean hasShields;
     private final HostTile tile;
 
-    HostLook(Scene scene, Directory directory, BoxNames names, List<Standings.Move> moves) {
+    HostLook(Scene scene, Directory directory, BoxNames names, Prospect prospect) {
         this.scene = scene;
         this.directory = directory;
         this.names = names;
-        this.portRow = new PortRow(scene, directory, moves);
+        this.portRow = new PortRow(scene, directory, prospect.now().moves());
+        this.hasShields = prospect.hasShields();
         this.tile = new HostTile(scene, directory, names);
     }
 
@@ -58,7 +60,8 @@ final class HostLook implements Look {
     private void full(Placed placed, ElementId id, Token kind, Optional<Node> node, Pen pen) {
         pen.icon(11, 11, 22, kind == Token.REMOTE ? Icon.REMOTE_HOST : Icon.HOST, kind);
         double right = pen.width() - placed.box().cabling().width() - 6;
-        double shield = node.flatMap(present -> NodeShield.of(placed, present, scene.facts())).map(found -> found.draw(pen)).orElse(right);
+        double shield = node.filter(_ -> hasShields).flatMap(present -> NodeShield.of(placed, present, scene.facts()))
+                .map(found -> found.draw(pen)).orElse(right);
         names.write(placed, 40, 20, Font.text(13.5, Weight.SEMI_BOLD), shield - 4, pen);
         // below the marks, also where it is larger to be read
         double second = 35 + Math.max(0, pen.view().text(10.5) - 10.5) / 2;

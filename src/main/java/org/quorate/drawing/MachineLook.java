@@ -24,12 +24,14 @@ final class MachineLook implements Look {
     private final Directory directory;
     private final BoxNames names;
     private final Crowns crowns;
+    private final boolean hasShields;
 
-    MachineLook(Scene scene, Directory directory, BoxNames names, Crowns crowns) {
+    MachineLook(Scene scene, Directory directory, BoxNames names, Crowns crowns, boolean hasShields) {
         this.scene = scene;
         this.directory = directory;
         this.names = names;
         this.crowns = crowns;
+        this.hasShields = hasShields;
     }
 
     @Override
@@ -99,7 +101,7 @@ final class MachineLook implements Look {
         boolean hasTwoRows = !placed.compact() && (voter.isPresent() || !ports(id).isEmpty() || directory.address(id).isPresent());
         double middle = placed.compact() ? pen.height() / 2 : hasTwoRows ? 12 : 18;
         pen.icon(9, placed.compact() ? middle - 8 : 10, 16, role == MachineRole.OPAQUE ? Icon.OPAQUE_VM : Icon.VM, color(role));
-        Optional<NodeShield> shield = voter.flatMap(node -> NodeShield.of(placed, node, scene.facts()));
+        Optional<NodeShield> shield = voter.filter(_ -> hasShields).flatMap(node -> NodeShield.of(placed, node, scene.facts()));
         double right = shield.map(found -> found.draw(pen) - 4).orElseGet(() -> pin(id, pen.right() - 8, middle - 9, pen));
         if (crowns.isOn(placed, pen.view())) {
             Crowns.draw(right - 14, middle - 7, 14, pen);

@@ -13,13 +13,19 @@ import org.quorate.simulate.StartState;
 ///
 /// @param then empty: nothing is asked
 /// @param reservesRow whether hosts keep a row free for their tags, as they do in a what-if
-public record Prospect(Standings now, Optional<Standings> then, boolean reservesRow) {
+/// @param hasShields whether nodes show how they are fenced
+public record Prospect(Standings now, Optional<Standings> then, boolean reservesRow, boolean hasShields) {
 
     /// nothing has happened, and nothing is asked
     public static final Prospect NONE = new Prospect(Standings.NONE, Optional.empty());
 
     public Prospect(Standings now, Optional<Standings> then) {
-        this(now, then, true);
+        this(now, then, true, true);
+    }
+
+    /// The same for a lesson, in which a shield would give the answer away.
+    public Prospect withoutShields() {
+        return new Prospect(now, then, reservesRow, false);
     }
 
     /// Whether a drawing is as it is without a what-if.
@@ -47,6 +53,6 @@ public record Prospect(Standings now, Optional<Standings> then, boolean reserves
             live.maintenance().forEach(name -> mark.accept(name, new Standing(Standing.State.RESTING, "maintenance")));
             live.off().forEach(name -> mark.accept(name, new Standing(Standing.State.FENCED, "down")));
         });
-        return states.isEmpty() ? NONE : new Prospect(new Standings(states, Map.of(), List.of(), Set.of()), Optional.empty(), false);
+        return states.isEmpty() ? NONE : new Prospect(new Standings(states, Map.of(), List.of(), Set.of()), Optional.empty(), false, true);
     }
 }

@@ -38,9 +38,10 @@ record Machines(Pins pins) {
         return new Laid(host.withRows(spareRows), size.width() + host.cabling().margin(), size.height(), children, false);
     }
 
-    /// A VM that shows its services frees a row when [HostRefill] draws it as one row.
+    /// A VM that shows its services frees a row when [HostRefill] draws it as one row. With more than two, that would hide too much.
     private static boolean canMakeRoom(List<Laid> inside) {
-        return inside.stream().anyMatch(laid -> laid.box().kind() == Kind.VM && !laid.children().isEmpty());
+        long open = inside.stream().filter(laid -> laid.box().kind() == Kind.VM && !laid.children().isEmpty()).count();
+        return open == 1 || open == 2;
     }
 
     /// A box without visible children, with room for its ports and their lines.

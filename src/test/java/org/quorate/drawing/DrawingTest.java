@@ -87,7 +87,7 @@ class DrawingTest {
         Drawing drawing = drawing(FixedDesigns.named("scale-out-16-64-64"));
         assertThat(texts(drawing.list(View.at(0.39), LinkSet.NONE)).map(Shape.Text::text)).contains("node16", "guest64", "web01", "pdu-a1");
         assertThat(texts(drawing.list(View.at(0.3), LinkSet.NONE)).map(Shape.Text::text)).contains("node16", "guest64").doesNotContain("web01");
-        assertThat(texts(drawing.list(View.at(0.2), LinkSet.NONE)).map(Shape.Text::text)).contains("node16", "25 fence devices").doesNotContain("guest64");
+        assertThat(texts(drawing.list(View.at(0.2), FencingOverlay.LINKS)).map(Shape.Text::text)).contains("node16", "25 fence devices").doesNotContain("guest64");
         assertThat(texts(drawing.list(View.at(0.12), LinkSet.NONE)).map(Shape.Text::text)).contains("rack-a", "4 hosts").doesNotContain("node16");
     }
 
@@ -111,11 +111,10 @@ class DrawingTest {
     }
 
     @Test
-    void aPredictedPlaceHasBracketsAndAFixedOneABorder() {
-        Design design = Designs.cluster().hosts(1).guest("vm1", "g1").vm("build", "host1").fenceEach().design();
-        Drawing drawing = drawing(design);
-        assertThat(shapes(drawing, "vm1-machine")).anyMatch(Shape.Brackets.class::isInstance).noneMatch(Shape.Frame.class::isInstance);
-        assertThat(shapes(drawing, "build")).noneMatch(Shape.Brackets.class::isInstance).anyMatch(Shape.Frame.class::isInstance);
+    void everyVmIsAPlainCard() {
+        Drawing drawing = drawing(Designs.cluster().hosts(1).guest("vm1", "g1").vm("build", "host1").fenceEach().design());
+        assertThat(List.of("vm1-machine", "build")).allSatisfy(vm ->
+                assertThat(shapes(drawing, vm)).noneMatch(Shape.Brackets.class::isInstance).anyMatch(Shape.Frame.class::isInstance));
     }
 
     private static List<Shape> shapes(Drawing drawing, String id) {
@@ -124,7 +123,8 @@ class DrawingTest {
 
     @Test
     void aNodeShowsItsVotesAndARemoteNodeThatItHasNone() {
-        assertThat(words(Designs.cluster().hosts(1).votes("node1", 3).remote("r1").design())).contains("3", "0");
+        assertThat(words(Designs.cluster().hosts(1).votes("node1", 3).remote("r1").design()))
+                .anyMatch(text -> text.startsWith("cluster node · 3 votes")).anyMatch(text -> text.startsWith("remote node · no vote"));
     }
 
     @Test
@@ -157,7 +157,7 @@ class DrawingTest {
         Design design = sample();
         for (int i = 0; i < 6; i++) {
             design = Copying.duplicate(design, List.of(ElementId.of(i % 2 == 0 ? "rack-c" : "rack-a")), Design.EMPTY).orElseThrow().edit().apply(design);
-            Scene scene = Scene.of(design);
+            Scene scene = Scene.of(design).showing(FencingOverlay.LINKS);
             for (double zoom : List.of(0.3, 0.35, 0.43, 0.49)) {
                 List<Placed> devices = scene.seen(View.at(zoom)).in(scene.arrangement().bounds()).stream()
                         .filter(placed -> placed.kind() == Box.Kind.FENCE_DEVICE).toList();
@@ -198,7 +198,8 @@ class DrawingTest {
         Drawing drawing = drawing(design);
         assertThat(drawing.links(View.at(1), LinkSet.NONE)).isEmpty();
         assertThat(drawing.links(View.at(1), LinkSet.of(Set.of(Designs.id("web"))))).extracting(Group::name).containsOnly("db before web");
-        assertThat(drawing.links(View.at(1), LinkSet.of(Set.of(Designs.id("host1"))))).extracting(Group::name).contains("fence-node1 fences node1");
+        assertThat(drawing.showing(FencingOverlay.LINKS).links(View.at(1), LinkSet.of(Set.of(Designs.id("host1")))))
+                .extracting(Group::name).contains("fence-node1 fences node1");
     }
 
     @Test
@@ -264,7 +265,7 @@ class DrawingTest {
         Design design = sample();
         ElementId rack = design.topology().named(Rack.class, "rack-b").orElseThrow().id();
         Design folded = design.withDiagram(design.diagram().with(Map.of(rack, new Spot(Optional.empty(), Optional.empty(), true, false))));
-        assertThat(drawing(folded).lines(View.at(1), new LinkSet(Set.of(), Set.of(LinkKind.FENCING)))).filteredOn(link -> link.ends().contains(BoxId.of(rack))
+        assertThat(drawing(folded).showing(FencingOverlay.LINKS).lines(View.at(1), FencingOverlay.LINKS)).filteredOn(link -> link.ends().contains(BoxId.of(rack))
                 && link.kind() == LinkKind.FENCING).singleElement().satisfies(link -> {
                     assertThat(link.label()).as("two nodes with two ways each that lead elsewhere").isEqualTo("4");
                     assertThat(link.route().getFirst().y()).isEqualTo(drawing(folded).scene().arrangement().bounds(rack).orElseThrow().bottom());
@@ -274,7 +275,7 @@ class DrawingTest {
     @Test
     void fencingLinksAreDrawnInAllRacksOrInNone() {
         LinkSet fencing = new LinkSet(Set.of(), Set.of(LinkKind.FENCING));
-        Drawing drawing = drawing(sample());
+        Drawing drawing = drawing(sample()).showing(fencing);
         assertThat(Stream.of(0.5, 0.55, 0.6, 0.65, 0.7, 1.0)
                 .map(zoom -> drawing.lines(View.at(zoom), fencing).stream().filter(link -> link.kind() == LinkKind.FENCING).count()))
                 .containsOnly(0L, 10L);
@@ -284,7 +285,7 @@ class DrawingTest {
     void onlyLinksOfTheSelectionAreStrongInAnOverlay() {
         Design design = Designs.cluster().hosts(2).fenceEach().design();
         LinkSet fencing = new LinkSet(Set.of(Designs.id("host1")), Set.of(LinkKind.FENCING));
-        assertThat(drawing(design).lines(View.at(1), fencing)).extracting(Link::caption, Link::faint)
+        assertThat(drawing(design).showing(fencing).lines(View.at(1), fencing)).extracting(Link::caption, Link::faint)
                 .containsExactlyInAnyOrder(tuple("fence-node1 fences node1", false), tuple("fence-node2 fences node2", true));
     }
 
@@ -311,7 +312,8 @@ class DrawingTest {
     void fencingLinksOfARackDoNotCross() {
         Design design = FixedDesigns.named("scale-out-16-64-64");
         Set<ElementId> hosts = design.topology().all(Host.class).map(Host::id).collect(Collectors.toSet());
-        List<Link> links = drawing(design).lines(View.at(1), new LinkSet(hosts, Set.of(LinkKind.FENCING))).stream().filter(link -> link.kind() == LinkKind.FENCING).toList();
+        List<Link> links = drawing(design).showing(FencingOverlay.LINKS).lines(View.at(1), new LinkSet(hosts, Set.of(LinkKind.FENCING)))
+                .stream().filter(link -> link.kind() == LinkKind.FENCING).toList();
         assertThat(links).hasSize(32).allSatisfy(one -> assertThat(links).filteredOn(other -> other != one && cross(one, other)).isEmpty());
     }
 

@@ -109,6 +109,7 @@ class LegibilityTest {
         Facts facts = Facts.of(design.topology());
         Drawing drawing = new Drawing(new Scene(design, facts,
                 Packing.arrange(Containment.of(design, facts, Placement.estimate(facts)), design.diagram()), List.of()), FONTS);
+        drawing = drawing.showing(FencingOverlay.LINKS);
         Set<LinkKind> fencing = Set.of(LinkKind.FENCING);
         assertThat(drawing.lines(View.at(0.6), new LinkSet(Set.of(), fencing))).noneMatch(link -> link.kind() == LinkKind.FENCING);
         ElementId host = design.topology().named(Host.class, "node06").orElseThrow().id();
@@ -123,7 +124,7 @@ class LegibilityTest {
         Design design = Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of());
         Facts facts = Facts.of(design.topology());
         Scene scene = new Scene(design, facts, Packing.arrange(Containment.of(design, facts, Placement.estimate(facts)), design.diagram()),
-                List.of());
+                List.of()).showing(FencingOverlay.LINKS);
         assertThat(IntStream.range(30, 50).mapToObj(percent -> scene.seen(View.at(percent / 100.0)).boxes().stream()
                 .filter(placed -> placed.kind() == Box.Kind.FENCE_DEVICE).count()).distinct()).isSubsetOf(0L, 25L);
     }
@@ -180,7 +181,7 @@ class LegibilityTest {
 
     @Test
     void fenceDevicesWithoutRoomAreOneBox() {
-        assertThat(drawing("scale-out-16-64-64").list(View.at(0.3), LinkSet.NONE).groups())
+        assertThat(drawing("scale-out-16-64-64").list(View.at(0.3), FencingOverlay.LINKS).groups())
                 .filteredOn(group -> group.shapes().stream()
                         .anyMatch(shape -> shape instanceof Shape.Text text && text.text().equals("25 fence devices")))
                 .singleElement().matches(band -> band.shapes().stream().anyMatch(Shape.Frame.class::isInstance));
@@ -230,7 +231,7 @@ class LegibilityTest {
     @Test
     void whatIsLeftOutFromAfarIsStillSpokenOf() {
         Design design = Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of());
-        Scene plain = Scene.of(design);
+        Scene plain = Scene.of(design).showing(FencingOverlay.LINKS);
         List<Finding> findings = plain.arrangement().boxes().stream().filter(placed -> placed.kind() == Box.Kind.FENCE_DEVICE).limit(2)
                 .map(device -> new Finding("A", Severity.ERROR, "", device.id().element().stream().toList(), List.of(), List.of()))
                 .toList();

@@ -57,8 +57,8 @@ class LinkWaysTest {
                 .forEach(overlay -> sets.add(new LinkSet(Set.of(), overlay.kinds())));
         drawing.scene().topology().all(Host.class).forEach(host -> sets.add(LinkSet.of(Set.of(host.id()))));
         assertThat(Stream.of(1.0, 0.65, 0.5, 0.36).map(View::at).flatMap(view -> sets.stream()
-                .flatMap(set -> drawing.lines(view, set).stream())
-                .flatMap(link -> crossed(link, drawing.scene().seen(view))).map(fault -> view.zoom() + ": " + fault)).distinct()).isEmpty();
+                .flatMap(set -> drawing.showing(set).lines(view, set).stream()
+                        .flatMap(link -> crossed(link, drawing.showing(set).scene().seen(view)))).map(fault -> view.zoom() + ": " + fault)).distinct()).isEmpty();
     }
 
     @ParameterizedTest
@@ -130,17 +130,17 @@ class LinkWaysTest {
 
     @Test
     void fencingLinksOfASmallDrawingHaveLanesOfTheirOwnInTheRack() {
-        Drawing drawing = drawing(THREE);
+        Drawing drawing = drawing(THREE).showing(FencingOverlay.LINKS);
         View view = View.at(0.36);
         ZoomedArrangement seen = drawing.scene().seen(view);
         Rect rack = seen.find(seen.show(host(drawing, "node1")).orElseThrow().parent()).orElseThrow().bounds();
         assertThat(drawing.lines(view, LinkSet.of(Set.of(host(drawing, "node1")))).stream().filter(link -> link.kind() == LinkKind.FENCING)
-                .map(link -> link.route().get(1).x())).hasSize(2).doesNotHaveDuplicates().allMatch(x -> x > rack.x());
+                .filter(link -> !link.faint()).map(link -> link.route().get(1).x())).hasSize(2).doesNotHaveDuplicates().allMatch(x -> x > rack.x());
     }
 
     @Test
     void withOneLevelSelectedAllLinksOfItsNodeAreStrongAndTheOthersFaint() {
-        Drawing drawing = drawing(THREE);
+        Drawing drawing = drawing(THREE).showing(FencingOverlay.LINKS);
         ElementId level = drawing.scene().topology().named(FencingLevel.class, "fl-node1-2").orElseThrow().id();
         assertThat(drawing.lines(View.at(0.6), new LinkSet(Set.of(level), Overlay.FENCING.kinds())))
                 .filteredOn(link -> link.kind() == LinkKind.FENCING).hasSize(10)

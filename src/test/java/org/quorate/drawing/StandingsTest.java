@@ -302,6 +302,7 @@ class StandingsTest {
 
     private static DisplayList settled(String failed, double zoom) throws UnclearEventException {
         return new Drawing(new Scene(design, facts, arrangement, List.of()), FONTS, new Prospect(at(play(failed), 1_000_000), Optional.empty()))
+                .showing(FencingOverlay.LINKS)
                 .list(View.at(zoom), LinkSet.NONE);
     }
 
@@ -359,7 +360,7 @@ class StandingsTest {
     @Test
     void theSignOfAStateLeavesAFenceDeviceItsName() throws UnclearEventException {
         assertThat(texts(settled("rack-a", 0.36).groups().stream().filter(group -> group.name().startsWith("fence device"))))
-                .contains("…node1", "…pdu-a1").hasSize(13).doesNotHaveDuplicates();
+                .contains("…remote1", "…pdu-a1").hasSize(13).doesNotHaveDuplicates();
     }
 
     @Test

@@ -548,7 +548,7 @@ class ReportTextTest {
     @Test
     void theLegendHasOnlyWhatIsDrawn() throws UnusableFileException {
         assertThat(report(imported(PAIR.formatted("b"))))
-                .contains(">fence device<", ">as designed, after a fresh start; the running cluster may differ<", ">BMC (IPMI)<")
+                .contains(">fencing levels<", ">as designed, after a fresh start; the running cluster may differ<")
                 .doesNotContain(">remote node<", ">power feed<");
     }
 

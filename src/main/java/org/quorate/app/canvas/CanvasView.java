@@ -44,6 +44,7 @@ import org.quorate.drawing.Drawing;
 import org.quorate.drawing.Link;
 import org.quorate.drawing.LinkKind;
 import org.quorate.drawing.LinkSet;
+import org.quorate.drawing.Overlay;
 import org.quorate.drawing.Palette;
 import org.quorate.drawing.Scene;
 import org.quorate.drawing.TextMeasure;
@@ -275,7 +276,8 @@ public final class CanvasView extends Region implements DesignView {
 
     /// The links of an element that can be selected.
     List<Link> linksOf(ElementId id) {
-        return drawing.lines(model.view(), LinkSet.of(Set.of(id))).stream().filter(link -> link.states().element().isPresent()
+        Drawing withDevices = drawing.showing(new LinkSet(Set.of(), Overlay.FENCING.kinds()));
+        return withDevices.lines(model.view(), LinkSet.of(Set.of(id))).stream().filter(link -> link.states().element().isPresent()
                 && link.kind() != LinkKind.TRUNK && link.ends().stream().anyMatch(end -> end.element().equals(Optional.of(id)))).toList();
     }
 

@@ -136,7 +136,7 @@ final class QuestionPlayback implements Probe {
     public Prospect prospect(Picture picture) {
         Standings now = playthrough.snapshot().filter(_ -> picture.design().topology() == session.design().topology())
                 .map(snapshot -> StandingsReading.at(picture.arrangement(), snapshot)).orElse(Standings.NONE);
-        return new Prospect(now, Optional.empty());
+        return new Prospect(now, Optional.empty()).withoutShields();
     }
 
     @Override

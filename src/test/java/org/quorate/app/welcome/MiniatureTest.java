@@ -45,9 +45,9 @@ class MiniatureTest {
     }
 
     @Test
-    void itShowsEachFenceDevice() {
+    void itLeavesFenceDevicesBehindTheirShields() {
         List<Shape> shapes = Miniature.of(Templates.named("three-node-remotes-guests").orElseThrow().create(Map.of())).shapes();
-        assertThat(shapes).filteredOn(shape -> shape instanceof Shape.Frame frame && frame.ink() == Token.FENCE).hasSize(12);
+        assertThat(shapes).filteredOn(shape -> shape instanceof Shape.Frame frame && frame.ink() == Token.FENCE).isEmpty();
     }
 
     @Test

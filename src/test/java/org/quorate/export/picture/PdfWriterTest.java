@@ -75,7 +75,7 @@ class PdfWriterTest {
             assertThat(pdf.getNumberOfPages()).isOne();
             PDPage page = pdf.getPage(0);
             assertThat(page.getMediaBox().getWidth()).isGreaterThan(page.getMediaBox().getHeight());
-            assertThat(new PDFTextStripper().getText(pdf)).contains("rack-a", "fence-pdu-a1", "10.0.0.102");
+            assertThat(new PDFTextStripper().getText(pdf)).contains("rack-a", "pdu-a1", "10.0.0.102");
             assertThat(fonts(page.getResources())).isNotEmpty().allMatch(PDFont::isEmbedded)
                     .extracting(PDFont::getName).anyMatch(name -> name.endsWith("+Inter-SemiBold"));
         }

@@ -347,6 +347,7 @@ public final class CanvasModel {
         if (devices.isEmpty()) {
             Set<ElementId> named = new HashSet<>(selection.ids());
             named.addAll(sought);
+            probe.ifPresent(present -> named.removeIf(id -> !present.showsLinks(id)));
             ShownDevices asked = ShownDevices.of(new LinkSet(named, overlay.kinds(), highlighted()), picture.facts());
             devices = Optional.of(asked.with(probe.isPresent() ? List.of() : findings, picture.facts()));
         }

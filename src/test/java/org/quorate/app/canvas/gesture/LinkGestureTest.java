@@ -5,17 +5,16 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.drawing.BundledFonts;
 import org.quorate.drawing.Drawing;
+import org.quorate.drawing.FencingOverlay;
 import org.quorate.drawing.Link;
-import org.quorate.drawing.LinkKind;
 import org.quorate.drawing.LinkPoints;
-import org.quorate.drawing.LinkSet;
+import org.quorate.drawing.Overlay;
 import org.quorate.drawing.Scene;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
@@ -38,7 +37,8 @@ class LinkGestureTest {
         Drawing drawing =
                 new Drawing(new Scene(bench.design(), bench.model.picture().facts(), bench.model.picture().arrangement(), List.of()),
                         new BundledFonts());
-        bench.model.links().show(drawing.lines(bench.model.view(), new LinkSet(Set.of(), Set.of(LinkKind.FENCING))));
+        bench.model.overlay(Overlay.FENCING);
+        bench.model.links().show(drawing.showing(bench.model.devices()).lines(bench.model.view(), FencingOverlay.LINKS));
     }
 
     private Link link() {

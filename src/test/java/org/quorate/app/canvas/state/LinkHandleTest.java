@@ -2,13 +2,11 @@ package org.quorate.app.canvas.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.drawing.BundledFonts;
 import org.quorate.drawing.Drawing;
-import org.quorate.drawing.LinkKind;
-import org.quorate.drawing.LinkSet;
+import org.quorate.drawing.FencingOverlay;
 import org.quorate.drawing.Scene;
 import org.quorate.drawing.View;
 
@@ -17,7 +15,7 @@ class LinkHandleTest {
     @Test
     void theHandleAtAChipLeavesItsSignFree() {
         Drawing drawing = new Drawing(Scene.of(Designs.cluster().hosts(2).fenceEach().design()), new BundledFonts());
-        assertThat(drawing.lines(View.at(1), new LinkSet(Set.of(), Set.of(LinkKind.FENCING)))).hasSize(2).allSatisfy(
+        assertThat(drawing.showing(FencingOverlay.LINKS).lines(View.at(1), FencingOverlay.LINKS)).hasSize(2).allSatisfy(
                 link -> assertThat(LinkHandle.of(link).getFirst().place().x() + 5).isLessThanOrEqualTo(link.route().getFirst().x()));
     }
 }
