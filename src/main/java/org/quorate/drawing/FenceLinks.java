@@ -26,7 +26,7 @@ import org.quorate.text.Names;
 final class FenceLinks {
 
     private static final double LANE = 7;
-    /// lanes that are closer cannot be told apart
+    /// lanes that are closer cannot be told apart, in pixels
     private static final double CLOSEST = 3.5;
 
     private final Scene scene;
@@ -166,7 +166,7 @@ final class FenceLinks {
     }
 
     private static boolean isCrowded(List<Wire> wires, ZoomedArrangement seen, View view) {
-        return wires.stream().anyMatch(wire -> pitch(wire, left(wire, seen, view), wires.size(), view) < CLOSEST * view.unit());
+        return wires.stream().anyMatch(wire -> pitch(wire, left(wire, seen, view), wires.size(), view) < CLOSEST / view.zoom());
     }
 
     private static double left(Wire wire, ZoomedArrangement seen, View view) {
@@ -209,10 +209,21 @@ final class FenceLinks {
         boolean above = wire.end.bounds().bottom() < corridor;
         double end = above ? wire.end.bounds().bottom() : wire.end.bounds().y();
         Optional<Double> gap = gap(wire, lane, seen, view);
-        return Stream.of(new Point(gap.orElse(wire.chip.x()), wire.chip.centerY()), new Point(gap.orElse(lane), wire.chip.centerY()),
-                new Point(gap.orElse(lane), corridor),
-                new Point(entry.x, corridor), new Point(entry.x, end)).map(point -> new Point(Math.floor(point.x()), Math.floor(point.y())))
-                .distinct().toList();
+        double x = gap.orElse(lane);
+        List<Point> route =
+                new ArrayList<>(List.of(new Point(gap.orElse(wire.chip.x()), wire.chip.centerY()), new Point(x, wire.chip.centerY())));
+        Optional<Bypass> bypass = seen.find(wire.machine.parent()).filter(parent -> parent.kind() == Kind.RACK && gap.isEmpty())
+                .filter(parent -> below > parent.bounds().bottom())
+                .flatMap(parent -> Bypass.of(new Rect(left, parent.bounds().bottom(), count * pitch, below - parent.bounds().bottom()),
+                        parent, seen));
+        if (bypass.isPresent()) {
+            double turn = bypass.get().top() - (count - number + 1) * pitch;
+            route.add(new Point(x, turn));
+            x -= bypass.get().shift();
+            route.add(new Point(x, turn));
+        }
+        route.addAll(List.of(new Point(x, corridor), new Point(entry.x, corridor), new Point(entry.x, end)));
+        return route.stream().map(point -> new Point(Math.floor(point.x()), Math.floor(point.y()))).distinct().toList();
     }
 
     /// Where the corridor above a device begins; empty if the device has a stored position.

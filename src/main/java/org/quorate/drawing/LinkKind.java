@@ -19,7 +19,7 @@ public enum LinkKind {
     POWER_A(Token.POWER_A, 3, Dash.SOLID),
     /// every feed but A
     POWER_B(Token.POWER_B, 3, new Dash(10, 2)),
-    FENCING(Token.FENCING, 2, new Dash(8, 3)),
+    FENCING(Token.FENCING, 1, new Dash(8, 3)),
     ORDER(Token.ORDER, 2, Dash.SOLID),
     COLOCATION(Token.COLOC, 2, Dash.SOLID),
     APART(Token.COLOC, 2, new Dash(4, 4)),

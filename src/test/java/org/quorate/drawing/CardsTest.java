@@ -78,7 +78,7 @@ class CardsTest {
 
     @Test
     void unknownFencingHasAQuestionMark() {
-        List<Shape> card = card(drawing(Designs.cluster().hosts(2).fence("any", "fence_apc_snmp").parameter("any", "ip", "10.0.9.1").design()), Host.class, "host1");
+        List<Shape> card = card(drawing(Designs.cluster().hosts(2).fenceAt("any", "fence_apc_snmp").design()), Host.class, "host1");
         assertThat(icons(card)).contains(Icon.QUESTION).doesNotContain(Icon.FENCING_WORKS);
         assertThat(texts(card)).contains("unknown");
     }
@@ -92,7 +92,8 @@ class CardsTest {
     @Test
     void anEmptyHostIsOnlyItsHeading() {
         assertThat(Scene.of(Designs.cluster().nodes(2).fenceEach().design()).arrangement().boxes())
-                .filteredOn(placed -> placed.kind() == Box.Kind.HOST).hasSize(2).allMatch(host -> host.bounds().height() <= Sizes.FOLDED + 1);
+                .filteredOn(placed -> placed.kind() == Box.Kind.HOST).hasSize(2)
+                .allMatch(host -> host.bounds().height() <= Sizes.FOLDED + 1);
     }
 
     @Test
