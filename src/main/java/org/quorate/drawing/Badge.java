@@ -27,7 +27,8 @@ final class Badge {
         Rect box = placed.bounds();
         if (view.isFull()) {
             double middle = placed.kind() == Kind.FENCE_DEVICE ? box.height() - 12 : Math.min(box.height(), Sizes.SERVICE) / 2;
-            return isRow(placed) ? new Rect(box.right() - CardPorts.room(placed) - 20, box.y() + middle - 8, 16, 16) : new Rect(box.right() - 10, box.y() - 8, 18, 18);
+            return isRow(placed) ? new Rect(box.right() - CardPorts.room(placed) - 20, box.y() + middle - 8, 16, 16)
+                    : new Rect(box.right() - 10, box.y() - 8, 18, 18);
         }
         if (isCrowded(placed, view)) {
             return corner(placed, view);
@@ -50,11 +51,12 @@ final class Badge {
         return square(placed, view, count, 0).width() / view.unit() + (view.level() == Level.MAP || isCell(placed, view) ? 1 : 6);
     }
 
-    /// Whether the name needs the whole width of a box, or the box is only a cell of a stack.
+    /// Whether a box has no room for a mark beside its name and its trunks, or is only a cell of a stack.
     static boolean isCrowded(Placed placed, View view) {
         boolean isPlace = placed.kind() == Kind.SITE || placed.kind() == Kind.RACK;
+        boolean hasTrunks = placed.box().cabling().tracks() > 0;
         return !view.isFull() && (placed.kind() == Kind.SWITCH || placed.kind() == Kind.SITE_LINK || placed.kind() == Kind.NETWORK
-                || Summary.isReduced(placed) || isPlace && placed.bounds().width() < NARROW_PLACE * view.unit());
+                || Summary.isReduced(placed) || isPlace && (hasTrunks || placed.bounds().width() < NARROW_PLACE * view.unit()));
     }
 
     /// Returns where a crowded box has a mark: on its upper right corner, or on all of a cell.
@@ -62,7 +64,7 @@ final class Badge {
         Rect box = placed.bounds();
         double unit = view.unit();
         return isSquare(placed, view) && Summary.isReduced(placed) ? box
-                : new Rect(box.right() - 5 * unit, box.y() - 5.5 * unit, CORNER * unit, CORNER * unit);
+                : new Rect(box.right() - 4 * unit, box.y() - 5.5 * unit, CORNER * unit, CORNER * unit);
     }
 
     /// What stands close to others has its mark inside, so that it lies over none of them.

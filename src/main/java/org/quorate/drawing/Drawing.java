@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.finding.Finding;
@@ -273,12 +274,15 @@ public final class Drawing {
 
     /// What is painted of links, with the chips at which those of fencing end.
     public List<Group> links(View view, LinkSet wanted) {
-        return links(view, wanted, lines(view, wanted));
+        return links(view, wanted, lines(view, wanted), _ -> true);
     }
 
     /// The same of links that are known already.
-    public List<Group> links(View view, LinkSet wanted, List<Link> lines) {
-        return Stream.concat(lines.stream().sorted(Comparator.comparing(Link::faint).reversed()).flatMap(link -> look(link, view)),
+    ///
+    /// @param isNeeded selects the lines to draw
+    public List<Group> links(View view, LinkSet wanted, List<Link> lines, Predicate<Link> isNeeded) {
+        return Stream.concat(lines.stream().filter(isNeeded).sorted(Comparator.comparing(Link::faint).reversed())
+                .flatMap(link -> look(link, view)),
                 Stream.concat(links.chips(view, wanted, lines), paths(view, wanted))).toList();
     }
 

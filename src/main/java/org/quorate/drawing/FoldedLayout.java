@@ -11,7 +11,6 @@ import org.quorate.layout.Arrangement;
 import org.quorate.layout.Box;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.BoxId;
-import org.quorate.layout.Cabling;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.layout.Sizes;
@@ -42,10 +41,6 @@ final class FoldedLayout {
         this.names = names;
         this.zoom = zoom;
         arrangement.find(BoxId.ROOT).ifPresent(root -> layOut(Inside.at(root, scaled(arrangement.bounds(), zoom))));
-    }
-
-    double zoom() {
-        return zoom;
     }
 
     List<Placed> children(BoxId place) {
@@ -189,12 +184,22 @@ final class FoldedLayout {
         double top = Math.clamp(natural.y(), room.y(), room.centerY());
         double bottom = Math.min(room.bottom(), top + natural.height());
         List<Placed> body = new ArrayList<>();
-        for (Placed box : Inside.scaled(contents, new Rect(left, top, Math.max(1, right - left), bottom - top))) {
+        List<Placed> moved = Inside.scaled(contents, new Rect(left, top, Math.max(1, right - left), bottom - top));
+        // Below switches, the head has already left tracks free.
+        double freeFrom = room.y() - (place.box().children(Kind.SWITCH).findAny().isPresent() ? corridor : 0);
+        for (Placed box : moved) {
             Rect at = box.bounds();
-            boolean needsTracks = box.box().isOpenPlace() && (at.y() > top + 1 || top - room.y() < corridor);
-            double inset = needsTracks ? Math.min(corridor * (1 - Math.min(1, Cabling.TRACK * zoom / PlaceHead.PITCH)), at.height() / 5) : 0;
+            double inset = corridor > 0 && box.box().isOpenPlace() ? Math.clamp(corridor - gapAbove(at, moved, freeFrom), 0, at.height() / 4) : 0;
             body.add(Inside.at(box, new Rect(at.x(), at.y() + inset, at.width(), at.height() - inset)));
         }
         return body;
+    }
+
+    private static double gapAbove(Rect box, List<Placed> others, double freeFrom) {
+        double lowest = freeFrom;
+        for (Placed other : others) {
+            lowest = other.bounds().bottom() <= box.y() ? Math.max(lowest, other.bounds().bottom()) : lowest;
+        }
+        return box.y() - lowest;
     }
 }

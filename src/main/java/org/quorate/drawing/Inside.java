@@ -73,7 +73,7 @@ record Inside(Placed parent, List<Placed> children, View view) {
         }
         Rect host = besideLabels();
         if (view.level() != Level.SQUARES) {
-            List<Placed> tiles = tiles(view.spare() ? Pixels.SPARE_ROW : view.level() == Level.OVERVIEW ? Pixels.SUPPLIES + 2 : 5);
+            List<Placed> tiles = tiles(view.spare() ? Pixels.SPARE_ROW : view.level() == Level.OVERVIEW ? Pixels.SUPPLIES + 2 : 2);
             tiles = tiles.isEmpty() ? tiles(5) : tiles;
             tiles = tiles.isEmpty() ? tiles(2) : tiles;
             if (!tiles.isEmpty()) {
@@ -138,9 +138,11 @@ record Inside(Placed parent, List<Placed> children, View view) {
     private List<Placed> services() {
         Rect box = parent.bounds();
         double edge = px(view.level() == Level.OVERVIEW ? 5 : 2);
-        double pitch = Math.min((box.height() - px(Pixels.GUEST_HEADER) - edge) / children.size(), px(20));
+        boolean isTight = parent.kind() == Kind.VM && view.level() == Level.NAMES && box.height() < px(Pixels.GUEST_HEADER + children.size() * (Pixels.LINE - 1)) + edge;
+        double header = px(isTight ? Pixels.TIGHT_HEADER : Pixels.GUEST_HEADER);
+        double pitch = Math.min((box.height() - header - edge) / children.size(), px(20));
         double top = Math.min(px(Pixels.GUEST_HEADER + 4), box.height() - edge - pitch * children.size());
-        if (parent.compact() || pitch < px(Pixels.LINE - 1)) {
+        if (parent.compact() || pitch < px(isTight ? Summary.ROW : Pixels.LINE - 1)) {
             return List.of();
         }
         return rows(children, new Rect(box.x() + px(6), box.y() + top, box.width() - px(11), children.size() * pitch), pitch, px(1));

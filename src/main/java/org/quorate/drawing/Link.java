@@ -3,6 +3,7 @@ package org.quorate.drawing;
 import java.util.List;
 import java.util.Set;
 import org.quorate.layout.BoxId;
+import org.quorate.layout.Rect;
 import org.quorate.model.Diagram.Point;
 
 /// A line between two boxes.
@@ -53,6 +54,15 @@ public record Link(BoxId id, LinkKind kind, String caption, Set<BoxId> ends, Sta
 
     Link withId(BoxId other) {
         return new Link(other, kind, caption, ends, states, route, start, end, label, faint, ink, gaps, state);
+    }
+
+    /// Encloses its route and its end marks.
+    public Rect bounds() {
+        Rect bounds = new Rect(route.getFirst().x(), route.getFirst().y(), 0, 0);
+        for (Point corner : route) {
+            bounds = bounds.union(new Rect(corner.x(), corner.y(), 0, 0));
+        }
+        return bounds.grown(18);
     }
 
     public static double length(Point from, Point to) {

@@ -144,8 +144,7 @@ final class LinkLook {
             // The branch to a supply leaves the lane of its PDU.
             end(Link.End.JOINT, route.getLast(), route.get(route.size() - 2), ink, 1, shapes);
         }
-        Rect bounds = route.stream().map(point -> new Rect(point.x(), point.y(), 0, 0)).reduce(Rect::union).orElseThrow().grown(18);
-        return new Group(link.id(), link.caption(), Group.Layer.LINKS, bounds, shapes);
+        return new Group(link.id(), link.caption(), Group.Layer.LINKS, link.bounds(), shapes);
     }
 
     private static boolean isPower(Link link) {

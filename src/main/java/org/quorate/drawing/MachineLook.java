@@ -53,7 +53,9 @@ final class MachineLook implements Look {
         if (pen.view().isFull()) {
             full(placed, id, role, pen);
         } else if (pen.height() >= Pixels.LINE - 1) {
-            double middle = Math.min(10.5, pen.height() / 2);
+            double header = scene.seen(pen.view()).children(placed).stream().mapToDouble(child -> child.bounds().y() - placed.bounds().y())
+                    .min().orElse(placed.bounds().height()) / pen.view().unit();
+            double middle = Math.min(header < Pixels.GUEST_HEADER - 0.01 ? 7.5 : 10.5, pen.height() / 2);
             pen.fill(4, middle - 5.5, 2, 11, color(role));
             double edge = pen.right() < pen.width() ? pen.right() : pen.right() - 4;
             if (crowned) {

@@ -76,8 +76,9 @@ final class PduLook implements Look {
         if (isLine(pen)) {
             pen.fill(0, 0, pen.width(), pen.height(), feed.isEmpty() ? Token.MUTED : color);
             if (pen.height() >= LOWEST_NAMED) {
-                List<String> parts = feed.isEmpty() ? List.of(pdu.name()) : List.of(pdu.name(), Directory.letter(feed));
-                pen.parts(4, pen.height() / 2 + 3, parts, NameSizes.NAME, Token.HOST, pen.right() - 3);
+                double baseline = pen.height() / 2 + 3;
+                double end = pen.whole(4, baseline, pdu.name(), NameSizes.NAME, Token.HOST, pen.right() - 3);
+                pen.textEnd(pen.right() - 5, baseline, feed.isEmpty() ? "" : Directory.letter(feed), NameSizes.NAME, Token.HOST, end + 4);
             }
             return;
         }

@@ -15,6 +15,8 @@ final class Pixels {
     static final double SPARE_ROW = 19;
     /// of a virtual machine that shows what is inside: its name
     static final double GUEST_HEADER = 16;
+    /// the same where its services would otherwise have no room
+    static final double TIGHT_HEADER = 13;
     /// the lowest box in which a line of text stands free
     static final double LINE = 14;
     /// the lowest box in which a thick border leaves a line of text free

@@ -27,8 +27,11 @@ final class PlaceHead {
     private static final double SWITCH = 14;
     private static final double SWITCH_GAP = 3 * PITCH;
     private static final double WIDEST_NAME = 130;
-    private static final double NARROWEST_CARD = 16;
-    private static final double OPEN_MARK = 14;
+    private static final double NARROWEST_CARD = 17;
+    private static final int OPEN_MARK = 3;
+    /// The distance of a track from a box beside it, and from the bundle card.
+    private static final double CLEARANCE = 0.45 * PITCH;
+    private static final double STUB = 0.8 * PITCH;
 
     private final Placed place;
     private final Rect border;
@@ -106,12 +109,16 @@ final class PlaceHead {
         return Math.min(widest, WIDEST_NAME) + 10;
     }
 
-    /// The room for the trunks that leave the place, and for the mark of open ports.
-    private double passingWidth() {
+    /// The number of tracks for the trunks that leave the place, or for the mark of open ports.
+    private long passingTracks() {
         long straight = switches.stream().filter(device -> device.box().cabling().tracks() == 0 && isTarget(device)).count();
         long tracks = hasPlaces() ? bundles.size() : Math.max(0, place.box().cabling().tracks() - straight);
         boolean hasOpen = !bundles.isEmpty() && bundles.getLast().to().isEmpty();
-        return Math.max(tracks == 0 ? 0 : (tracks + 1) * PITCH, hasOpen ? OPEN_MARK : 0);
+        return Math.min(Math.max(tracks, hasOpen ? OPEN_MARK : 0), (long) (border.width() / PITCH / 2));
+    }
+
+    private double passingWidth() {
+        return (passingTracks() + 2) * PITCH;
     }
 
     private boolean isTarget(Placed device) {
@@ -119,16 +126,33 @@ final class PlaceHead {
     }
 
     private void layOutInRows() {
-        double right = border.right() - PADDING;
         if (!switches.isEmpty()) {
             addRows();
         }
-        if (!boxes.isEmpty() && !hasPlaces()) {
-            right = boxes.getFirst().bounds().x();
+        double left = border.x() + PADDING;
+        if (hasPlaces()) {
+            addCard(left, Math.min(left + cardWidth(), border.right() - passingWidth() - PITCH));
+            return;
         }
-        right = Math.max(right - passingWidth() - PITCH, Math.min(border.x() + PADDING + NARROWEST_CARD, border.right() - PITCH));
-        double left = hasPlaces() ? border.x() + PADDING : Math.max(border.x() + PADDING, right - cardWidth());
-        addCard(left, Math.min(right, left + cardWidth()));
+        double firstTrack = lastTrack(boxes.isEmpty() ? border.right() : boxes.getFirst().bounds().x()) - (passingTracks() - 1) * PITCH;
+        if (boxes.isEmpty()) {
+            narrowTitle(firstTrack);
+        }
+        double right = firstTrack - STUB;
+        addCard(Math.max(left, right - cardWidth()), right);
+    }
+
+    private static double lastTrack(double right) {
+        return Math.floor((right - CLEARANCE) / PITCH) * PITCH;
+    }
+
+    /// Leaves room for the trunks that leave at the top, from a track on.
+    private void narrowTitle(double firstTrack) {
+        double width = passingTracks() == 0 ? title.width() : Math.min(title.width(), Math.max(NARROWEST_CARD, firstTrack - CLEARANCE - title.x()));
+        if (place.kind() != Kind.ROOT) {
+            title = new Rect(title.x(), title.y(), width, Math.min(border.height(), height(place, width - BESIDE_TITLE)));
+        }
+        bottom = title.bottom();
     }
 
     private void addRows() {
@@ -175,17 +199,12 @@ final class PlaceHead {
 
     private void layOutAsSteps() {
         double left = border.x() + PADDING;
-        double passing = Math.min(Math.max(0, passingWidth() - PITCH / 2), border.width() / 3);
-        double track = Math.floor((border.right() - passing) / PITCH - 0.8) * PITCH;
-        if (passing > 0) {
-            title = new Rect(title.x(), title.y(), Math.min(title.width(), track + 0.55 * PITCH - title.x()), title.height());
-        }
-        title = new Rect(title.x(), title.y(), title.width(), height(place, title.width() - BESIDE_TITLE));
-        bottom = title.bottom();
+        double track = Math.min(lastTrack(border.right()) - passingTracks() * PITCH, lastTrack(border.right() - PADDING));
+        narrowTitle(track + PITCH);
         List<Placed> widestFirst = new ArrayList<>(switches);
         widestFirst.sort(Comparator.comparingDouble(device -> -names.width(device)));
         for (Placed device : widestFirst) {
-            double width = track + 0.55 * PITCH - left;
+            double width = track + PITCH - CLEARANCE - left;
             double height = height(device, width - 1);
             if (bottom + height > border.bottom() || width < 2 * PITCH) {
                 return;
@@ -195,7 +214,7 @@ final class PlaceHead {
             track -= isTarget(device) ? PITCH : 0;
         }
         bottom += PITCH;
-        addCard(left, track + 0.2 * PITCH);
+        addCard(left, track + PITCH - STUB);
     }
 
     /// A name that is too wide takes a second row, if the place is high enough.

@@ -100,7 +100,7 @@ record SummaryLook(Scene scene, Directory directory, BoxNames names) implements 
             if (hasLine) {
                 pen.fill(pen.width() - 2, y - 2, 4, 4, colour);
             }
-            double right = pen.width() - 4;
+            double right = pen.width() - 3;
             Stream.of(hasLine ? Summary.label(bundle) : count + " → " + target, count + " ×", count)
                     .filter(text -> pen.textWidth(text, NameSizes.DETAIL) <= right).findFirst()
                     .ifPresent(text -> pen.textEnd(right, y + 3.4, text, NameSizes.DETAIL, colour, 0));

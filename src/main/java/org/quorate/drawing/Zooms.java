@@ -14,7 +14,7 @@ import org.quorate.layout.Rect;
 import org.quorate.layout.Sizes;
 import org.quorate.layout.cables.CableLine;
 
-/// Holds what all zooms of one arrangement share: the routed cables, the zoom below which it is folded, and the last folded layout.
+/// Holds what all zooms of one arrangement share: the routed cables, the zoom below which it is folded, and the folded layouts.
 final class Zooms {
 
     /// How far a switch may grow into the gap beside it, and a label over its site link, in world units.
@@ -23,15 +23,17 @@ final class Zooms {
     private static final double CLEARANCE = 3;
     /// A box of this width holds at least the end of a name, in pixels.
     private static final double ABBREVIATED = 36;
+    private static final double FINE_STEP = 0.005;
+    private static final double COARSE_STEP = 0.02;
     private static final int MOST_VARIANTS = 8;
 
     private final Arrangement arrangement;
     private final NameSizes names;
     private final RoutedCables cables;
     private final Map<ShownDevices, Zooms> variants = new HashMap<>();
+    private final Map<Double, FoldedLayout> folded = new HashMap<>();
     private @Nullable Map<BoxId, Rect> enlarged;
     private double leastNamed;
-    private @Nullable FoldedLayout folded;
 
     private record Segment(CableLine line, Rect part) {}
 
@@ -65,10 +67,14 @@ final class Zooms {
         if (view.level().compareTo(Level.NAMES) > 0 || (view.level() == Level.NAMES && namesSwitches(view.zoom()))) {
             return Optional.empty();
         }
-        if (folded == null || folded.zoom() != view.zoom()) {
-            folded = new FoldedLayout(arrangement, names, view.zoom());
-        }
-        return Optional.of(folded);
+        return Optional.of(folded.computeIfAbsent(step(view.zoom()), zoom -> new FoldedLayout(arrangement, names, zoom)));
+    }
+
+    /// A folded layout also serves slightly larger zooms, so that zooming seldom has to route.
+    private static double step(double zoom) {
+        double least = zoom < Level.SQUARES.least() ? FINE_STEP : Level.SQUARES.least();
+        double step = zoom < Level.SQUARES.least() ? FINE_STEP : COARSE_STEP;
+        return least + Math.max(0, Math.floor((zoom - least) / step + 1e-9)) * step;
     }
 
     private boolean namesSwitches(double zoom) {
@@ -121,16 +127,15 @@ final class Zooms {
             room = place.grown(-2 * CLEARANCE);
         }
         double growth = box.kind() == Kind.SWITCH ? SWITCH_GROWTH : LABEL_GROWTH;
-        Rect large = at;
-        large = reach(large, Math.max(at.x() - growth, room.x()), at.y(), taken);
-        large = reach(large, Math.min(at.right() + growth, room.right()), at.y(), taken);
-        large = reach(large, at.x(), Math.max(at.y() - SWITCH_GROWTH, room.y()), taken);
-        return reach(large, at.x(), Math.min(at.bottom() + SWITCH_GROWTH, room.bottom()), taken);
+        double left = Math.max(at.x() - growth, room.x());
+        double top = Math.max(at.y() - SWITCH_GROWTH, room.y());
+        Rect wide = extend(at, new Rect(left, at.y(), at.x() - left, at.height()), taken);
+        wide = extend(wide, new Rect(at.right(), at.y(), Math.min(growth, room.right() - at.right()), at.height()), taken);
+        Rect high = extend(wide, new Rect(wide.x(), top, wide.width(), at.y() - top), taken);
+        return extend(high, new Rect(wide.x(), at.bottom(), wide.width(), Math.min(SWITCH_GROWTH, room.bottom() - at.bottom())), taken);
     }
 
-    /// Extends a box to a point, unless it would then cover something.
-    private static Rect reach(Rect box, double x, double y, List<Rect> taken) {
-        Rect larger = box.union(new Rect(x, y, 0, 0));
-        return taken.stream().anyMatch(area -> area.overlaps(larger) && !area.overlaps(box)) ? box : larger;
+    private static Rect extend(Rect box, Rect strip, List<Rect> taken) {
+        return strip.width() <= 0 || strip.height() <= 0 || taken.stream().anyMatch(strip::overlaps) ? box : box.union(strip);
     }
 }

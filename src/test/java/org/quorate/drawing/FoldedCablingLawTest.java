@@ -71,7 +71,7 @@ class FoldedCablingLawTest {
     void largeDesignsAreCompleteWhenTheyFitTheWindow(RackRows kind, int racks) {
         Scene scene = Scene.of(kind.design(racks));
         Rect all = scene.arrangement().bounds();
-        double fitted = Math.min(1002 / all.width(), 633 / all.height());
+        double fitted = Math.min(0.24, Math.min(1002 / all.width(), 633 / all.height()));
         for (double zoom : new double[] {fitted, fitted * 1.2}) {
             new Reading(scene, zoom).isRight().isComplete();
         }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
@@ -27,13 +28,35 @@ final class TrackGrid {
     private final boolean hasTitles;
     private final Map<BoxId, List<Placed>> contents = new HashMap<>();
     private final Map<BoxId, BoxId> parents = new HashMap<>();
-    private final Map<Long, Crossing> crossings = new HashMap<>();
+    private final Map<Long, Tile> tiles = new HashMap<>();
+    private Tile lastTile = new Tile(Integer.MIN_VALUE, Integer.MIN_VALUE);
+
+    /// A square of crossings. Most steps of a search stay in one tile, and meet only the few boxes near it.
+    private static final class Tile {
+        private static final int SHIFT = 4;
+        private static final int SIDE = 1 << SHIFT;
+
+        private final int column;
+        private final int row;
+        private final @Nullable Crossing[] crossings = new Crossing[SIDE * SIDE];
+        /// Each after the box around it.
+        private @Nullable List<Placed> near;
+
+        Tile(int column, int row) {
+            this.column = column;
+            this.row = row;
+        }
+    }
 
     static final class Crossing {
         final int column;
         final int row;
         /// For each axis, the number of the trunk that uses it. A corner uses both.
         final int[] users = new int[2];
+        /// The number of the last search that reached it, and its lowest cost along each axis there.
+        int search;
+        double horizontalCost;
+        double verticalCost;
         /// The innermost site or rack around it.
         BoxId place = BoxId.ROOT;
         boolean isCovered;
@@ -105,17 +128,44 @@ final class TrackGrid {
 
     /// Returns a crossing without looking for the boxes there, which is enough to reserve it.
     Crossing at(int column, int row) {
-        long key = column * 6_000_000_011L + row;
-        Crossing crossing = crossings.get(key);
+        Tile tile = tile(column, row);
+        int index = (row & (Tile.SIDE - 1)) * Tile.SIDE + (column & (Tile.SIDE - 1));
+        Crossing crossing = tile.crossings[index];
         if (crossing == null) {
             crossing = new Crossing(column, row);
-            crossings.put(key, crossing);
+            tile.crossings[index] = crossing;
         }
         return crossing;
     }
 
-    Crossing surveyed(int column, int row) {
-        return surveyed(at(column, row));
+    private Tile tile(int column, int row) {
+        int across = column >> Tile.SHIFT;
+        int down = row >> Tile.SHIFT;
+        if (lastTile.column != across || lastTile.row != down) {
+            lastTile = tiles.computeIfAbsent(across * 6_000_000_011L + down, _ -> new Tile(across, down));
+        }
+        return lastTile;
+    }
+
+    private List<Placed> near(Tile tile) {
+        if (tile.near == null) {
+            double side = Tile.SIDE * pitch;
+            List<Placed> near = new ArrayList<>();
+            collect(BoxId.ROOT, new Rect(tile.column * side, tile.row * side, side, side).grown(pitch), near);
+            tile.near = near;
+        }
+        return tile.near;
+    }
+
+    private void collect(BoxId place, Rect area, List<Placed> found) {
+        for (Placed box : contentsOf(place)) {
+            if (box.bounds().overlaps(area) && box.kind() != Kind.NOTE) {
+                found.add(box);
+                if (box.box().isOpenPlace()) {
+                    collect(box.id(), area, found);
+                }
+            }
+        }
     }
 
     Crossing surveyed(Crossing crossing) {
@@ -123,16 +173,16 @@ final class TrackGrid {
             crossing.isSurveyed = true;
             double x = crossing.column * pitch;
             double y = crossing.row * pitch;
-            survey(crossing, BoxId.ROOT, x, y);
+            survey(crossing, x, y);
         }
         return crossing;
     }
 
-    private void survey(Crossing crossing, BoxId place, double x, double y) {
-        for (Placed box : contentsOf(place)) {
+    private void survey(Crossing crossing, double x, double y) {
+        for (Placed box : near(tile(crossing.column, crossing.row))) {
             Rect bounds = box.bounds();
             double distance = Math.max(Math.max(bounds.x() - x, x - bounds.right()), Math.max(bounds.y() - y, y - bounds.bottom()));
-            if (distance >= pitch || box.kind() == Kind.NOTE) {
+            if (distance >= pitch) {
                 continue;
             }
             if (!box.box().isOpenPlace()) {
@@ -140,7 +190,6 @@ final class TrackGrid {
                 crossing.isCovered |= distance < clearance();
             } else if (distance < clearance()) {
                 enter(crossing, box, x, y);
-                survey(crossing, box.id(), x, y);
             }
         }
     }

@@ -3,7 +3,6 @@ package org.quorate.layout.cables;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +22,7 @@ final class TrackSearch {
     private static final double SIDE_BORDER = 3;
     /// Overestimating the rest slightly keeps the search narrow.
     private static final double GREED = 1.15;
+    private static final double QUICK_GREED = 1.6;
     private static final int MOST_STEPS = 60_000;
     private static final int MOST_STEPS_IN_ALL = 1_500_000;
     private static final int QUICK_STEPS = 25_000;
@@ -31,6 +31,8 @@ final class TrackSearch {
     private final TrackGrid grid;
     private final int mostSteps;
     private int stepsLeft;
+    private int searches;
+    private final double greed;
 
     /// @param end empty: the path ends on a line
     record Path(Door start, List<Crossing> crossings, Optional<Door> end) {}
@@ -40,6 +42,7 @@ final class TrackSearch {
 
     /// @param isQuick whether the result is needed within a frame
     TrackSearch(TrackGrid grid, boolean isQuick) {
+        greed = isQuick ? QUICK_GREED : GREED;
         mostSteps = isQuick ? QUICK_STEPS : MOST_STEPS;
         stepsLeft = isQuick ? QUICK_STEPS_IN_ALL : MOST_STEPS_IN_ALL;
         this.grid = grid;
@@ -76,8 +79,9 @@ final class TrackSearch {
         private final Set<Crossing> lines;
         private final Set<BoxId> places;
         private final Crossing aim;
-        private final PriorityQueue<Step> open = new PriorityQueue<>(Comparator.comparingDouble(Step::estimate));
-        private final List<Map<Crossing, Step>> best = List.of(new IdentityHashMap<>(), new IdentityHashMap<>());
+        private final PriorityQueue<Step> open = new PriorityQueue<>((one, other) -> Double.compare(one.estimate, other.estimate));
+        private final int number = ++searches;
+        private @Nullable BoxId entered;
 
         Run(int trunk, Map<Crossing, Door> ends, Set<Crossing> lines, Set<BoxId> places, Crossing aim) {
             this.trunk = trunk;
@@ -118,18 +122,32 @@ final class TrackSearch {
         }
 
         private void offer(Crossing at, int axis, double costSoFar, Door start, @Nullable Step before) {
-            if (!isOpen(at, places) || !at.admits(axis, trunk)) {
+            if (grid.surveyed(at).isCovered || !mayEnter(at.place) || !at.admits(axis, trunk)) {
                 return;
             }
             double cost = costSoFar + (at.admits(1 - axis, trunk) ? 0 : CROSSING) + (at.isNearBox ? NEAR_BOX : 0)
                     + (axis == TrackGrid.HORIZONTAL && at.isOnSideBorder ? SIDE_BORDER : 0);
-            Step known = best.get(axis).get(at);
-            if (known == null || cost < known.cost - 1) {
+            if (at.search != number) {
+                at.search = number;
+                at.horizontalCost = Double.POSITIVE_INFINITY;
+                at.verticalCost = Double.POSITIVE_INFINITY;
+            }
+            if (cost < (axis == TrackGrid.HORIZONTAL ? at.horizontalCost : at.verticalCost) - 1) {
                 boolean needsBend = axis == TrackGrid.HORIZONTAL ? at.row != aim.row : at.column != aim.column;
-                Step step = new Step(at, axis, cost, cost + GREED * at.distanceTo(aim) + (needsBend ? BEND : 0), start, before, null);
-                best.get(axis).put(at, step);
+                Step step = new Step(at, axis, cost, cost + greed * at.distanceTo(aim) + (needsBend ? BEND : 0), start, before, null);
+                at.horizontalCost = axis == TrackGrid.HORIZONTAL ? cost : at.horizontalCost;
+                at.verticalCost = axis == TrackGrid.VERTICAL ? cost : at.verticalCost;
                 open.add(step);
             }
+        }
+
+        /// Most steps stay in one place, and comparing references is much quicker than a lookup.
+        @SuppressWarnings("ReferenceEquality")
+        private boolean mayEnter(BoxId place) {
+            if (place != entered && places.contains(place)) {
+                entered = place;
+            }
+            return place == entered;
         }
 
         private Path path(Step last) {

@@ -27,6 +27,7 @@ import org.quorate.app.canvas.state.CanvasModel;
 import org.quorate.app.canvas.state.Feedback;
 import org.quorate.app.cluster.ClusterView;
 import org.quorate.app.services.ServicesView;
+import org.quorate.drawing.RackRows;
 import org.quorate.drawing.services.ServicesDiagram;
 import org.quorate.drawing.sketch.LaidOut;
 import org.quorate.layout.BoxId;
@@ -52,7 +53,7 @@ import org.quorate.template.Templates;
 /// time that JavaFX's two threads took for a frame, which says more on a machine that is busy. `reference` instead of a number of
 /// elements takes the reference deployment, of which an edit is on the canvas in the next frame. A second argument chooses
 /// scenarios by their name. `services` measures the Services view of 500 resources and 1,000 constraints, `cluster` the Cluster view of
-/// 32 members and 1,000 remote nodes.
+/// 32 members and 1,000 remote nodes. `racks` takes 1,000 cabled hosts in 50 racks with uplinks.
 public final class CanvasBenchmark extends WindowBenchmark {
 
     private static final int WARM_UP = 60;
@@ -83,6 +84,7 @@ public final class CanvasBenchmark extends WindowBenchmark {
             case "services" -> ServiceDesigns.large();
             case "cluster" -> ClusterDesigns.of(32, 1000).design();
             case "reference" -> Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of());
+            case "racks" -> RackRows.WITH_CORES.design(50);
             default -> design(Integer.parseInt(size));
         };
         Actions actions = actions(open(stage, design));

@@ -36,6 +36,8 @@ public final class DrawingPainter {
     private final Map<BoxId, Look> looks = new HashMap<>();
     private SpatialIndex<Group> links = new SpatialIndex<>(List.of(), Group::bounds);
     private List<Link> lines = List.of();
+    /// The area whose links are drawn. It grows beyond the view when panning begins.
+    private Rect linked = new Rect(0, 0, 0, 0);
     private @Nullable Frame painted;
     /// what is on the canvas, in the order of painting
     private List<Group> shown = List.of();
@@ -60,9 +62,14 @@ public final class DrawingPainter {
             Drawing before = painted.drawing();
             looks.values().removeIf(look -> !drawing.marksAlike(before, look.placed(), view));
         }
-        if (painted == null || !painted.showsSame(frame) || !painted.links().equals(wanted)) {
+        boolean hasOtherLinks = painted == null || !painted.showsSame(frame) || !painted.links().equals(wanted);
+        if (hasOtherLinks) {
             lines = drawing.lines(view, wanted);
-            links = new SpatialIndex<>(drawing.links(view, wanted, lines), Group::bounds);
+        }
+        Rect visible = viewport.visible().grown(OUTREACH / view.zoom());
+        if (hasOtherLinks || !linked.contains(visible)) {
+            linked = hasOtherLinks ? visible : visible.grown(Math.max(visible.width(), visible.height()));
+            links = new SpatialIndex<>(drawing.links(view, wanted, lines, link -> link.bounds().overlaps(linked)), Group::bounds);
         }
         boolean staysInPlace = painted != null && painted.hasGroundOf(frame);
         painted = frame;

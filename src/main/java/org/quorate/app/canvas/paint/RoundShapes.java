@@ -38,6 +38,14 @@ final class RoundShapes {
         }
     }
 
+    /// Fills a small disc with two or three rectangles on whole pixels.
+    void dot(Rect rect) {
+        double corner = rect.width() >= 7 ? 2 : rect.width() >= 4 ? 1 : 0;
+        for (double inset = 0; inset <= corner; inset++) {
+            gc.fillRect(rect.x() + inset, rect.y() + corner - inset, rect.width() - 2 * inset, rect.height() - 2 * (corner - inset));
+        }
+    }
+
     /// Fills the rows of a rectangle that its round corners shorten. Returns the rest.
     Rect caps(Rect rect, double radius) {
         int rows = rows(rect, radius);

@@ -19,6 +19,8 @@ public final class ShapePainter {
     private static final double LARGE = 4_000;
     /// leaving out a smaller area takes longer than filling it, in square pixels
     private static final double COVER = 6_000;
+    /// the largest disc that is painted as a few rectangles, in pixels
+    private static final double DOT = 9;
     /// The icon font's ascent, as a share of its size.
     private static final double ICON_ASCENT = 0.875;
 
@@ -176,6 +178,10 @@ public final class ShapePainter {
         Rect outer = screen(card.rect());
         double radius = card.radius() * viewport.zoom();
         double border = card.width() == 0 ? 0 : Math.max(1, Math.round(card.width() * viewport.zoom()));
+        if (border == 0 && Math.max(outer.width(), outer.height()) <= DOT && 2 * card.radius() >= card.rect().width()) {
+            round.dot(outer);
+            return;
+        }
         if (border > 0) {
             use(card.border());
             round.rounded(outer, radius, Math.max(border, Math.ceil(radius / 2)));
