@@ -51,6 +51,8 @@ topology:
   sites:
     - {name: hall-1}
     - {name: office}
+  siteLinks:
+    - {name: hall-1-office, from: hall-1, to: office, roundTrip: 4}
   racks:
     - {name: rack-a, site: hall-1}
     - {name: rack-b, site: hall-1}
@@ -120,9 +122,10 @@ topology:
     - {name: ring0, purpose: cluster, subnet: 10.0.0.0/24}
     - {name: ring1, purpose: cluster, subnet: 10.0.1.0/24}
     - {name: management, purpose: management, subnet: 10.0.9.0/24}
+    - {name: storage, purpose: storage, subnet: 10.0.2.0/24, bonded: true}
   switches:
-    - {name: sw-1, place: hall-1, networks: [ring0], supplies: [{source: feed-a}, {source: feed-b}]}
-    - {name: sw-2, place: hall-1, networks: [ring1], supplies: [{source: feed-a}, {source: feed-b}]}
+    - {name: sw-1, place: hall-1, networks: [ring0, storage], supplies: [{source: feed-a}, {source: feed-b}]}
+    - {name: sw-2, place: hall-1, networks: [ring1, storage], supplies: [{source: feed-a}, {source: feed-b}]}
     - {name: sw-m1, place: hall-1, networks: [management], supplies: [{source: feed-a}, {source: feed-b}]}
     - {name: sw-m2, place: hall-1, networks: [management], supplies: [{source: feed-a}, {source: feed-b}]}
   storage:
@@ -131,6 +134,7 @@ topology:
       protocol: iSCSI
       luns: [{name: lun-guests, device: /dev/disk/by-id/lun-guests, size: 2048}]
       supplies: [{source: feed-a}, {source: feed-b}]
+      ports: [{network: storage, through: sw-1, address: 10.0.2.241}, {network: storage, through: sw-2}]
   hosts:
     - name: node01
       place: rack-a
@@ -143,6 +147,8 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.11}
         - {network: ring1, through: sw-2, address: 10.0.1.11}
+        - {network: storage, through: sw-1, address: 10.0.2.11}
+        - {network: storage, through: sw-2}
     - name: node02
       place: rack-a
       cores: 16
@@ -154,6 +160,8 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.12}
         - {network: ring1, through: sw-2, address: 10.0.1.12}
+        - {network: storage, through: sw-1, address: 10.0.2.12}
+        - {network: storage, through: sw-2}
     - name: node03
       place: rack-a
       cores: 16
@@ -165,6 +173,8 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.13}
         - {network: ring1, through: sw-2, address: 10.0.1.13}
+        - {network: storage, through: sw-1, address: 10.0.2.13}
+        - {network: storage, through: sw-2}
     - name: node04
       place: rack-a
       cores: 16
@@ -176,6 +186,8 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.14}
         - {network: ring1, through: sw-2, address: 10.0.1.14}
+        - {network: storage, through: sw-1, address: 10.0.2.14}
+        - {network: storage, through: sw-2}
     - name: node05
       place: rack-b
       cores: 16
@@ -187,6 +199,8 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.15}
         - {network: ring1, through: sw-2, address: 10.0.1.15}
+        - {network: storage, through: sw-1, address: 10.0.2.15}
+        - {network: storage, through: sw-2}
     - name: node06
       place: rack-b
       cores: 16
@@ -198,6 +212,8 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.16}
         - {network: ring1, through: sw-2, address: 10.0.1.16}
+        - {network: storage, through: sw-1, address: 10.0.2.16}
+        - {network: storage, through: sw-2}
     - name: node07
       place: rack-b
       cores: 16
@@ -209,6 +225,8 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.17}
         - {network: ring1, through: sw-2, address: 10.0.1.17}
+        - {network: storage, through: sw-1, address: 10.0.2.17}
+        - {network: storage, through: sw-2}
     - name: node08
       place: rack-b
       cores: 16
@@ -220,6 +238,8 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.18}
         - {network: ring1, through: sw-2, address: 10.0.1.18}
+        - {network: storage, through: sw-1, address: 10.0.2.18}
+        - {network: storage, through: sw-2}
     - name: node09
       place: rack-c
       cores: 16
@@ -231,6 +251,8 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.19}
         - {network: ring1, through: sw-2, address: 10.0.1.19}
+        - {network: storage, through: sw-1, address: 10.0.2.19}
+        - {network: storage, through: sw-2}
     - name: node10
       place: rack-c
       cores: 16
@@ -242,6 +264,8 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.20}
         - {network: ring1, through: sw-2, address: 10.0.1.20}
+        - {network: storage, through: sw-1, address: 10.0.2.20}
+        - {network: storage, through: sw-2}
     - name: node11
       place: rack-c
       cores: 16
@@ -253,6 +277,8 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.21}
         - {network: ring1, through: sw-2, address: 10.0.1.21}
+        - {network: storage, through: sw-1, address: 10.0.2.21}
+        - {network: storage, through: sw-2}
     - name: node12
       place: rack-c
       cores: 16
@@ -264,6 +290,8 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.22}
         - {network: ring1, through: sw-2, address: 10.0.1.22}
+        - {network: storage, through: sw-1, address: 10.0.2.22}
+        - {network: storage, through: sw-2}
     - name: node13
       place: rack-d
       cores: 16
@@ -275,6 +303,8 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.23}
         - {network: ring1, through: sw-2, address: 10.0.1.23}
+        - {network: storage, through: sw-1, address: 10.0.2.23}
+        - {network: storage, through: sw-2}
     - name: node14
       place: rack-d
       cores: 16
@@ -286,6 +316,8 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.24}
         - {network: ring1, through: sw-2, address: 10.0.1.24}
+        - {network: storage, through: sw-1, address: 10.0.2.24}
+        - {network: storage, through: sw-2}
     - name: node15
       place: rack-d
       cores: 16
@@ -297,6 +329,8 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.25}
         - {network: ring1, through: sw-2, address: 10.0.1.25}
+        - {network: storage, through: sw-1, address: 10.0.2.25}
+        - {network: storage, through: sw-2}
     - name: node16
       place: rack-d
       cores: 16
@@ -308,6 +342,8 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.26}
         - {network: ring1, through: sw-2, address: 10.0.1.26}
+        - {network: storage, through: sw-1, address: 10.0.2.26}
+        - {network: storage, through: sw-2}
   virtualMachines:
     - {name: guest01, cores: 2, memory: 8192, storage: [san-1]}
     - {name: guest02, cores: 2, memory: 8192, storage: [san-1]}

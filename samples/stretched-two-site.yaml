@@ -133,7 +133,12 @@ topology:
       protocol: iSCSI
       luns: [{name: lun-web, device: /dev/disk/by-id/lun-web, size: 2048, mirrors: [san-s]}]
       supplies: [{source: feed-a-n}, {source: feed-b-n}]
-    - {name: san-s, place: south, protocol: iSCSI, supplies: [{source: feed-a-s}, {source: feed-b-s}]}
+      ports: [{network: service, through: sw-1-n, address: 10.0.2.241}, {network: service, through: sw-2-n}]
+    - name: san-s
+      place: south
+      protocol: iSCSI
+      supplies: [{source: feed-a-s}, {source: feed-b-s}]
+      ports: [{network: service, through: sw-1-s, address: 10.0.2.242}, {network: service, through: sw-2-s}]
   hosts:
     - name: node1
       place: rack-n1

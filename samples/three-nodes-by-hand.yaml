@@ -20,24 +20,33 @@ topology:
     - {name: feed-a, letter: A}
     - {name: feed-b, letter: B}
   pdus:
+    - defaults: {port: {network: management, through: sw-m2}}
     - {name: pdu-a1..pdu-a4, rack: "rack{n}", feed: feed-a, address: "10.0.9.{n+20}"}
     - {name: pdu-b1..pdu-b4, rack: "rack{n}", feed: feed-b, address: "10.0.9.{n+30}"}
   networks:
     - {name: ring0, purpose: cluster, subnet: 10.0.0.0/24}
     - {name: ring1, purpose: cluster, subnet: 10.0.1.0/24}
+    - {name: management, purpose: management, subnet: 10.0.9.0/24}
+  switches:
+    - defaults: {place: hall, supplies: [{source: feed-a}, {source: feed-b}]}
+    - {name: sw-1, networks: [ring0]}
+    - {name: sw-2, networks: [ring1]}
+    - {name: sw-m1..sw-m2, networks: [management]}
   hosts:
     - defaults: {cores: 16, memory: 65536, watchdog: /dev/watchdog}
     - name: node1..node3
       place: rack{n}
       hypervisor: KVM
-      controller: {address: "10.0.9.{n+10}"}
+      controller: {address: "10.0.9.{n+10}", port: {network: management, through: sw-m1}}
       supplies: [{source: "pdu-a{n}", outlet: 1}, {source: "pdu-b{n}", outlet: 1}]
-      ports: [{network: ring0, address: "10.0.0.{n+10}"}, {network: ring1, address: "10.0.1.{n+10}"}]
+      ports:
+        - {network: ring0, through: sw-1, address: "10.0.0.{n+10}"}
+        - {network: ring1, through: sw-2, address: "10.0.1.{n+10}"}
     - name: backup # the tape library is connected to this host
       place: rack4
-      controller: {address: 10.0.9.14}
+      controller: {address: 10.0.9.14, port: {network: management, through: sw-m1}}
       supplies: [{source: pdu-a4, outlet: 1}, {source: pdu-b4, outlet: 1}]
-      ports: [{network: ring0, address: 10.0.0.14}]
+      ports: [{network: ring0, through: sw-1, address: 10.0.0.14}]
   virtualMachines:
     - {name: guest1..guest2, cores: 2, memory: 8192}
 

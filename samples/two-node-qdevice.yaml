@@ -17,6 +17,8 @@ topology:
   sites:
     - {name: hall-1}
     - {name: office}
+  siteLinks:
+    - {name: hall-1-office, from: hall-1, to: office, roundTrip: 4}
   racks:
     - {name: rack-a, site: hall-1}
     - {name: rack-b, site: hall-1}
@@ -68,6 +70,7 @@ topology:
       protocol: iSCSI
       luns: [{name: lun-data, device: /dev/disk/by-id/lun-data, size: 2048}]
       supplies: [{source: feed-a}, {source: feed-b}]
+      ports: [{network: service, through: sw-1, address: 10.0.2.241}, {network: service, through: sw-2}]
   hosts:
     - name: node1
       place: rack-a

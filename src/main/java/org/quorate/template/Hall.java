@@ -21,6 +21,7 @@ import org.quorate.model.PowerSupply;
 import org.quorate.model.Rack;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Site;
+import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 
 /// A machine room of a draft: a site with two feeds, a switch for each ring, two for management, and racks with two PDUs
@@ -28,18 +29,31 @@ import org.quorate.model.Switch;
 final class Hall {
 
     /// what all halls of a design share
-    record Networks(ElementId ring0, ElementId ring1, ElementId management, Optional<ElementId> service) {
+    record Networks(ElementId ring0, ElementId ring1, ElementId management, Optional<ElementId> service,
+            Optional<ElementId> storage) {
 
         static Networks in(Draft draft) {
             return new Networks(add(draft, "ring0", Network.Purpose.CLUSTER, "10.0.0.0/24"), add(draft, "ring1", Network.Purpose.CLUSTER, "10.0.1.0/24"),
-                    add(draft, "management", Network.Purpose.MANAGEMENT, "10.0.9.0/24"), Optional.empty());
+                    add(draft, "management", Network.Purpose.MANAGEMENT, "10.0.9.0/24"), Optional.empty(), Optional.empty());
         }
 
-        /// Also creates a network for clients and remote connections. Each host has a bond to both cluster switches for it.
+        /// Also creates a network for clients, remote connections and storage. Each host has a bond to both cluster switches for it.
         static Networks withService(Draft draft) {
             Networks basic = in(draft);
             Network service = new Network(ElementId.of("service"), "service", Network.Purpose.SERVICE, Optional.of("10.0.2.0/24"), true);
-            return new Networks(basic.ring0, basic.ring1, basic.management, Optional.of(draft.add(service)));
+            return new Networks(basic.ring0, basic.ring1, basic.management, Optional.of(draft.add(service)), Optional.empty());
+        }
+
+        /// Also creates a network for storage alone. Each host has a cable to both cluster switches for it.
+        static Networks withStorage(Draft draft) {
+            Networks basic = in(draft);
+            Network storage = new Network(ElementId.of("storage"), "storage", Network.Purpose.STORAGE, Optional.of("10.0.2.0/24"), true);
+            return new Networks(basic.ring0, basic.ring1, basic.management, Optional.empty(), Optional.of(draft.add(storage)));
+        }
+
+        /// Returns the network that hosts and arrays reach through both cluster switches.
+        private Optional<ElementId> bonded() {
+            return service.or(() -> storage);
         }
 
         /// Returns an address on the service network, or else on the first ring.
@@ -48,7 +62,7 @@ final class Hall {
         }
 
         private List<ElementId> sharingSwitchWith(ElementId network) {
-            return Stream.concat(Stream.of(network), service.filter(_ -> rings().contains(network)).stream()).toList();
+            return Stream.concat(Stream.of(network), bonded().filter(_ -> rings().contains(network)).stream()).toList();
         }
 
         private static ElementId add(Draft draft, String name, Network.Purpose purpose, String subnet) {
@@ -149,10 +163,7 @@ final class Hall {
         if (rings > 1) {
             ports.add(new Port(networks.ring1(), Optional.of(switch1), Optional.of("10.0.1." + address)));
         }
-        networks.service().ifPresent(service -> {
-            ports.add(new Port(service, Optional.of(switch0), Optional.of(networks.serviceAddress(address))));
-            ports.add(new Port(service, Optional.of(switch1), Optional.empty()));
-        });
+        ports.addAll(bond(address));
         ManagementController controller = new ManagementController(Optional.of("10.0.9." + address),
                 Optional.of(new Port(networks.management(), Optional.of(controllers), Optional.empty())), Optional.empty());
         return draft.add(new Host(ElementId.of(name), name, Optional.of(ElementId.of(rack)),
@@ -160,13 +171,27 @@ final class Hall {
                 Optional.of("/dev/watchdog"), Optional.of(16), Optional.of(64 * 1024), hypervisor));
     }
 
+    private List<Port> bond(int address) {
+        return networks.bonded().map(network -> List.of(new Port(network, Optional.of(switch0), Optional.of("10.0.2." + address)),
+                new Port(network, Optional.of(switch1), Optional.empty()))).orElse(List.of());
+    }
+
     static SharedStorage.Lun lun(String name) {
         return new SharedStorage.Lun(name, Optional.of("/dev/disk/by-id/" + name), Optional.of(2048), List.of());
     }
 
-    ElementId storage(String name, SharedStorage.Lun... luns) {
+    /// @param number counts the arrays of the whole design from 1
+    ElementId storage(String name, int number, SharedStorage.Lun... luns) {
         return draft.add(new SharedStorage(ElementId.of(name), name, Optional.of(site), Optional.of("iSCSI"), List.of(luns),
-                List.of(supply(feedA, 0), supply(feedB, 0)), List.of()));
+                List.of(supply(feedA, 0), supply(feedB, 0)), bond(240 + number)));
+    }
+
+    /// Connects the hall to another site.
+    ///
+    /// @param roundTrip in milliseconds
+    void link(ElementId other, double roundTrip) {
+        String name = site + "-" + other;
+        draft.add(new SiteLink(ElementId.of(name), name, site, other, Optional.of(roundTrip)));
     }
 
     /// Fence devices for all hosts so far: one for each management controller, one for each PDU that feeds a host.

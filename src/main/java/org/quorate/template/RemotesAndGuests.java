@@ -58,7 +58,7 @@ final class RemotesAndGuests implements Template {
             hall.remoteHost("remote" + i, racks.get((i - 1) % 3), i);
             remotes.add("remote" + i);
         }
-        ElementId storage = hall.storage("san-1", Hall.lun("lun-guests"));
+        ElementId storage = hall.storage("san-1", 1, Hall.lun("lun-guests"));
         Guests guests = new Guests(draft, storage);
         for (int i = 1; i <= counts.get("guests"); i++) {
             guests.machine("guest" + i);

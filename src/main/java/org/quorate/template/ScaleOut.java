@@ -44,7 +44,8 @@ final class ScaleOut implements Template {
             throw new IllegalArgumentException("nodes is %d; expected an even number. This template uses a quorum device to break a tie.".formatted(nodes));
         }
         Draft draft = new Draft();
-        Hall.Networks networks = Hall.Networks.in(draft);
+        boolean isCurrent = edition == Edition.CURRENT;
+        Hall.Networks networks = isCurrent ? Hall.Networks.withStorage(draft) : Hall.Networks.in(draft);
         Hall hall = new Hall(draft, networks, "hall-1", "");
         for (int i = 0; i < racks; i++) {
             hall.rack(rack(i), i + 1);
@@ -52,7 +53,7 @@ final class ScaleOut implements Template {
         for (int i = 0; i < nodes; i++) {
             hall.clusterNode("node%02d".formatted(i + 1), rack(i * racks / nodes), i + 1);
         }
-        ElementId storage = hall.storage("san-1", Hall.lun("lun-guests"));
+        ElementId storage = hall.storage("san-1", 1, Hall.lun("lun-guests"));
         Guests guests = new Guests(draft, storage);
         int count = counts.get("guests");
         for (int i = 1; i <= count; i++) {
@@ -66,8 +67,8 @@ final class ScaleOut implements Template {
         addServices(draft, guests, count);
         hall.levels();
         addConstraints(draft, guests, count);
-        boolean isCurrent = edition == Edition.CURRENT;
         if (isCurrent) {
+            hall.link(office, 4);
             draft.fenceConcurrently();
             goals(draft, count);
         }

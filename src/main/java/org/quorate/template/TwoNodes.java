@@ -39,9 +39,10 @@ final class TwoNodes implements Template {
         hall.rack("rack-b", 2);
         hall.clusterNode("node1", "rack-a", 1);
         hall.clusterNode("node2", "rack-b", 2);
-        hall.storage("san-1", Hall.lun("lun-data"));
+        hall.storage("san-1", 1, Hall.lun("lun-data"));
         ElementId office = draft.add(new Site(ElementId.of("office"), "office"));
         if (isCurrent) {
+            hall.link(office, 4);
             // The watchdog timeout must exceed sync_timeout. With half the defaults, watchdog fencing fits the failover time.
             draft.quorumDevice("qnetd-1", "10.0.5.5", office, Ordered.of("sync_timeout", "15000", "timeout", "5000", "votes", "1"));
             draft.goal(Draft.WITHIN_SITE, Optional.empty());

@@ -15,7 +15,6 @@ import org.quorate.model.Intentions;
 import org.quorate.model.Ordered;
 import org.quorate.model.Sbd;
 import org.quorate.model.Site;
-import org.quorate.model.SiteLink;
 
 /// A cluster stretched over two near sites, with the quorum device at a third.
 final class TwoSites implements Template {
@@ -46,9 +45,9 @@ final class TwoSites implements Template {
         Hall south = new Hall(draft, networks, "south", "-s");
         Site third = new Site(ElementId.of("east"), "east");
         draft.add(third);
-        link(draft, north.site(), south.site(), 0.8);
-        link(draft, north.site(), third.id(), 4);
-        link(draft, south.site(), third.id(), 4);
+        north.link(south.site(), 0.8);
+        north.link(third.id(), 4);
+        south.link(third.id(), 4);
         List<Hall> halls = List.of(north, south);
         int number = 0;
         for (int hall = 0; hall < halls.size(); hall++) {
@@ -62,17 +61,12 @@ final class TwoSites implements Template {
             }
         }
         if (isCurrent) {
-            north.storage("san-n", Hall.lun("lun-web").withMirrors(List.of(ElementId.of("san-s"))));
-            south.storage("san-s");
+            north.storage("san-n", 1, Hall.lun("lun-web").withMirrors(List.of(ElementId.of("san-s"))));
+            south.storage("san-s", 2);
             draft.fenceConcurrently();
             draft.goal(FailureKind.SINGLE, DOWNTIME);
         }
         return finished(draft, networks, halls, third.id(), counts, isCurrent, defaults);
-    }
-
-    private static void link(Draft draft, ElementId from, ElementId to, double roundTrip) {
-        String name = from + "-" + to;
-        draft.add(new SiteLink(ElementId.of(name), name, from, to, Optional.of(roundTrip)));
     }
 
     /// @param each cluster nodes at each site
