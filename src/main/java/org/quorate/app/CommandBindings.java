@@ -9,6 +9,7 @@ import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
 import org.quorate.app.action.MenuName;
 import org.quorate.app.blueprint.BlueprintCommands;
+import org.quorate.app.cabling.CableCommand;
 import org.quorate.app.canvas.CanvasView;
 import org.quorate.app.control.Typing;
 import org.quorate.app.dialog.Dialogs;
@@ -67,6 +68,7 @@ final class CommandBindings {
         bindType(Command.MAKE_PROMOTABLE, ResourceType.PROMOTABLE);
         bindType(Command.MAKE_SINGLE, ResourceType.SINGLE);
         new FencingCommand(work.session(), work.selection(), actions, work.tasks(), dialogs, work.checker()).bind(layers);
+        new CableCommand(work.session(), work.selection(), work.tasks(), dialogs, work.checker()).bind(actions);
         new BlueprintCommands(work.session(), actions, work.tasks(), dialogs, parts.program().themes().themeProperty(), work.checker(),
                 files.commands()::begin).bind(layers);
         bindOutput();

@@ -23,7 +23,7 @@ import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
 
 /// The IPv4 addresses of a topology, and which one comes next.
-final class Addresses {
+public final class Addresses {
 
     static final List<String> ADDRESS_PARAMETERS = List.of("ip", "ipaddr", "ipaddress", "server", "addr");
 
@@ -31,7 +31,7 @@ final class Addresses {
     }
 
     /// Every address that something has.
-    static Set<String> used(Topology topology) {
+    public static Set<String> used(Topology topology) {
         Set<String> used = new HashSet<>();
         topology.elements().forEach(element -> collect(element, used));
         return used;

@@ -20,7 +20,7 @@ import org.quorate.model.Topology;
 import org.quorate.text.Identifiers;
 
 /// Names, ids and numbers that nothing in a design has yet. What was given out once is not given out again.
-final class Fresh {
+public final class Fresh {
 
     private static final Pattern NUMBERED = Pattern.compile("^(.*?)(\\d*)$", Pattern.DOTALL);
 
@@ -31,7 +31,7 @@ final class Fresh {
     private int highestNodeId;
 
     /// @param spared what it has counts as taken, too
-    Fresh(Design design, Design spared) {
+    public Fresh(Design design, Design spared) {
         reserve(design);
         reserve(spared);
     }
@@ -61,7 +61,7 @@ final class Fresh {
     /// The next name of a row: `node4` after `node3`, `web2` after `web`, `guest08` after `guest07`.
     ///
     /// @param example a name of the row
-    String next(String example) {
+    public String next(String example) {
         Matcher parts = NUMBERED.matcher(example);
         parts.matches();
         String base = parts.group(1);
@@ -84,7 +84,7 @@ final class Fresh {
     }
 
     /// A name as wished for, with a number behind it where it is taken: `fence-node1-2`.
-    String wanted(String name) {
+    public String wanted(String name) {
         return free(name, names);
     }
 
@@ -100,7 +100,7 @@ final class Fresh {
     }
 
     /// The natural id of a new element, numbered where it is taken.
-    ElementId id(Class<? extends Element> kind, String name) {
+    public ElementId id(Class<? extends Element> kind, String name) {
         ElementId id = NaturalId.free(ids::contains, kind, name);
         ids.add(id);
         return id;

@@ -17,7 +17,7 @@ import org.quorate.model.AgentName;
 public record Plan(String name, int sites, int racks, int feeds, Machines nodes, Optional<String> secondLink, Machines remotes,
         Machines guests,
         Optional<Service> service, Optional<String> floating, Optional<String> controllers, String user, boolean watchdogs,
-        Optional<String> quorumDevice) {
+        Optional<String> quorumDevice, Infrastructure infrastructure) {
 
     /// Nodes of one kind.
     ///

@@ -46,7 +46,8 @@ public final class PlannedCluster {
         cluster.services(guests);
         cluster.addresses();
         cluster.fencing();
-        return Changes.cluster(cluster.design, each -> each.withName(plan.name().strip()).withResourceDefaults(STAYING));
+        Design complete = PlannedInfrastructure.addedTo(cluster.design, plan);
+        return Changes.cluster(complete, each -> each.withName(plan.name().strip()).withResourceDefaults(STAYING));
     }
 
     /// @return the racks, or the sites if there are no racks

@@ -77,7 +77,7 @@ class TutorialTest {
         assertThat(saved.topology().all(ColocationConstraint.class)).singleElement()
                 .extracting(ColocationConstraint::resource, ColocationConstraint::with).containsExactly("vip", "web1");
         assertThat(window.home().resolve("shop.sh")).isExecutable().content()
-                .contains("cluster setup shop", "ocf:heartbeat:nginx", "ip=10.0.0.200", "fence-node2").doesNotContain("node3");
+                .contains("cluster setup shop", "ocf:heartbeat:nginx", "ip=10.0.2.200", "fence-node2").doesNotContain("node3");
     }
 
     @Test

@@ -9,28 +9,41 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Part;
 import org.quorate.blueprint.Distributions;
+import org.quorate.compose.cabling.CablePattern;
+import org.quorate.compose.cabling.SwitchFailures;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Constraint;
 import org.quorate.model.Design;
 import org.quorate.model.DistributionDefaults;
+import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Pdu;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.Primitive;
 import org.quorate.model.Rack;
+import org.quorate.model.SiteLink;
 import org.quorate.rules.Checker;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rules;
+import org.quorate.simulate.sweep.FailureTrials;
+import org.quorate.simulate.whatif.WhatIf;
 
 class PlannedClusterTest {
 
     private static Design planned(int racks, int nodes, int remotes, int guests, Plan.Service service, String floating) {
-        return PlannedCluster.of(new Plan("shop", 0, racks, 2, new Plan.Machines(nodes, "10.0.0.11"), Optional.of("10.0.1.11"),
+        return planned(0, racks, nodes, remotes, guests, service, floating, Infrastructure.NONE);
+    }
+
+    private static Design planned(int sites, int racks, int nodes, int remotes, int guests, Plan.Service service, String floating,
+            Infrastructure infrastructure) {
+        return PlannedCluster.of(new Plan("shop", sites, racks, 2, new Plan.Machines(nodes, "10.0.0.11"), Optional.of("10.0.1.11"),
                 new Plan.Machines(remotes, "10.0.0.61"), new Plan.Machines(guests, "10.0.0.101"), Optional.of(service),
                 Optional.of(floating), Optional.of("10.0.9.11"), "admin", true,
-                Optional.of("10.0.5.1").filter(_ -> Plan.needsQuorumDevice(racks, nodes))));
+                Optional.of("10.0.5.1").filter(_ -> Plan.needsQuorumDevice(racks, nodes)), infrastructure));
     }
 
     private static void assertSound(Design design) {
@@ -53,7 +66,7 @@ class PlannedClusterTest {
     void sitesShareTheRacksAndHaveTheirOwnFeeds() {
         Plan.Machines nothing = new Plan.Machines(0, "");
         Design design = PlannedCluster.of(new Plan("shop", 2, 4, 2, new Plan.Machines(4, "10.0.0.11"), Optional.empty(), nothing, nothing,
-                Optional.empty(), Optional.empty(), Optional.empty(), "", false, Optional.empty()));
+                Optional.empty(), Optional.empty(), Optional.empty(), "", false, Optional.empty(), Infrastructure.NONE));
 
         assertThat(design.topology().all(Rack.class)).extracting(rack -> rack.site().orElseThrow().value())
                 .containsExactly("site1", "site2", "site1", "site2");
@@ -90,6 +103,35 @@ class PlannedClusterTest {
         assertSound(planned(3, 3, 0, 2, service, "10.0.0.200"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"TWO_SWITCHES,3,3,0,0", "TWO_SWITCHES,2,4,2,2", "TWO_SWITCHES,0,3,1,0", "TOP_OF_RACK,3,5,2,4"})
+    void redundantCablingSurvivesEachSwitch(CablePattern pattern, int racks, int nodes, int remotes, int guests) {
+        Design design = planned(0, racks, nodes, remotes, guests, Plan.Service.NGINX, "10.0.0.200",
+                new Infrastructure(Optional.of(pattern), 0, Infrastructure.Storage.NONE, Infrastructure.QnetdLocation.UNSPECIFIED));
+
+        assertSound(design);
+        assertThat(SwitchFailures.of(Facts.of(design.topology()))).isEqualTo(new SwitchFailures(List.of(), List.of(), true));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MIRRORED,OWN_SITE,true", "ONE_ARRAY,OWN_SITE,false", "MIRRORED,WITH_NODES,false"})
+    void aGuestSurvivesASiteOnlyWithAMirrorAndAThirdSite(Infrastructure.Storage storage, Infrastructure.QnetdLocation qnetd,
+            boolean survives) {
+        Design design = planned(2, 2, 4, 0, 1, Plan.Service.NGINX, "10.0.0.200",
+                new Infrastructure(Optional.of(CablePattern.TWO_SWITCHES), 2, storage, qnetd));
+        Facts facts = Facts.of(design.topology());
+        FailureTrials trials = new FailureTrials(facts, WhatIf.of(facts));
+
+        assertThat(trials.failure(List.of(Part.of(ElementId.of("site1")))).isHarmless()).isEqualTo(survives);
+        if (survives) {
+            assertSound(design);
+            assertThat(design.topology().all(SiteLink.class)).extracting(SiteLink::name)
+                    .containsExactly("link-1", "link-2", "wan-1", "wan-2");
+            assertThat(trials.candidates()).filteredOn(part -> !trials.failure(List.of(part)).isHarmless())
+                    .containsExactly(Part.of(ElementId.of("guest1")));
+        }
+    }
+
     @Test
     void whatIsNoAddressIsRefused() {
         assertThatIllegalArgumentException().isThrownBy(() -> planned(3, 3, 0, 0, Plan.Service.NGINX, "10.0.300.1"))
@@ -101,7 +143,7 @@ class PlannedClusterTest {
     void aQuorumDeviceNeedsWhatCanBeAHost(String host) {
         Plan.Machines none = new Plan.Machines(0, "10.0.0.61");
         Plan plan = new Plan("shop", 0, 2, 2, new Plan.Machines(2, "10.0.0.11"), Optional.empty(), none, none, Optional.empty(),
-                Optional.empty(), Optional.empty(), "admin", true, Optional.of(host));
+                Optional.empty(), Optional.empty(), "admin", true, Optional.of(host), Infrastructure.NONE);
         assertThatIllegalArgumentException().isThrownBy(() -> PlannedCluster.of(plan))
                 .withMessageStartingWith("Enter the name or address of the qnetd host");
     }

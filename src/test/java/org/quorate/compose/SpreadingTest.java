@@ -21,7 +21,7 @@ class SpreadingTest {
     /// Three racks with one cluster node each; guest1 prefers node1.
     private final Design design = PlannedCluster.of(new Plan("shop", 0, 3, 2, new Plan.Machines(3, "10.0.0.11"), Optional.empty(),
             new Plan.Machines(0, ""), new Plan.Machines(1, "10.0.0.101"), Optional.of(Plan.Service.NGINX), Optional.empty(),
-            Optional.empty(), "", false, Optional.empty()));
+            Optional.empty(), "", false, Optional.empty(), Infrastructure.NONE));
 
     @Test
     void copiesOfAVmPreferTheLeastUsedNodes() {

@@ -169,6 +169,7 @@ public enum Command {
     PREVIOUS_PROBLEM(CLUSTER, 0, NONE, "Previous finding", "", "Shift+F8"),
     APPLY_FIX(CLUSTER, 0, NONE, "Apply fix", "mdi2l-lightbulb-on-outline", "Alt+Enter"),
 
+    CABLE(CLUSTER, 1, NONE, "Cable…", "mdi2e-ethernet-cable", "Shortcut+Shift+B"),
     FENCE_ALL(CLUSTER, 1, NONE, "Set up fencing…", "mdi2s-shield-outline"),
     NUMBER_ADDRESSES(CLUSTER, 1, NONE, "Assign IP addresses…", "mdi2o-order-numeric-ascending"),
     SHOW_CAPACITY(CLUSTER, 1, NONE, "Capacity for more guests", "mdi2g-gauge"),

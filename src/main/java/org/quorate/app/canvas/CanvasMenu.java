@@ -21,7 +21,7 @@ import org.quorate.model.ElementId;
 final class CanvasMenu {
 
     private static final List<List<Command>> SECTIONS = List.of(
-            List.of(Command.RENAME, Command.CONNECT, Command.FOLD, Command.LOCK, Command.RELEASE_LINE),
+            List.of(Command.RENAME, Command.CONNECT, Command.CABLE, Command.FOLD, Command.LOCK, Command.RELEASE_LINE),
             List.of(Command.MAKE_CLONE, Command.MAKE_PROMOTABLE, Command.MAKE_SINGLE, Command.MAKE_VM, Command.MAKE_HOST),
             List.of(Command.COLOCATE_SELECTED, Command.ORDER_SELECTED, Command.TAG_SELECTED),
             List.of(Command.CUT, Command.COPY, Command.PASTE, Command.DUPLICATE, Command.DELETE),

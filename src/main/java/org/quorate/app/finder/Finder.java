@@ -95,7 +95,8 @@ public final class Finder {
     /// @param forText the entry for the typed text itself, if there is one
     public void insert(List<Entry> pieces, Function<String, Optional<Entry>> forText) {
         Set<String> known = pieces.stream().map(Entry::text).collect(Collectors.toSet());
-        Stream<Entry> others = commands(command -> command.menu() == MenuName.INSERT && command != Command.QUICK_ADD || command == Command.FENCE_ALL)
+        Stream<Entry> others = commands(command -> command.menu() == MenuName.INSERT && command != Command.QUICK_ADD || command == Command.FENCE_ALL
+                || command == Command.CABLE)
                 .filter(entry -> !known.contains(entry.text()));
         open("Type an object type, a resource agent or systemd:UNIT", Stream.concat(pieces.stream(), others));
         typed = forText;

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import javafx.beans.value.ObservableValue;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
@@ -36,6 +35,7 @@ public final class PlanChoice {
     private final Function<Design, Checker> checker;
     private final Newest trial;
     private final PlanForm form = new PlanForm();
+    private final InfrastructureForm infrastructure = new InfrastructureForm(distribution, form.sites(), form.hasQuorumDevice());
     private final MiniatureView picture;
     private final VBox verdict = new VBox(8);
 
@@ -46,6 +46,7 @@ public final class PlanChoice {
         picture = new MiniatureView(theme);
         verdict.setId("plan-verdict");
         form.listen(this::look);
+        infrastructure.listen(this::look);
         distribution.setOnAction(_ -> look());
     }
 
@@ -53,18 +54,14 @@ public final class PlanChoice {
     ///
     /// @return a new design; empty when the user wants none
     public Optional<Design> ask() {
-        Label question = Labels.of("Distribution");
-        question.setLabelFor(distribution);
-        HBox system = new HBox(12, question, distribution);
-        system.setAlignment(Pos.CENTER_LEFT);
-        VBox outcome = new VBox(12, system, picture, verdict);
+        VBox outcome = new VBox(12, infrastructure, picture, verdict);
         outcome.getStyleClass().add("plan-outcome");
         VBox content = new VBox(14, Labels.wrapped("Describe the cluster. You can change everything on the canvas later.", "muted"),
                 new HBox(28, form, outcome));
         look();
         while (dialogs.confirm("Plan racks and nodes", content, DRAW)) {
             try {
-                return Optional.of(Distributions.applied(PlannedCluster.of(form.plan()), distribution.getValue()));
+                return Optional.of(Distributions.applied(PlannedCluster.of(plan()), distribution.getValue()));
             } catch (IllegalArgumentException refused) {
                 refuse(refused);
             }
@@ -72,8 +69,12 @@ public final class PlanChoice {
         return Optional.empty();
     }
 
+    private Plan plan() {
+        return form.plan(infrastructure.infrastructure());
+    }
+
     private void look() {
-        Plan plan = form.plan();
+        Plan plan = plan();
         String system = distribution.getValue();
         trial.<Runnable>run(() -> {
             try {

@@ -25,6 +25,7 @@ import org.quorate.address.IpAddress;
 import org.quorate.address.Subnet;
 import org.quorate.app.control.ChoiceWords;
 import org.quorate.app.control.Labels;
+import org.quorate.compose.Infrastructure;
 import org.quorate.compose.Plan;
 import org.quorate.template.Parameter;
 
@@ -141,11 +142,19 @@ final class PlanForm extends GridPane {
         answers.forEach(answer -> answer.subscribe((_, _) -> changed.run()));
     }
 
-    Plan plan() {
+    ObservableValue<Integer> sites() {
+        return sites.valueProperty();
+    }
+
+    ObservableValue<Boolean> hasQuorumDevice() {
+        return arbiter.selectedProperty();
+    }
+
+    Plan plan(Infrastructure infrastructure) {
         return new Plan(name.getText(), sites.getValue(), racks.getValue(), feeds.getValue(), machines(nodes, firstNode),
                 wanted(linked, secondLink),
                 machines(remotes, firstRemote), machines(guests, firstGuest), service.getValue(), wanted(floats, floating),
-                wanted(controllers, firstController), user.getText(), watchdogs.isSelected(), wanted(arbiter, arbiterHost));
+                wanted(controllers, firstController), user.getText(), watchdogs.isSelected(), wanted(arbiter, arbiterHost), infrastructure);
     }
 
     private static Plan.Machines machines(Spinner<Integer> count, TextField first) {

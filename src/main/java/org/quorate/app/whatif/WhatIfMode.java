@@ -329,7 +329,8 @@ public final class WhatIfMode implements Mode {
     private boolean isAllowed(Command command) {
         return command.menu() != MenuName.INSERT && command.menu() != MenuName.ARRANGE && switch (command) {
             case PASTE_COMMANDS, MAKE_CLONE, MAKE_PROMOTABLE, MAKE_SINGLE, MAKE_VM, MAKE_HOST -> false;
-            case CUT, PASTE, DUPLICATE, DUPLICATE_SEVERAL, FILL_DOWN, FILL_SERIES, RENAME, DELETE, APPLY_FIX, FENCE_ALL, NUMBER_ADDRESSES -> false;
+            case CUT, PASTE, DUPLICATE, DUPLICATE_SEVERAL, FILL_DOWN, FILL_SERIES, RENAME, DELETE, APPLY_FIX, FENCE_ALL, NUMBER_ADDRESSES,
+                    CABLE -> false;
             case UNDO -> !session.isAt(entered);
             case REDO -> session.revision() != enteredAt;
             case WHAT_IF_MODE, FAIL_SELECTION -> true;

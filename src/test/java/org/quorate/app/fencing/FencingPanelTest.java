@@ -13,6 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
+import org.quorate.compose.Infrastructure;
 import org.quorate.compose.Plan;
 import org.quorate.compose.PlannedCluster;
 import org.quorate.model.Element;
@@ -54,7 +55,7 @@ class FencingPanelTest {
         Plan.Machines none = new Plan.Machines(0, "");
         window.open(
                 PlannedCluster.of(new Plan("c", 0, 1, 2, new Plan.Machines(3, "10.0.0.11"), Optional.empty(), none, none, Optional.empty(),
-                        Optional.empty(), Optional.of("10.0.9.11"), "admin", true, Optional.empty())));
+                        Optional.empty(), Optional.of("10.0.9.11"), "admin", true, Optional.empty(), Infrastructure.NONE)));
         window.openPanel("fencing");
         window.settle();
         assertThat(window.labels(".matrix-legend")).singleElement().asString().startsWith("Fencing works if the device is reachable.");

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.quorate.compose.Infrastructure;
 import org.quorate.compose.Plan;
 import org.quorate.compose.PlannedCluster;
 import org.quorate.drawing.Shape;
@@ -39,7 +40,7 @@ class MiniatureTest {
         Plan plan =
                 new Plan("c", 0, 1, 1, three, Optional.empty(), new Plan.Machines(0, ""), new Plan.Machines(2, "10.0.0.101"),
                         Optional.empty(),
-                        Optional.empty(), Optional.of("10.0.9.11"), "admin", false, Optional.empty());
+                        Optional.empty(), Optional.of("10.0.9.11"), "admin", false, Optional.empty(), Infrastructure.NONE);
         assertThat(Miniature.of(PlannedCluster.of(plan)).shapes())
                 .filteredOn(shape -> shape instanceof Shape.Fill fill && fill.ink() == Token.GUEST).hasSize(2);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import javafx.scene.control.TextField;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.compose.Infrastructure;
 import org.quorate.compose.Plan;
 import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.util.WaitForAsyncUtils;
@@ -20,7 +21,7 @@ class PlanFormTest {
             TextField first = (TextField) form.lookup("#plan-first-node");
             first.clear();
             "192.168.5.11".chars().forEach(typed -> first.appendText(Character.toString(typed)));
-            return form.plan();
+            return form.plan(Infrastructure.NONE);
         });
 
         assertThat(plan.remotes().first()).isEqualTo("192.168.5.61");

@@ -1,0 +1,209 @@
+package org.quorate.compose.cabling;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.quorate.address.IpAddress;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Part;
+import org.quorate.model.Design;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.Host;
+import org.quorate.model.ManagementController;
+import org.quorate.model.Network;
+import org.quorate.model.Pdu;
+import org.quorate.model.Port;
+import org.quorate.model.SiteLink;
+import org.quorate.model.Switch;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
+
+/// Adds the cables that the rows require. It never moves or removes a cable.
+final class CableLayer {
+
+    private static final int NAMED = 4;
+
+    private final CablingDraft draft;
+    private final CabledDevices devices;
+    private final List<CableRow> rows;
+    private final SwitchChoice switches;
+    private final FreeAddresses addresses;
+    private final RingLinks rings;
+    private final Map<ElementId, Integer> cables = new HashMap<>();
+    private final List<String> misplaced = new ArrayList<>();
+
+    CableLayer(Design design, Facts facts, CabledDevices devices, List<CableRow> rows) {
+        draft = new CablingDraft(design);
+        this.devices = devices;
+        this.rows = rows;
+        switches = new SwitchChoice(draft, devices);
+        addresses = new FreeAddresses(design.topology());
+        rings = new RingLinks(draft, facts, devices, addresses);
+    }
+
+    CablingResult lay() {
+        List<CableRow> wanted = rows.stream().filter(row -> row.isWanted() && isUsed(row)).toList();
+        wanted.forEach(this::provideNetwork);
+        wanted.stream().filter(row -> row.link().isPresent()).forEach(rings::assign);
+        for (CableRow row : wanted) {
+            devices.on(row, rows).forEach(device -> cable(device.id(), row));
+            markBonded(row);
+            extendSiteLinks(row);
+        }
+        devices.hosts().forEach(host -> cableBmc(draft.get(host.id(), Host.class)));
+        devices.pdus().forEach(this::cablePdu);
+        List<String> added = draft.added(Switch.class).stream().map(Switch::name).toList();
+        int uplinks = uplinks(draft.all(Switch.class).stream()) - uplinks(draft.original().all(Switch.class));
+        return new CablingResult(rings.appliedTo(draft.result()), added, cables, uplinks, notes(added));
+    }
+
+    private static int uplinks(Stream<Switch> all) {
+        return all.mapToInt(device -> device.uplinks().size()).sum();
+    }
+
+    /// No network is created without a cable.
+    private boolean isUsed(CableRow row) {
+        Stream<Optional<CableRow>> ofSinglePorts =
+                Stream.concat(devices.hosts().stream().map(this::rowOfBmc), devices.pdus().stream().map(this::rowOfPdu));
+        return !devices.on(row, rows).isEmpty() || ofSinglePorts.anyMatch(Optional.of(row)::equals);
+    }
+
+    /// An existing network keeps everything but a missing subnet.
+    private void provideNetwork(CableRow row) {
+        draft.put(draft.original().find(row.id(), Network.class)
+                .map(old -> new Network(old.id(), old.name(), old.purpose(), old.subnet().or(row.network()::subnet), old.bonded(),
+                        old.openPorts()))
+                .orElse(row.network()));
+    }
+
+    private void cable(ElementId id, CableRow row) {
+        int wanted = row.purpose() == Network.Purpose.MANAGEMENT ? 1 : row.switches();
+        Element device = draft.get(id, Element.class);
+        boolean isNewToNetwork = CablingDraft.portsOn(device, row.id()).isEmpty();
+        int before = cables.getOrDefault(row.id(), 0);
+        while (CablingDraft.switchesOn(device, row.id()).size() < wanted || hasOpenPort(device, row)) {
+            device = PortEdits.plugged(device, row.id(), Optional.of(connect(row, device, leastUsed(row, device, wanted))));
+        }
+        if (cables.getOrDefault(row.id(), 0) > before) {
+            draft.put(addressed(device, row, isNewToNetwork));
+        }
+    }
+
+    private static boolean hasOpenPort(Element device, CableRow row) {
+        return CablingDraft.portsOn(device, row.id()).stream().anyMatch(port -> port.through().isEmpty());
+    }
+
+    /// Returns the index of the switch to which a device has the fewest cables.
+    private int leastUsed(CableRow row, Element device, int wanted) {
+        List<Optional<ElementId>> used = CablingDraft.portsOn(device, row.id()).stream().map(Port::through).toList();
+        int first = Collections.frequency(used, Optional.of(switches.get(row, device, 0)));
+        return wanted > 1 && first > 0 && Collections.frequency(used, Optional.of(switches.get(row, device, 1))) < first ? 1 : 0;
+    }
+
+    private ElementId connect(CableRow row, Element device, int index) {
+        ElementId through = switches.get(row, device, index);
+        switches.count(through, row.id(), DevicePlace.of(draft.original(), device));
+        cables.merge(row.id(), 1, Integer::sum);
+        return through;
+    }
+
+    /// The first port of a bond has the address: that of its node, or else a free one if the device is new to the network.
+    private Element addressed(Element device, CableRow row, boolean isNewToNetwork) {
+        List<Port> own = CablingDraft.portsOn(device, row.id());
+        if (own.stream().anyMatch(port -> port.address().isPresent())) {
+            return device;
+        }
+        List<String> others = PortEdits.ports(device).stream().flatMap(port -> port.address().stream()).toList();
+        Optional<String> ofNode = rings.addressOf(device.id(), row).or(() -> devices.remoteAddress(device.id()).filter(row::contains));
+        Optional<String> address = ofNode.isPresent() || !isNewToNetwork ? ofNode.filter(each -> IpAddress.parse(each).isPresent())
+                : addresses.take(row, others);
+        Part first = Part.port(device.id(), PortEdits.ports(device).indexOf(own.getFirst()) + 1);
+        return PortEdits.with(device, first, Optional.of(new Port(row.id(), own.getFirst().through(), address)));
+    }
+
+    private Optional<CableRow> rowOfBmc(Host host) {
+        Optional<ManagementController> bmc = host.controller();
+        return CabledDevices.rowOf(bmc.flatMap(ManagementController::port), bmc.flatMap(ManagementController::address), rows);
+    }
+
+    private Optional<CableRow> rowOfPdu(Pdu pdu) {
+        return CabledDevices.rowOf(pdu.port(), pdu.address(), rows);
+    }
+
+    /// The addresses of BMCs and PDUs stay unknown, because a fence device with a guessed address can power off another host.
+    private void cableBmc(Host host) {
+        Optional<Port> old = host.controller().flatMap(ManagementController::port);
+        singleCable(host, old, rowOfBmc(host), 0, "the BMC of " + host.name())
+                .ifPresent(port -> draft.put(PortEdits.with(host, Part.controller(host.id()), Optional.of(port))));
+    }
+
+    private void cablePdu(Pdu pdu) {
+        int index =
+                rowOfPdu(pdu).filter(row -> row.pattern() == CablePattern.TWO_SWITCHES && !devices.hosts().isEmpty()).isPresent() ? 1 : 0;
+        singleCable(pdu, pdu.port(), rowOfPdu(pdu), index, pdu.name()).ifPresent(port -> draft.put(pdu.withPort(Optional.of(port))));
+    }
+
+    private Optional<Port> singleCable(Element device, Optional<Port> old, Optional<CableRow> row, int index, String name) {
+        if (row.isEmpty() && CabledDevices.first(rows, Network.Purpose.MANAGEMENT).isPresent()) {
+            misplaced.add(name);
+        }
+        return row.filter(each -> each.isWanted() && old.flatMap(Port::through).isEmpty())
+                .map(each -> new Port(each.id(), Optional.of(connect(each, device, index)), old.flatMap(Port::address)));
+    }
+
+    private void markBonded(CableRow row) {
+        List<Host> users = draft.all(Host.class).stream().filter(host -> !CablingDraft.portsOn(host, row.id()).isEmpty()).toList();
+        boolean isBonded = !users.isEmpty() && users.stream().allMatch(host -> CablingDraft.switchesOn(host, row.id()).size() > 1);
+        if (isBonded && cables.containsKey(row.id()) && !devices.isFibreChannel(row.network())) {
+            Network network = draft.get(row.id(), Network.class);
+            draft.put(new Network(network.id(), network.name(), network.purpose(), network.subnet(), true, network.openPorts()));
+        }
+    }
+
+    /// Adds a new network to the links between two sites if none of them would carry it.
+    private void extendSiteLinks(CableRow row) {
+        if (!draft.isNew(row.id())) {
+            return;
+        }
+        List<SiteLink> links = draft.all(SiteLink.class);
+        for (SiteLink link : links) {
+            if (links.stream().noneMatch(other -> ends(other).equals(ends(link)) && other.carries(row.id()))) {
+                List<ElementId> networks = Stream.concat(link.networks().stream(), Stream.of(row.id())).toList();
+                draft.put(new SiteLink(link.id(), link.name(), link.from(), link.to(), link.roundTrip(), networks));
+            }
+        }
+    }
+
+    private static Set<ElementId> ends(SiteLink link) {
+        return Set.copyOf(List.of(link.from(), link.to()));
+    }
+
+    private List<String> notes(List<String> newSwitches) {
+        List<String> notes = new ArrayList<>();
+        if (!newSwitches.isEmpty()) {
+            notes.add("New %s: %s.".formatted(Count.form(newSwitches.size(), "switch", "switches"), Names.listed(newSwitches, 2 * NAMED)));
+        }
+        List<String> extended = new ArrayList<>();
+        draft.original().all(Switch.class).filter(old -> !old.networks().equals(draft.get(old.id(), Switch.class).networks()))
+                .forEach(old -> extended.add(old.name()));
+        draft.original().all(SiteLink.class).filter(old -> !old.equals(draft.get(old.id(), SiteLink.class)))
+                .forEach(old -> extended.add(old.name()));
+        if (!extended.isEmpty()) {
+            notes.add("Adds networks to %s.".formatted(Names.listed(extended, NAMED)));
+        }
+        notes.addAll(rings.notes());
+        if (addresses.assigned() > 0) {
+            notes.add("Assigns %s.".formatted(Count.of(addresses.assigned(), "free IP address", "free IP addresses")));
+        }
+        if (!misplaced.isEmpty()) {
+            notes.add("Not cabled, because no subnet contains the address: %s.".formatted(Names.listed(misplaced, NAMED)));
+        }
+        return notes;
+    }
+}

@@ -1,0 +1,105 @@
+package org.quorate.compose.cabling;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.LongWork;
+import org.quorate.analysis.Part;
+import org.quorate.model.Element;
+import org.quorate.model.Host;
+import org.quorate.model.Machine;
+import org.quorate.model.Port;
+import org.quorate.model.SharedStorage;
+import org.quorate.model.Switch;
+import org.quorate.simulate.sweep.FailureTrials;
+import org.quorate.simulate.sweep.SweepResult;
+import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
+
+/// The simulated failure of each single switch of a design.
+///
+/// @param harmful the switches whose failure stops something, by impact
+/// @param limits  a sentence for each reason why the simulation is incomplete
+public record SwitchFailures(List<Impact> harmful, List<String> limits, boolean isSimulated) {
+
+    private static final int NAMED = 3;
+
+    /// The switches whose failures have the same result.
+    ///
+    /// @param down the services that stay stopped or unavailable
+    public record Impact(List<String> switches, boolean keepsQuorum, List<String> unfenceable, List<String> down) {
+
+        public String text() {
+            List<String> effects = new ArrayList<>();
+            if (!keepsQuorum) {
+                effects.add("the cluster loses quorum");
+            }
+            if (!unfenceable.isEmpty()) {
+                effects.add(Names.listed(unfenceable, NAMED) + " cannot be fenced");
+            }
+            if (!down.isEmpty()) {
+                effects.add(Names.listed(down, NAMED) + Count.form(down.size(), " is down", " are down"));
+            }
+            String subject = switches.size() == 1 ? switches.getFirst() : "one of " + Names.listed(switches, NAMED);
+            return "If %s fails, %s.".formatted(subject, Names.listed(effects));
+        }
+    }
+
+    public SwitchFailures {
+        harmful = List.copyOf(harmful);
+        limits = List.copyOf(limits);
+    }
+
+    public static SwitchFailures of(Facts facts) {
+        List<Switch> switches = facts.topology().all(Switch.class).toList();
+        if (switches.isEmpty() || facts.nodes().clusterNodes().isEmpty()) {
+            String lacking = switches.isEmpty() ? "switches" : "cluster nodes";
+            return new SwitchFailures(List.of(), List.of("No failure is simulated, because the design has no " + lacking + "."), false);
+        }
+        FailureTrials trials = new FailureTrials(facts, WhatIf.of(facts));
+        SweepResult.Failure healthy = trials.failure(List.of());
+        if (!healthy.quorate()) {
+            return new SwitchFailures(List.of(), List.of("No failure is simulated, because the cluster has no quorum to begin with."),
+                    false);
+        }
+        Map<Impact, List<String>> byImpact = new LinkedHashMap<>();
+        for (Switch device : switches) {
+            LongWork.checkpoint();
+            SweepResult.Failure failure = trials.failure(List.of(Part.of(device.id())));
+            List<String> down = failure.down().stream().filter(service -> !healthy.down().contains(service)).toList();
+            if (!failure.quorate() || !failure.unfenceable().isEmpty() || !down.isEmpty()) {
+                byImpact.computeIfAbsent(new Impact(List.of(), failure.quorate(), failure.unfenceable(), down), _ -> new ArrayList<>())
+                        .add(device.name());
+            }
+        }
+        List<Impact> harmful = new ArrayList<>();
+        byImpact.forEach((impact, names) -> harmful.add(new Impact(names, impact.keepsQuorum(), impact.unfenceable(), impact.down())));
+        return new SwitchFailures(harmful, limits(facts, trials), true);
+    }
+
+    private static List<String> limits(Facts facts, FailureTrials trials) {
+        List<String> limits = new ArrayList<>();
+        if (trials.services().isEmpty()) {
+            limits.add("No service runs in this design yet, so the simulation shows only quorum and fencing.");
+        }
+        List<String> open = facts.topology().elements().stream().filter(element -> isOpen(facts, element)).map(Element::name).toList();
+        if (!open.isEmpty()) {
+            limits.add("The cabling of %s is incomplete, so other switch failures may also stop services."
+                    .formatted(Names.listed(open, NAMED)));
+        }
+        return limits;
+    }
+
+    private static boolean isOpen(Facts facts, Element element) {
+        boolean needsCables = switch (element) {
+            case Host host -> facts.nodes().on(host.id()).isPresent() || host.hypervisor().isPresent();
+            case SharedStorage storage -> facts.topology().find(storage.place(), Machine.class).isEmpty();
+            default -> false;
+        };
+        List<Port> ports = PortEdits.ports(element);
+        return needsCables && (ports.isEmpty() || ports.stream().anyMatch(port -> port.through().isEmpty()));
+    }
+}
