@@ -100,8 +100,8 @@ public record Legend(String title, String remark, List<Entry> entries) {
                 chip(Verdict.Kind.WORKS, "works while the fence device is up"),
                 chip(Verdict.Kind.CONDITIONAL, "depends on another component"),
                 chip(Verdict.Kind.UNKNOWN, "unknown: design data is missing"), chip(Verdict.Kind.IMPOSSIBLE, "cannot work"),
-                line(LinkKind.FENCING, false, "fence devices of the selection, by level"),
-                line(LinkKind.FENCING, true, "other fence devices, if space allows"),
+                line(LinkKind.FENCING, false, "line to the fence devices of a level"),
+                line(LinkKind.FENCING, true, "not selected; drawn if space allows"),
                 entry(pen -> pen.icon(12, 1, 16, Icon.VM, Token.GUEST), "guest nodes are fenced via their host")));
     }
 

@@ -43,7 +43,7 @@ final class Links {
     }
 
     /// Network cables are always drawn. Of the wanted kinds those of what is selected strong, all others faint; where no kind is wanted, all links of what is selected.
-    /// Cables are all strong until one of their ends is selected.
+    /// Cables and fencing lines are all strong until one of their ends is selected.
     List<Link> of(View view, LinkSet wanted) {
         List<Link> links = new ArrayList<>();
         ZoomedArrangement seen = scene.seen(view);
@@ -69,7 +69,8 @@ final class Links {
             fencing.links(view, selected).stream().filter(link -> link.route().size() > 1)
                     .forEach(link -> links.add(link.withFaint(!isOf(link, selected))));
         }
-        Predicate<Link> isCable = link -> CABLES.contains(link.kind()) && wanted.kinds().contains(link.kind());
+        Predicate<Link> isCable = link -> (CABLES.contains(link.kind()) || link.kind() == LinkKind.FENCING)
+                && wanted.kinds().contains(link.kind());
         if (links.stream().filter(isCable).flatMap(link -> link.ends().stream()).filter(selected::contains).noneMatch(this::isElement)) {
             links.replaceAll(link -> isCable.test(link) ? link.withFaint(false) : link);
         }
