@@ -6,11 +6,16 @@ import java.io.StringReader;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.quorate.designfile.form.Member;
 import org.quorate.designfile.yaml.Place;
 import org.quorate.finding.UnusableFileException;
+import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
+import org.quorate.model.ElementId;
+import org.quorate.model.Machine;
+import org.quorate.model.Port;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
@@ -52,7 +57,14 @@ public final class TextLaw {
 
     private static boolean isUntouched(Member item, DesignText.Parsed old, Design next) {
         return !item.elements().isEmpty()
-                && item.elements().stream().allMatch(id -> old.design().topology().find(id).equals(next.topology().find(id)));
+                && item.elements().stream().allMatch(id -> old.design().topology().find(id).equals(next.topology().find(id))
+                        && nodePorts(old.design(), id).equals(nodePorts(next, id)));
+    }
+
+    /// The short form of a cluster node takes its addresses from these ports.
+    private static List<Port> nodePorts(Design design, ElementId id) {
+        Optional<ElementId> machine = design.topology().find(id, ClusterNode.class).flatMap(ClusterNode::machine);
+        return design.topology().find(machine, Machine.class).map(Machine::ports).orElse(List.of());
     }
 
     /// The characters of each mapping, up to its last value.

@@ -10,6 +10,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import org.kordamp.ikonli.javafx.FontIcon;
+import org.quorate.analysis.Part;
 import org.quorate.app.canvas.state.CanvasModel;
 import org.quorate.app.canvas.state.Feedback;
 import org.quorate.drawing.Drawing;
@@ -27,6 +28,7 @@ import org.quorate.model.ElementId;
 final class Signs extends Pane {
 
     private static final double BESIDE_POINTER = 18;
+    private static final double ABOVE_CARD = 10;
     private static final double WIDEST = 640;
     private static final int MOST = 50;
 
@@ -81,6 +83,11 @@ final class Signs extends Pane {
     private void say(Link link) {
         Point at = model.links().pointer();
         say(new Feedback.Target(Optional.empty(), true, link.caption() + advice(link), at.x(), at.y()));
+        if (link.states() instanceof Statement.Cable(Part port)) {
+            // Above the card, so that its other ports stay visible.
+            model.seen().show(port.element()).map(card -> model.viewport().screenY(card.bounds().y()) - sentence.getHeight() - ABOVE_CARD)
+                    .filter(y -> y >= 0).ifPresent(sentence::setLayoutY);
+        }
         sentence.setVisible(true);
     }
 

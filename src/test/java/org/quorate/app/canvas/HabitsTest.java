@@ -199,6 +199,7 @@ class HabitsTest {
     @Test
     void aLinkIsFoundBentAndPutElsewhereByKeysAlone() {
         ElementId node = get(Host.class, "node1").id();
+        window.run(Command.OVERLAY_FENCING);
         window.select(node);
         window.run(Command.CONNECT);
         choose("fence-node1 fences");
@@ -214,6 +215,7 @@ class HabitsTest {
         }
         choose("fence-node3");
         assertThat(get(FencingLevel.class, "fl-node1-1").devices()).containsExactly("fence-node3");
+        window.run(Command.OVERLAY_NONE);
     }
 
     @Test

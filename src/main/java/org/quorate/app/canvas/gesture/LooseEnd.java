@@ -48,13 +48,11 @@ final class LooseEnd {
     void show(Pointer pointer, Function<Verdict, String> hint) {
         double x = model.viewport().worldX(pointer.x());
         double y = model.viewport().worldY(pointer.y());
-        Optional<Feedback.Target> target = over(pointer).map(placed -> {
-            Verdict verdict = verdict(placed);
-            boolean isLegal = verdict instanceof Verdict.Offers;
-            // Most lines cross a rack or site on their way, which is not an error.
-            boolean isFramed = isLegal || !placed.box().isOpenPlace();
-            return new Feedback.Target(isFramed ? Optional.of(placed.bounds()) : Optional.empty(), isLegal, hint.apply(verdict), x, y);
-        });
+        // Most lines cross a rack or site on their way, which is not an error.
+        Optional<Feedback.Target> target = over(pointer)
+                .filter(placed -> joinsSites || !placed.box().isOpenPlace() || verdict(placed) instanceof Verdict.Offers)
+                .map(placed -> new Feedback.Target(Optional.of(placed.bounds()), verdict(placed) instanceof Verdict.Offers,
+                        hint.apply(verdict(placed)), x, y));
         model.give(Feedback.linking(new Feedback.Link(start.x(), start.y(), x, y, targets()), target));
     }
 

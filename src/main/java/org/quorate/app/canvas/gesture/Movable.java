@@ -91,7 +91,16 @@ public final class Movable {
     }
 
     private static boolean fits(Picture picture, Optional<Placed> home, Landing landing) {
-        return landing.places().values().stream().allMatch(picture.arrangement().inner(home.map(Placed::id).orElse(BoxId.ROOT))::contains);
+        Rect inner = picture.arrangement().inner(home.map(Placed::id).orElse(BoxId.ROOT));
+        Rect withSwitchRow = home.map(Placed::bounds).orElse(inner);
+        for (Map.Entry<BoxId, Rect> place : landing.places().entrySet()) {
+            Placed placed = picture.arrangement().find(place.getKey()).orElseThrow();
+            Rect room = placed.kind() == Box.Kind.SWITCH ? withSwitchRow : inner;
+            if (!place.getValue().equals(placed.footprint()) && !room.contains(place.getValue())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static Edit putDown(Picture picture, List<Placed> boxes, Map<Optional<Placed>, Landing> landings) {

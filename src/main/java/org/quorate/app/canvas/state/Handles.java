@@ -45,7 +45,7 @@ public final class Handles {
 
         /// Where it is on the screen.
         public Rect square(Viewport viewport) {
-            Rect frame = viewport.screen(bounds).grown(gap(viewport));
+            Rect frame = viewport.screen(bounds).grown(use == Use.LINK ? GAP_PX : gap(viewport));
             double x = frame.centerX() + across * frame.width() / 2;
             double y = frame.centerY() + down * frame.height() / 2;
             return new Rect(Math.round(x - use.px / 2), Math.round(y - use.px / 2), use.px, use.px);

@@ -65,7 +65,13 @@ public final class LinkPick {
     /// The link at a point of the screen: it lies above racks and sites, and below all that stands in them.
     /// A port and its label belong to their cable.
     public Optional<Link> at(double x, double y) {
-        return CableHits.at(model, x, y).or(() -> lineAt(x, y));
+        return CableHits.at(model, x, y).or(() -> lineAt(x, y)).or(() -> uplinkEndAt(x, y));
+    }
+
+    /// The ends of an uplink are on the borders of its switches, which would cover them.
+    private Optional<Link> uplinkEndAt(double x, double y) {
+        return drawn.stream().filter(link -> link.states() instanceof Statement.Uplink && distance(link, x, y) <= REACH_PX)
+                .filter(link -> endAt(link, x, y).isPresent()).findFirst();
     }
 
     /// Returns the switch or network whose trunk is nearest to a point of the screen, if one is within reach.

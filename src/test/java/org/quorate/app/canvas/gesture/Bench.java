@@ -119,7 +119,8 @@ final class Bench implements Chooser {
     /// Draws the lines, as the view does in each frame.
     List<Link> lines() {
         Scene scene = new Scene(design(), model.picture().facts(), model.picture().arrangement(), List.of());
-        model.links().show(new Drawing(scene, new BundledFonts()).lines(model.view(), LinkSet.of(Set.of())));
+        LinkSet wanted = new LinkSet(Set.of(), model.overlay().kinds());
+        model.links().show(new Drawing(scene, new BundledFonts()).showing(model.devices()).lines(model.view(), wanted));
         return model.links().drawn();
     }
 

@@ -247,6 +247,17 @@ class CableGestureTest {
     }
 
     @Test
+    void aSwitchIsMovedInItsRowByPointerAndKeys() {
+        Rect before = bench.bounds(id("sw-1"));
+
+        bench.model.session().commit(Movable.nudge(bench.model.picture(), List.of(id("sw-1")), -20, 0));
+        assertThat(bench.bounds(id("sw-1"))).isEqualTo(before.moved(-20, 0));
+
+        bench.drop(on("sw-1"), Bench.with(Bench.moved(on("sw-1"), -60, 0), false, true, false));
+        assertThat(bench.bounds(id("sw-1"))).isEqualTo(before.moved(-80, 0));
+    }
+
+    @Test
     void aSwitchOnTheDashedBoxTakesOverItsCables() {
         bench.pull(on("sw-w"), on("san"));
         assertThat(cables("spare")).containsExactly("spare/port1 on san to sw-w");

@@ -132,7 +132,8 @@ class EditingLawTest {
     }
 
     private static List<Placed> standing(Picture picture, BoxId container) {
-        return picture.arrangement().children(container).stream().filter(placed -> STANDING.contains(placed.kind())).toList();
+        return picture.arrangement().children(container).stream()
+                .filter(placed -> STANDING.contains(placed.kind()) || placed.kind() == Kind.SWITCH).toList();
     }
 
     private static void nothingOverlaps(Picture picture, CharSequence story) {
@@ -166,16 +167,17 @@ class EditingLawTest {
         return old.parent().equals(now.parent()) && before.arrangement().relative(old).equals(after.arrangement().relative(now));
     }
 
-    /// Whether it went right or down, from where it would now be too near to something that has come, grown or made room itself.
+    /// Whether it went right or down, from where it would now be too near to something that has come, grown or made room itself, or to
+    /// the switches and trunks above it.
     private static boolean hasMadeRoom(Picture before, Picture after, Placed old, Placed now) {
         var from = before.arrangement().relative(old);
         var to = after.arrangement().relative(now);
-        Rect there = now.footprint().moved(from.x() - to.x(), from.y() - to.y()).grown(NEAR);
-        boolean isBelowNewTrunks = to.y() > from.y() && now.bounds().y() == after.arrangement().inner(now.parent()).y();
-        return isBelowNewTrunks || to.x() >= from.x() && to.y() >= from.y() && after.arrangement().children(now.parent()).stream()
-                .anyMatch(other -> !other.id().equals(now.id()) && other.footprint().overlaps(there)
+        Rect there = now.footprint().moved(from.x() - to.x(), from.y() - to.y());
+        boolean isBelowTrunks = there.y() < now.bounds().y() && now.bounds().y() == after.arrangement().inner(now.parent()).y();
+        return to.x() >= from.x() && to.y() >= from.y() && (isBelowTrunks || after.arrangement().children(now.parent()).stream()
+                .anyMatch(other -> !other.id().equals(now.id()) && other.footprint().overlaps(there.grown(NEAR))
                         && before.arrangement().find(other.id())
-                                .filter(was -> stays(before, after, was, other) && isAsLarge(was.footprint(), other.footprint())).isEmpty());
+                                .filter(was -> stays(before, after, was, other) && isAsLarge(was.footprint(), other.footprint())).isEmpty()));
     }
 
     private static boolean isAsLarge(Rect one, Rect other) {

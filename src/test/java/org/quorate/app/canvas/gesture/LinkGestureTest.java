@@ -9,13 +9,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
-import org.quorate.drawing.BundledFonts;
-import org.quorate.drawing.Drawing;
-import org.quorate.drawing.FencingOverlay;
 import org.quorate.drawing.Link;
 import org.quorate.drawing.LinkPoints;
 import org.quorate.drawing.Overlay;
-import org.quorate.drawing.Scene;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.Diagram;
@@ -34,11 +30,8 @@ class LinkGestureTest {
     /// What the view does in each frame, with the fencing overlay.
     @BeforeEach
     void show() {
-        Drawing drawing =
-                new Drawing(new Scene(bench.design(), bench.model.picture().facts(), bench.model.picture().arrangement(), List.of()),
-                        new BundledFonts());
         bench.model.overlay(Overlay.FENCING);
-        bench.model.links().show(drawing.showing(bench.model.devices()).lines(bench.model.view(), FencingOverlay.LINKS));
+        bench.lines();
     }
 
     private Link link() {
@@ -47,7 +40,7 @@ class LinkGestureTest {
     }
 
     private Pointer at(Point world) {
-        return Pointer.at(bench.model.viewport().screenX(world.x()), bench.model.viewport().screenY(world.y()));
+        return bench.at(world);
     }
 
     private void click(Pointer pointer) {
