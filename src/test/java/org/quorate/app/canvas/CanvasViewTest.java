@@ -34,7 +34,6 @@ import org.quorate.app.task.Tasks;
 import org.quorate.app.theme.Theme;
 import org.quorate.app.theme.Themes;
 import org.quorate.compose.PaletteItem;
-import org.quorate.layout.Sizes;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
@@ -169,10 +168,11 @@ class CanvasViewTest {
     @Test
     void a_chip_says_what_it_means_when_it_is_pointed_at(FxRobot robot) {
         Frames.after(() -> selection.set(id(Host.class, "node1")));
+        run(Command.OVERLAY_FENCING);
         run(Command.FIT_SELECTION);
         Bounds host = bounds(id(Host.class, "node1"));
         double zoom = view.zoomProperty().get();
-        robot.moveTo(view.localToScreen(host.getMinX() - 20 * zoom, host.getMinY() + (Sizes.HOST_HEADER + 15) * zoom));
+        robot.moveTo(view.localToScreen(host.getMinX() - 20 * zoom, host.getMinY() + 13 * zoom));
         Frames.pass();
         Label sentence = (Label) node(robot, "#canvas-sentence");
         assertThat(sentence.isVisible()).isTrue();
@@ -316,9 +316,9 @@ class CanvasViewTest {
     void arrows_nudge_as_one_step_and_change_the_size_of_nothing(FxRobot robot) {
         ElementId storage = session.design().topology().all(org.quorate.model.SharedStorage.class).findFirst().orElseThrow().id();
         robot.clickOn(on(storage));
-        double y = bounds(storage).getMinY();
-        robot.type(KeyCode.DOWN).type(KeyCode.DOWN);
-        assertThat(bounds(storage).getMinY()).isCloseTo(y + 40 * view.zoomProperty().get(), within(1.5));
+        double x = bounds(storage).getMinX();
+        robot.type(KeyCode.RIGHT).type(KeyCode.RIGHT);
+        assertThat(bounds(storage).getMinX()).isCloseTo(x + 40 * view.zoomProperty().get(), within(1.5));
         assertThat(session.steps()).hasSize(1);
         Bounds rack = bounds(id(Rack.class, "rack-a"));
         robot.clickOn(on(id(Host.class, "node1")));

@@ -167,7 +167,8 @@ class HabitsTest {
         CanvasView view = (CanvasView) canvas();
         Bounds host = view.boundsOf(get(Host.class, "node1").id()).orElseThrow();
         double left = view.model().viewport().left();
-        window.moveTo(view.localToScreen(host.getMinX() + 30, host.getMinY() + 8)).press(MouseButton.PRIMARY);
+        window.moveTo(view.localToScreen(host.getMinX() + host.getWidth() / 4, host.getMinY() + Math.min(8, host.getHeight() / 2)))
+                .press(MouseButton.PRIMARY);
         window.moveTo(view.localToScreen(view.getWidth() / 2, view.getHeight() / 2))
                 .moveTo(view.localToScreen(view.getWidth() - 3, view.getHeight() / 2));
         Frames.until(() -> view.model().viewport().left() > left + 200);

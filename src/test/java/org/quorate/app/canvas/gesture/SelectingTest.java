@@ -84,7 +84,7 @@ class SelectingTest {
     @Test
     void inner_elements_cannot_be_hit_where_they_are_not_drawn() {
         ElementId guest = bench.id(VirtualMachine.class, "guest1");
-        bench.model.look(bench.model.viewport().zoomedTo(0.1));
+        bench.model.look(bench.model.viewport().zoomedTo(0.2));
         Rect inside = bench.model.seen().show(guest).orElseThrow().bounds();
         bench.click(Pointer.at(bench.model.viewport().screenX(inside.centerX()), bench.model.viewport().screenY(inside.centerY())));
         assertThat(bench.model.selection().primary().flatMap(bench.model::element)).get().isInstanceOf(Host.class);

@@ -33,7 +33,7 @@ class PictureTest {
         Rect bounds = picture.boundsOf(web.id()).orElseThrow();
         assertThat(picture.seen(View.at(1)).at(bounds.centerX(), bounds.centerY())).extracting(Placed::kind)
                 .containsExactly(Box.Kind.SERVICE, Box.Kind.VM, Box.Kind.HOST, Box.Kind.RACK, Box.Kind.SITE);
-        ZoomedArrangement afar = picture.seen(View.at(0.1));
+        ZoomedArrangement afar = picture.seen(View.at(0.2));
         Rect seen = afar.show(web.id()).orElseThrow().bounds();
         assertThat(afar.at(seen.centerX(), seen.centerY())).extracting(Placed::kind)
                 .containsExactly(Box.Kind.HOST, Box.Kind.RACK, Box.Kind.SITE);
