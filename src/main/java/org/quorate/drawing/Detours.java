@@ -130,7 +130,7 @@ final class Detours {
             } else {
                 lines.add(box.bounds());
                 writing(box).forEach(walls::add);
-                if (view.spare() && box.kind() == Kind.HOST) {
+                if (view.spare() && box.kind() == Kind.HOST && !StandingTags.isFilled(box, view)) {
                     walls.add(StandingTags.row(box, view));
                 }
             }

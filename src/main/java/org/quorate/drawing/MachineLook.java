@@ -56,17 +56,16 @@ final class MachineLook implements Look {
             double header = scene.seen(pen.view()).children(placed).stream().mapToDouble(child -> child.bounds().y() - placed.bounds().y())
                     .min().orElse(placed.bounds().height()) / pen.view().unit();
             double middle = Math.min(header < Pixels.GUEST_HEADER - 0.01 ? 7.5 : 10.5, pen.height() / 2);
-            pen.fill(4, middle - 5.5, 2, 11, color(role));
             double edge = pen.right() < pen.width() ? pen.right() : pen.right() - 4;
             if (crowned) {
                 Crowns.draw(edge - 11, middle - 5.5, 11, pen);
                 edge -= 13;
             }
-            double x = names.write(placed, 10, middle + 3.7, Font.text(10.5, Weight.MEDIUM), edge, pen);
+            double x = names.write(placed, 5, middle + 3.7, Font.text(10.5, Weight.MEDIUM), edge, pen);
             Optional<String> resource = otherName(placed);
-            if (x > 10 && resource.isPresent()) {
+            if (x > 5 && resource.isPresent()) {
                 pen.whole(x + 6, middle + 3.7, resource.get(), Font.text(10, Weight.REGULAR), Token.MUTED, edge);
-            } else if (x > 10 && scene.seen(pen.view()).children(placed).isEmpty()) {
+            } else if (x > 5 && scene.seen(pen.view()).children(placed).isEmpty()) {
                 content(placed.box(), x + 8, middle + 3.7, Math.min(edge, pen.right() - 4), 10, pen);
             }
         }

@@ -91,7 +91,8 @@ final class StandingLook {
     private static void hatch(Pen pen, Placed placed) {
         double top = switch (placed.kind()) {
             case SITE, RACK -> Sizes.HEADER;
-            case HOST, STORAGE -> Sizes.HOST_HEADER;
+            case HOST -> pen.view().isFull() ? Sizes.HOST_HEADER : Pixels.HOST_HEADER;
+            case STORAGE -> Sizes.HOST_HEADER;
             case VM -> placed.compact() ? pen.height() : Sizes.VM_HEADER;
             case ROOT, SWITCH, SITE_LINK, NETWORK, GROUP, SERVICE, QUORUM_DEVICE, PDU, FENCE_STRIP, FENCE_DEVICE, TRAY, NOTE -> pen.height();
         };

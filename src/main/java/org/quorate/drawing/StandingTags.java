@@ -42,7 +42,8 @@ final class StandingTags {
 
     /// The tag of what has come to a machine.
     Group arrived(Placed placed, Standing standing, Style style, View view) {
-        return tag(placed, standing, row(placed, view), "arrived", style, view);
+        Rect room = placed.kind() == Box.Kind.HOST && isFilled(placed, view) ? place(placed, view, standing) : row(placed, view);
+        return tag(placed, standing, room, "arrived", style, view);
     }
 
     private Group tag(Placed placed, Standing standing, Rect room, String part, Style style, View view) {
@@ -92,7 +93,7 @@ final class StandingTags {
     }
 
     /// Whether a host is so low that a row at its foot would hide what runs on it.
-    private static boolean isFilled(Placed placed, View view) {
+    static boolean isFilled(Placed placed, View view) {
         return !view.isFull() && !placed.isClosed() && !placed.box().children().isEmpty()
                 && placed.bounds().height() / view.unit() < Pixels.HOST_HEADER + Pixels.LINE + Pixels.SPARE_ROW - 3;
     }

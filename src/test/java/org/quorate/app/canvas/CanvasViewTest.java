@@ -166,17 +166,21 @@ class CanvasViewTest {
     }
 
     @Test
-    void a_chip_says_what_it_means_when_it_is_pointed_at(FxRobot robot) {
+    void a_chip_and_a_shield_say_what_they_mean_when_they_are_pointed_at(FxRobot robot) {
         Frames.after(() -> selection.set(id(Host.class, "node1")));
-        run(Command.OVERLAY_FENCING);
         run(Command.FIT_SELECTION);
+        Frames.after(selection::clear);
+        run(Command.OVERLAY_FENCING);
         Bounds host = bounds(id(Host.class, "node1"));
         double zoom = view.zoomProperty().get();
-        robot.moveTo(view.localToScreen(host.getMinX() - 20 * zoom, host.getMinY() + 13 * zoom));
+        robot.moveTo(view.localToScreen(host.getMinX() - 4 * zoom, host.getMinY() + 12 * zoom));
         Frames.pass();
         Label sentence = (Label) node(robot, "#canvas-sentence");
         assertThat(sentence.isVisible()).isTrue();
         assertThat(sentence.getText()).startsWith("Fencing by fence-node1, level 1 – ");
+        robot.moveTo(view.localToScreen(host.getMinX() + 215 * zoom, host.getMinY() + 14 * zoom));
+        Frames.pass();
+        assertThat(sentence.getText()).startsWith("Level 1: fence-node1");
         robot.moveTo(on(id(Host.class, "node1")));
         Frames.pass();
         assertThat(sentence.isVisible()).isFalse();

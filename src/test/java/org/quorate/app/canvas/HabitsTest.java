@@ -202,6 +202,7 @@ class HabitsTest {
         ElementId node = get(Host.class, "node1").id();
         window.run(Command.OVERLAY_FENCING);
         window.select(node);
+        window.run(Command.OVERLAY_FENCING);
         window.run(Command.CONNECT);
         choose("fence-node1 fences");
         Label objects = window.lookup("#status-objects").queryAs(Label.class);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.compose.Draft;
@@ -247,6 +248,10 @@ public final class LinkPick {
     /// Selects a link, and with it the element that speaks for it. A trunk is part of its switch.
     public void select(Link link) {
         held = -1;
+        if (find(link.id()).isEmpty()) {
+            // A fencing line is drawn only once it is selected.
+            drawn = Stream.concat(drawn.stream(), Stream.of(link)).toList();
+        }
         selected = link.kind() == LinkKind.TRUNK ? Optional.empty() : Optional.of(link.id());
         link.states().element().ifPresent(model.selection()::set);
         model.tell();
