@@ -65,8 +65,8 @@ final class Links {
                 .filter(link -> overlay ? wanted.kinds().contains(link.kind()) && (isShownForAll(link.kind(), view) || isOf(link, selected)) : isOf(link, selected))
                 .forEach(link -> links.add(link.withFaint(!isOf(link, selected))));
         if (!overlay && view.level().compareTo(Level.NAMES) >= 0) {
-            // A fence device that is shown has its lines.
-            fencing.links(view, selected).stream().filter(link -> link.route().size() > 1)
+            // A fence device that is shown has its lines; from afar, only those of the selection.
+            fencing.links(view, selected).stream().filter(link -> link.route().size() > 1 && (view.isFull() || isOf(link, selected)))
                     .forEach(link -> links.add(link.withFaint(!isOf(link, selected))));
         }
         Predicate<Link> isCable = link -> (CABLES.contains(link.kind()) || link.kind() == LinkKind.FENCING)

@@ -236,7 +236,7 @@ class LegibilityTest {
                 .map(device -> new Finding("A", Severity.ERROR, "", device.id().element().stream().toList(), List.of(), List.of()))
                 .toList();
         Drawing drawing = new Drawing(new Scene(design, plain.facts(), plain.arrangement(), findings), FONTS);
-        assertThat(drawing.list(View.at(0.3), LinkSet.NONE).groups()).anyMatch(group -> group.name().equals("2 errors"));
+        assertThat(drawing.list(View.at(0.3), FencingOverlay.LINKS).groups()).anyMatch(group -> group.name().equals("2 errors"));
 
         Placed service = plain.arrangement().boxes().stream().filter(placed -> placed.kind() == Box.Kind.SERVICE).findFirst().orElseThrow();
         Box tray = new Box(org.quorate.layout.BoxId.ROOT.part("low tray"), Box.Kind.TRAY, List.of(service.box()), 0, false);
