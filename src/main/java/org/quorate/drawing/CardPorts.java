@@ -59,6 +59,11 @@ record CardPorts(NetworkColours colours, CableStates states) {
         return widest;
     }
 
+    /// Returns the width of the labels at a zoom, in world units.
+    static double labels(Placed card, View view) {
+        return view.isFull() ? room(card) : smallLabels(card, view) * view.unit();
+    }
+
     /// Returns the width of the labels. PDUs and collapsed places have no column for them.
     static double room(Placed card) {
         if (card.box().cabling().ports().isEmpty()) {

@@ -267,6 +267,13 @@ public final class Drawing {
         return links.cables(scene.seen(view)).drawn();
     }
 
+    /// Whether each host and storage shows the labels of its ports.
+    public boolean labelsPorts(View view) {
+        ZoomedArrangement seen = scene.seen(view);
+        return scene.arrangement().boxes().stream().filter(box -> box.kind() != Box.Kind.PDU && !box.box().cabling().ports().isEmpty())
+                .allMatch(box -> seen.find(box.id()).filter(card -> !Summary.isReduced(card) && CardPorts.labels(card, view) > 0).isPresent());
+    }
+
     /// What is painted of one link.
     public Stream<Group> look(Link link, View view) {
         return linkLook.draw(link, view, scene.seen(view));

@@ -46,7 +46,9 @@ final class LinkLook {
     Stream<Group> draw(Link link, View view, ZoomedArrangement seen) {
         Optional<Group> label = view.isFull() && !link.faint() && !link.label().isBlank() ? Optional.of(label(link, view)) : Optional.empty();
         Group line = line(link, view);
-        if (link.state() != CableState.NORMAL && link.kind() != LinkKind.TRUNK) {
+        // From afar, the label of a site link leaves no room, and has the sign itself.
+        boolean hasSign = link.kind() != LinkKind.TRUNK && (view.isFull() || link.kind() != LinkKind.SITES);
+        if (link.state() != CableState.NORMAL && hasSign) {
             return Stream.concat(Stream.of(line, sign(link, view)), label.stream());
         }
         return Stream.concat(INWARD.contains(link.kind()) ? Stream.of(line, inner(link, line, view, seen)) : Stream.of(line), label.stream());

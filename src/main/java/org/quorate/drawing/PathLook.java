@@ -22,7 +22,8 @@ import org.quorate.model.ElementId;
 final class PathLook {
 
     /// Lengths in pixels.
-    static final double LINE = 4;
+    private static final double LINE = 4;
+    private static final double FAR_LINE = 3;
     private static final double THIN_LINE = 2;
     private static final double CROSS = 18;
     private static final double FRAME_RADIUS = 7;
@@ -54,7 +55,7 @@ final class PathLook {
         cuts.keySet().forEach(this::addCross);
         Rect all = routes().flatMap(Detours::parts).reduce(scene.arrangement().bounds(), Rect::union).grown(CROSS * view.unit());
         List<Group> groups = new ArrayList<>();
-        groups.add(new Group(BoxId.ROOT.part("paths"), "paths", Group.Layer.LABELS, all, List.copyOf(lines)));
+        groups.add(new Group(BoxId.ROOT.part("paths"), "paths", Group.Layer.LINKS, all, List.copyOf(lines)));
         groups.add(new Group(BoxId.ROOT.part("path stops"), "parts of the paths", Group.Layer.MARKS, all, List.copyOf(marks)));
         groups.addAll(new ReasonCards(view, measure, scene.arrangement().bounds(), obstacles()).draw(cuts));
         return groups;
@@ -75,7 +76,7 @@ final class PathLook {
         Token ink = isCut ? Token.ERROR : Token.ACCENT;
         PathCourse.Pieces pieces = course.of(trace);
         for (List<Point> route : pieces.stated()) {
-            addLine(route, ink, LINE, trace.status() == Route.Status.ASSUMED ? DASHED : Shape.Dash.SOLID);
+            addLine(route, ink, view.isFull() ? LINE : FAR_LINE, trace.status() == Route.Status.ASSUMED ? DASHED : Shape.Dash.SOLID);
         }
         for (List<Point> route : pieces.unstated()) {
             legs.add(route);

@@ -17,7 +17,7 @@ final class StandingLook {
 
     private static final double HATCH_PX = 6;
     private static final Set<Token> KINDS = EnumSet.of(Token.MEMBER, Token.REMOTE, Token.GUEST, Token.OPAQUE, Token.FENCE, Token.QDEVICE, Token.STORAGE_K, Token.SVC,
-            Token.CLUSTER_NET, Token.MGMT, Token.STORAGE, Token.POWER_A, Token.POWER_B, Token.MUTED, Token.VM_LINE, Token.SERVICE_LINE);
+            Token.CLUSTER_NET, Token.MGMT, Token.STORAGE, Token.POWER_A, Token.POWER_B, Token.MUTED, Token.OK, Token.VM_LINE, Token.SERVICE_LINE);
 
     private final Prospect prospect;
     private final StandingTags tags;
@@ -98,7 +98,7 @@ final class StandingLook {
         };
         double step = Math.max(HATCH_PX, pen.px(HATCH_PX));
         double foot = placed.box().hasFoot() && pen.view().isFull() ? Sizes.PORT_ROW + pen.px(Pixels.BADGE_MARGIN) : 2;
-        double right = pen.width() - (pen.view().isFull() ? CardPorts.room(placed) : 0) - pen.px(3);
+        double right = pen.width() - CardPorts.labels(placed, pen.view()) / pen.view().unit() - pen.px(3);
         for (double y = top + step; y < pen.height() - foot; y += step) {
             pen.rule(pen.px(3), right, y, Ink.faded(Token.DIM, Token.FAILED, 0.45));
         }

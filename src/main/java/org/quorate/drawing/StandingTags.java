@@ -139,7 +139,7 @@ final class StandingTags {
         }
         if (!view.isFull()) {
             double height = Math.min((Pixels.SPARE_ROW - 2) * view.unit(), box.height() / 2);
-            return new Rect(box.x() + 5 * view.unit(), box.bottom() - height - view.unit(), box.width() - 7 * view.unit(), height);
+            return new Rect(box.x() + 5 * view.unit(), box.bottom() - height - view.unit(), withoutPorts(placed, view).width() - 7 * view.unit(), height);
         }
         if (placed.isClosed() || placed.box().rows() == 0) {
             return new Rect(box.x() + 36, box.y() + Sizes.HOST_HEADER - 17.5, box.width() - CardPorts.room(placed) - 42, 17);
@@ -159,7 +159,7 @@ final class StandingTags {
     /// Returns a box without the labels of its ports.
     private static Rect withoutPorts(Placed placed, View view) {
         Rect box = placed.bounds();
-        return new Rect(box.x(), box.y(), box.width() - (view.isFull() ? CardPorts.room(placed) : 0), box.height());
+        return new Rect(box.x(), box.y(), box.width() - CardPorts.labels(placed, view), box.height());
     }
 
     /// Narrows a tag so that it leaves a resource's name free. Without room for words, the sign remains.

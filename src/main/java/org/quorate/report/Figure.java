@@ -2,7 +2,7 @@ package org.quorate.report;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -12,7 +12,6 @@ import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportOptions.Look;
 import org.quorate.export.svg.PlacePictures;
 import org.quorate.export.svg.SvgExporter;
-import org.quorate.layout.Rect;
 import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
 import org.quorate.text.Count;
@@ -74,7 +73,7 @@ final class Figure {
                                 .stream().toList(),
                         undrawn(review))
                 .styled(style(room));
-        return Stream.concat(Stream.of(diagram), shown.equals(whole) ? Stream.empty() : places(review)).toList();
+        return Stream.concat(Stream.of(diagram), shown.equals(whole) ? Stream.empty() : places(review, room.scale(whole))).toList();
     }
 
     private static Room room(Picture picture) {
@@ -91,10 +90,15 @@ final class Figure {
                 new Html.Made(picture.svg().replaceFirst("<svg ", "<svg class=\"drawing\" style=\"width:" + width + "\" ")));
     }
 
-    /// A reduced drawing has no labels of ports.
-    private static Stream<Html> places(Review review) {
-        Predicate<Rect> fits = size -> Stream.of(UPRIGHT, ACROSS).anyMatch(room -> room.scale(size.width(), size.height()) >= LEGIBLE);
-        return new PlacePictures(review.design(), review.facts()).of(fits, MOST_PLACES).stream().map(place -> {
+    /// A reduced drawing may have no labels of ports.
+    private static Stream<Html> places(Review review, double scale) {
+        PlacePictures pictures = new PlacePictures(review.design(), review.facts());
+        if (!pictures.areNeededAt(scale)) {
+            return Stream.empty();
+        }
+        BiPredicate<Double, Double> fits =
+                (width, height) -> Math.max(UPRIGHT.scale(width, height), ACROSS.scale(width, height)) >= LEGIBLE;
+        return pictures.of(fits, MOST_PLACES).stream().map(place -> {
             Picture picture = new Picture(place.svg(), place.width(), place.height());
             Room room = room(picture);
             return Html.of("section", Html.of("h3", "Cables of " + place.place()), figure(picture, room)).styled(style(room));

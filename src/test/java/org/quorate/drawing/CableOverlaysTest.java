@@ -130,7 +130,7 @@ class CableOverlaysTest {
     }
 
     @ParameterizedTest
-    @ValueSource(doubles = {0.38, 0.23})
+    @ValueSource(doubles = {0.38, 0.25})
     void thePlacementOverlayPinsEachDatabase(double zoom) {
         assertThat(DRAWING.links(View.at(zoom), new LinkSet(Set.of(), Overlay.PLACEMENT.kinds())))
                 .filteredOn(group -> group.id().part().endsWith("pin")).hasSize(32);

@@ -58,7 +58,8 @@ class LinkWaysTest {
         drawing.scene().topology().all(Host.class).forEach(host -> sets.add(LinkSet.of(Set.of(host.id()))));
         assertThat(Stream.of(1.0, 0.65, 0.5, 0.36).map(View::at).flatMap(view -> sets.stream()
                 .flatMap(set -> drawing.showing(set).lines(view, set).stream()
-                        .flatMap(link -> crossed(link, drawing.showing(set).scene().seen(view)))).map(fault -> view.zoom() + ": " + fault)).distinct()).isEmpty();
+                        .flatMap(link -> crossed(link, drawing.showing(set).scene().seen(view))))
+                .map(fault -> view.zoom() + ": " + fault)).distinct()).isEmpty();
     }
 
     @ParameterizedTest
@@ -74,7 +75,9 @@ class LinkWaysTest {
                 .after(drawing.lines(view, LinkSet.NONE), List.of(new Standings.Move("guest", from.id(), to.id()))).getLast();
 
         List<Point> route = arrow.route();
-        assertThat(route.getFirst().x()).isIn(from.bounds().x(), from.bounds().right());
+        Rect host = seen.find(from.parent()).orElseThrow().bounds();
+        assertThat(route.getFirst().x()).as("a guest that is walled in leaves from its host")
+                .isIn(from.bounds().x(), from.bounds().right(), host.x());
         assertThat(route.getLast()).isEqualTo(new Point(to.bounds().x(), StandingTags.row(to, view).centerY()));
         assertThat(route).hasSizeLessThanOrEqualTo(6);
         assertThat(Link.length(route.get(route.size() - 2), route.getLast()) / view.unit()).as("head and shaft").isGreaterThan(16.9);
@@ -135,7 +138,8 @@ class LinkWaysTest {
         ZoomedArrangement seen = drawing.scene().seen(view);
         Rect rack = seen.find(seen.show(host(drawing, "node1")).orElseThrow().parent()).orElseThrow().bounds();
         assertThat(drawing.lines(view, LinkSet.of(Set.of(host(drawing, "node1")))).stream().filter(link -> link.kind() == LinkKind.FENCING)
-                .filter(link -> !link.faint()).map(link -> link.route().get(1).x())).hasSize(2).doesNotHaveDuplicates().allMatch(x -> x > rack.x());
+                .filter(link -> !link.faint()).map(link -> link.route().get(1).x())).hasSize(2).doesNotHaveDuplicates()
+                .allMatch(x -> x > rack.x());
     }
 
     @Test

@@ -2,11 +2,14 @@ package org.quorate.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.quorate.Designs;
 import org.quorate.analysis.CabledDesigns;
+import org.quorate.designfile.DesignText;
+import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
@@ -21,17 +24,36 @@ class FigureTest {
         }).toList();
     }
 
-    @Test
-    void aReducedDiagramIsFollowedByItsSitesWithPortLabels() {
-        List<String> sections = sections(CabledDesigns.design("mirrored-rooms"));
-
-        assertThat(sections).hasSize(3);
-        assertThat(sections.get(1)).contains(">n1<", ">sw-a<", ">BMC<").doesNotContain(">n2<");
-        assertThat(sections.get(2)).contains(">n2<", ">sw-b<", ">BMC<");
+    /// Each of eight sites has a switch and six hosts with six cables each.
+    private static Design eightSites() throws UnusableFileException {
+        List<String> sites = new ArrayList<>();
+        List<String> switches = new ArrayList<>();
+        List<String> hosts = new ArrayList<>();
+        for (int site = 1; site <= 8; site++) {
+            sites.add("{name: s%d}".formatted(site));
+            switches.add("{name: sw%1$d, place: s%1$d}".formatted(site));
+            List<String> ports = Collections.nCopies(6, "{network: lan, through: sw%d}".formatted(site));
+            for (int host = 1; host <= 6; host++) {
+                hosts.add("{name: h%1$d%2$d, place: s%1$d, ports: %3$s}".formatted(site, host, ports));
+            }
+        }
+        return DesignText.parse("sites", """
+                quorate: 4
+                topology: {networks: [{name: lan, purpose: cluster}], sites: %s, switches: %s, hosts: %s}
+                cluster: {name: sites, nodes: [{node: h11}, {node: h21}, {node: h31}]}
+                """.formatted(sites, switches, hosts)).design();
     }
 
     @Test
-    void aDiagramThatFitsIsTheOnlyOne() {
-        assertThat(sections(Designs.cluster().hosts(2).design())).hasSize(1);
+    void aReducedDiagramIsFollowedByItsSitesWithPortLabels() throws UnusableFileException {
+        List<String> sections = sections(eightSites());
+
+        assertThat(sections).hasSize(1 + 8);
+        assertThat(sections.get(2)).contains(">h21<", ">sw2<", ">lan<").doesNotContain(">h11<");
+    }
+
+    @Test
+    void aDiagramWithPortLabelsIsTheOnlyOne() {
+        assertThat(sections(CabledDesigns.design("mirrored-rooms"))).singleElement().asString().contains(">BMC<");
     }
 }

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.quorate.drawing.BundledFonts;
 import org.quorate.drawing.DisplayList;
 import org.quorate.drawing.Drawing;
+import org.quorate.drawing.Group;
 import org.quorate.drawing.Ink;
 import org.quorate.drawing.LinkSet;
 import org.quorate.drawing.Scene;
@@ -20,7 +21,7 @@ import org.quorate.layout.Box;
 import org.quorate.layout.Rect;
 import org.quorate.model.Design;
 
-/// A design from afar: the boxes of its drawing, without texts and links. Kept as text, with the names of colours, so that it
+/// A design from afar: the boxes and cables of its drawing, without texts. Kept as text, with the names of colours, so that it
 /// fits every theme.
 ///
 /// @param shapes fills and frames
@@ -29,8 +30,13 @@ record Miniature(Rect bounds, List<Shape> shapes) {
     /// on the screen, in pixels
     static final double WIDTH = 256;
     static final double HEIGHT = 150;
-    /// at which a guest is a square in its host
-    private static final double ZOOM = 0.25;
+    /// at which each host is a card with its own cables
+    private static final double ZOOM = 0.5;
+    /// A drawing that is larger, in world units, is folded: its cards and cables would be a blur.
+    private static final double LARGEST_UNFOLDED = 4000;
+    private static final double FOLDED_ZOOM = 0.25;
+    /// the width of a cable, in pixels
+    private static final double CABLE = 0.8;
 
     Miniature {
         shapes = List.copyOf(shapes);
@@ -38,15 +44,24 @@ record Miniature(Rect bounds, List<Shape> shapes) {
 
     static Miniature of(Design design) {
         Scene scene = Scene.of(design);
-        DisplayList list = new Drawing(scene, new BundledFonts()).list(View.at(ZOOM), LinkSet.NONE);
-        Stream<Shape> boxes = list.groups().stream().flatMap(group -> group.shapes().stream())
+        Rect all = scene.arrangement().bounds();
+        View view = View.at(Math.max(all.width(), all.height()) > LARGEST_UNFOLDED ? FOLDED_ZOOM : ZOOM);
+        DisplayList list = new Drawing(scene, new BundledFonts()).list(view, LinkSet.NONE);
+        double cable = CABLE * Math.max(all.width() / WIDTH, all.height() / HEIGHT);
+        Stream<Shape> boxes = list.groups().stream().flatMap(group -> group.shapes().stream()
+                .map(shape -> group.layer() == Group.Layer.LINKS && shape instanceof Shape.Line line ? asFill(line, cable) : shape))
                 .filter(shape -> shape instanceof Shape.Fill || shape instanceof Shape.Frame);
-        return new Miniature(list.bounds(), Stream.concat(boxes, guestsWithoutRoom(scene)).toList());
+        return new Miniature(list.bounds(), Stream.concat(boxes, guestsWithoutRoom(scene, view)).toList());
+    }
+
+    private static Shape asFill(Shape.Line line, double width) {
+        Rect ends = new Rect(line.x1(), line.y1(), 0, 0).union(new Rect(line.x2(), line.y2(), 0, 0));
+        return new Shape.Fill(ends.grown(width / 2), line.ink());
     }
 
     /// A host that holds little is too low for squares at this zoom.
-    private static Stream<Shape> guestsWithoutRoom(Scene scene) {
-        ZoomedArrangement seen = scene.seen(View.at(ZOOM));
+    private static Stream<Shape> guestsWithoutRoom(Scene scene, View view) {
+        ZoomedArrangement seen = scene.seen(view);
         return seen.in(scene.arrangement().bounds()).stream().filter(host -> host.kind() == Box.Kind.HOST && seen.children(host).isEmpty())
                 .flatMap(host -> {
                     Rect room = host.bounds();

@@ -1,5 +1,7 @@
 package org.quorate.export.drawio;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -11,6 +13,7 @@ import org.quorate.drawing.NetworkColours;
 import org.quorate.drawing.Shape;
 import org.quorate.drawing.View;
 import org.quorate.export.PictureSelection;
+import org.quorate.export.svg.IconOutlines;
 import org.quorate.layout.Arrangement;
 import org.quorate.layout.Box;
 import org.quorate.layout.Lead;
@@ -22,7 +25,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Note;
 
 /// Writes each box as a container with the colours that the window gives it. Its name is its label. Its ports, and the other
-/// texts and chips of its look, are cells inside it.
+/// texts, icons and chips of its look, are cells inside it.
 final class BoxCells {
 
     static final String LAYER = "boxes";
@@ -37,6 +40,7 @@ final class BoxCells {
     private final Arrangement arrangement;
     private final Arrangement visible;
     private final NetworkColours colours;
+    private final IconOutlines outlines = new IconOutlines();
     private final BundledFonts fonts = new BundledFonts();
 
     /// @param visible the boxes that the window shows; the other fence devices are on the layer of fencing
@@ -139,6 +143,14 @@ final class BoxCells {
                 + (box.kind() == Box.Kind.NOTE ? "whiteSpace=wrap;" : "");
     }
 
+    private static String align(Shape.Text text) {
+        return switch (text.anchor()) {
+            case START -> "align=left;";
+            case MIDDLE -> "align=center;";
+            case END -> "align=right;";
+        };
+    }
+
     private String font(Shape.Text text) {
         boolean isBold = text.font().weight().number() > Font.Weight.MEDIUM.number();
         return "fontSize=%s;fontColor=%s;fontStyle=%d;".formatted(Cells.number(text.font().size()), cells.colour(text.ink()),
@@ -155,13 +167,21 @@ final class BoxCells {
         return new Rect(left, text.baseline() - text.font().size() * 0.95, width, text.font().size() * 1.2);
     }
 
-    /// Icons and rules are left out.
+    private String image(Shape.Glyph glyph) {
+        String svg = "<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 24 24'><path fill='%s' d='%s'/></svg>"
+                .formatted(cells.colour(glyph.ink()), outlines.path(glyph.icon()));
+        // A style cannot hold a semicolon, so draw.io omits ";base64".
+        return "shape=image;image=data:image/svg+xml,%s;"
+                .formatted(Base64.getEncoder().encodeToString(svg.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /// Rules between rows are left out.
     private void detail(Shape shape, Placed box, String id) throws XMLStreamException {
         String parent = Cells.id(box.id());
         String colour = cells.colour(shape.ink());
         switch (shape) {
             case Shape.Text text -> cells.vertex(id, parent, text.text(),
-                    "text;" + Cells.TEXT + FIXED + "connectable=0;align=center;verticalAlign=middle;spacing=0;" + font(text),
+                    "text;" + Cells.TEXT + FIXED + "connectable=0;verticalAlign=middle;spacing=0;" + align(text) + font(text),
                     inside(bounds(text), box));
             case Shape.Fill fill -> cells.vertex(id, parent, "",
                     FIXED + rounded(fill.radius()) + "connectable=0;strokeColor=none;fillColor=%s;".formatted(colour),
@@ -169,6 +189,8 @@ final class BoxCells {
             case Shape.Frame frame -> cells.vertex(id, parent, "",
                     FIXED + rounded(frame.radius()) + "connectable=0;fillColor=none;strokeColor=%s;".formatted(colour),
                     inside(frame.rect(), box));
+            case Shape.Glyph glyph -> cells.vertex(id, parent, "", FIXED + "connectable=0;" + image(glyph),
+                    inside(new Rect(glyph.x(), glyph.y(), glyph.size(), glyph.size()), box));
             default -> {
             }
         }

@@ -2,6 +2,7 @@ package org.quorate.export.svg;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.quorate.analysis.Facts;
 import org.quorate.drawing.BundledFonts;
@@ -33,10 +34,16 @@ public final class PlacePictures {
         drawing = new Drawing(Scene.of(design, facts, Placement.estimate(facts)), new BundledFonts());
     }
 
+    /// Whether a picture of the whole design at a scale lacks labels of ports.
+    public boolean areNeededAt(double scale) {
+        return !drawing.labelsPorts(View.at(scale));
+    }
+
     /// Returns a picture of each site with cables that fits, and else of each of its racks that fits. Returns none if there are too many.
     ///
-    /// @param fits whether bounds of this size can be read on a page
-    public List<Picture> of(Predicate<Rect> fits, int most) {
+    /// @param isLegible whether a picture of a width and height can be read on a page
+    public List<Picture> of(BiPredicate<Double, Double> isLegible, int most) {
+        Predicate<Rect> fits = bounds -> isLegible.test(bounds.width(), bounds.height());
         List<Placed> places = new ArrayList<>();
         addPlaces(BoxId.ROOT, fits, places);
         List<Picture> pictures = new ArrayList<>();
