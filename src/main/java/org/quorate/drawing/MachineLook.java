@@ -55,7 +55,7 @@ final class MachineLook implements Look {
         } else if (pen.height() >= Pixels.LINE - 1) {
             double header = scene.seen(pen.view()).children(placed).stream().mapToDouble(child -> child.bounds().y() - placed.bounds().y())
                     .min().orElse(placed.bounds().height()) / pen.view().unit();
-            double middle = Math.min(header < Pixels.GUEST_HEADER - 0.01 ? 7.5 : 10.5, pen.height() / 2);
+            double middle = Math.min(header < Pixels.GUEST_HEADER - 0.01 ? 7.5 : 9, pen.height() / 2);
             double edge = pen.right() < pen.width() ? pen.right() : pen.right() - 4;
             if (crowned) {
                 Crowns.draw(edge - 11, middle - 5.5, 11, pen);
