@@ -37,7 +37,9 @@ goals: {changes: 2}
 lock: [array, data, shop, node1, node2, node3]
 hide: [problems]
 hints:
-  - Follow both paths from a host to the array. Every device on a path needs power too.
+  - >
+    Follow both paths from a host to the array. Each small square is a port, and its cable joins the line of a switch at a dot. Every
+    device on a path needs power too.
   - Both storage switches are connected to feed A. Connect the power supply of sw-san2 to feed B.
 end: >
   Two paths are redundant only if they share no switch, power source or room. Pacemaker cannot detect such a dependency before it fails.

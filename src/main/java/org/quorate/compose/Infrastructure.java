@@ -22,7 +22,6 @@ public record Infrastructure(Optional<CablePattern> cabling, int siteLinks, Stor
         UNSPECIFIED,
         /// A further site, with a link to each of the others.
         OWN_SITE,
-        /// The first site, or without sites the first rack.
-        WITH_NODES
+        FIRST_SITE
     }
 }

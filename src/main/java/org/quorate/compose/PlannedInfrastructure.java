@@ -73,7 +73,8 @@ final class PlannedInfrastructure {
         Optional<ElementId> place = switch (wanted.qnetd()) {
             case UNSPECIFIED -> Optional.empty();
             case OWN_SITE -> Optional.of(addQnetdSite());
-            case WITH_NODES -> Stream.<Element>concat(sites.stream(), racks.stream()).map(Element::id).findFirst();
+            case FIRST_SITE -> Optional.of(sites.stream().findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException("Enter at least one site, or choose another qnetd location.")).id());
         };
         put(device.withPlace(place));
     }

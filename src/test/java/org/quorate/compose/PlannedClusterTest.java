@@ -114,7 +114,7 @@ class PlannedClusterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"MIRRORED,OWN_SITE,true", "ONE_ARRAY,OWN_SITE,false", "MIRRORED,WITH_NODES,false"})
+    @CsvSource({"MIRRORED,OWN_SITE,true", "ONE_ARRAY,OWN_SITE,false", "MIRRORED,FIRST_SITE,false"})
     void aGuestSurvivesASiteOnlyWithAMirrorAndAThirdSite(Infrastructure.Storage storage, Infrastructure.QnetdLocation qnetd,
             boolean survives) {
         Design design = planned(2, 2, 4, 0, 1, Plan.Service.NGINX, "10.0.0.200",

@@ -61,7 +61,7 @@ final class InfrastructureForm extends GridPane {
         return switch (choice) {
             case UNSPECIFIED -> "Not specified";
             case OWN_SITE -> "A separate site";
-            case WITH_NODES -> "The first site or rack";
+            case FIRST_SITE -> "The first site";
         };
     }
 
