@@ -64,7 +64,7 @@ final class Badge {
         Rect box = placed.bounds();
         double unit = view.unit();
         return isSquare(placed, view) && Summary.isReduced(placed) ? box
-                : new Rect(box.right() - 4 * unit, box.y() - 5.5 * unit, CORNER * unit, CORNER * unit);
+                : new Rect(box.right() - 4 * unit, box.y() - 3.5 * unit, CORNER * unit, CORNER * unit);
     }
 
     /// What stands close to others has its mark inside, so that it lies over none of them.

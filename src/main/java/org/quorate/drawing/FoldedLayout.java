@@ -70,7 +70,8 @@ final class FoldedLayout {
         Rect border = place.bounds();
         List<Placed> listed = networkList(ofKind(all, Kind.NETWORK), border);
         double bottom = listed.isEmpty() ? border.bottom() - PlaceHead.PADDING : listed.getFirst().bounds().y() - PlaceHead.PITCH;
-        Rect room = new Rect(border.x() + PlaceHead.PADDING, head.bottom(), border.width() - 2 * PlaceHead.PADDING, bottom - head.bottom());
+        double left = border.x() + PlaceHead.PADDING;
+        Rect room = new Rect(left, head.bottom(), head.contentsRight() - left, bottom - head.bottom());
         List<Placed> contents = new ArrayList<>();
         for (Placed box : all) {
             if (box.kind() != Kind.SWITCH && box.kind() != Kind.NETWORK) {
@@ -189,7 +190,8 @@ final class FoldedLayout {
         double freeFrom = room.y() - (place.box().children(Kind.SWITCH).findAny().isPresent() ? corridor : 0);
         for (Placed box : moved) {
             Rect at = box.bounds();
-            double inset = corridor > 0 && box.box().isOpenPlace() ? Math.clamp(corridor - gapAbove(at, moved, freeFrom), 0, at.height() / 4) : 0;
+            double inset =
+                    corridor > 0 && box.box().isOpenPlace() ? Math.clamp(corridor - gapAbove(at, moved, freeFrom), 0, at.height() / 4) : 0;
             body.add(Inside.at(box, new Rect(at.x(), at.y() + inset, at.width(), at.height() - inset)));
         }
         return body;

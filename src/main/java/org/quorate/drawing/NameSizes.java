@@ -6,6 +6,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.drawing.Font.Weight;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.Placed;
+import org.quorate.model.Element;
 import org.quorate.model.Topology;
 
 /// Measures names in the smallest font, so that a layout in pixels can leave room for them.
@@ -48,7 +49,8 @@ final class NameSizes {
     }
 
     String name(Placed placed) {
-        return BoxNames.of(placed.box(), topology, directory());
+        return placed.kind() == Kind.HOST ? BoxNames.of(placed.box(), topology, directory())
+                : topology.find(placed.id().element(), Element.class).map(Element::name).orElse("");
     }
 
     /// Returns a key that is equal for cards of one kind and role.

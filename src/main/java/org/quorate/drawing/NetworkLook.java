@@ -149,6 +149,8 @@ record NetworkLook(Scene scene, NetworkColours colours, BoxNames names) implemen
         boolean isFull = pen.view().isFull();
         if (isFull) {
             pen.ground(Token.HOST, Token.SITE_LINE);
+        } else {
+            pen.ground(Token.CANVAS);
         }
         pen.pill(isFull ? 10 : 1, pen.height() / 2 - 4, isFull ? 20 : SMALL_SWATCH - 4, 8, 2, colours.of(placed.id().element()));
         double baseline = pen.height() / 2 + pen.view().text(10.5) * 0.36;

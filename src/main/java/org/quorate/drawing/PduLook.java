@@ -22,7 +22,7 @@ final class PduLook implements Look {
 
     /// beside the name of a power distribution unit, in pixels
     private static final double LEAST_ROOM = 3.05;
-    private static final double LOWEST_NAMED = 8.6;
+    static final double LOWEST_NAMED = 8.6;
 
     private final Scene scene;
     private final Directory directory;

@@ -28,6 +28,7 @@ final class PlaceHead {
     private static final double SWITCH_GAP = 3 * PITCH;
     private static final double WIDEST_NAME = 130;
     private static final double NARROWEST_CARD = 17;
+    private static final double COUNT_CARD = 26;
     private static final int OPEN_MARK = 3;
     /// The distance of a track from a box beside it, and from the bundle card.
     private static final double CLEARANCE = 0.45 * PITCH;
@@ -42,6 +43,7 @@ final class PlaceHead {
     private final List<Placed> boxes = new ArrayList<>();
     private Rect title;
     private double bottom;
+    private double contentsRight;
 
     /// @param cabled the cards whose cables are bundled
     PlaceHead(Placed place, List<Placed> switches, List<Placed> cabled, NameSizes names) {
@@ -49,6 +51,7 @@ final class PlaceHead {
         this.names = names;
         this.switches = switches.stream().sorted(Comparator.comparingDouble(device -> device.bounds().x())).toList();
         border = place.bounds();
+        contentsRight = border.right() - PADDING;
         bundles = bundles(cabled);
         named = hasPlaces() ? cabled : List.of();
         boolean isCanvas = place.kind() == Kind.ROOT;
@@ -77,6 +80,10 @@ final class PlaceHead {
 
     double bottom() {
         return bottom;
+    }
+
+    double contentsRight() {
+        return contentsRight;
     }
 
     private boolean hasPlaces() {
@@ -148,7 +155,8 @@ final class PlaceHead {
 
     /// Leaves room for the trunks that leave at the top, from a track on.
     private void narrowTitle(double firstTrack) {
-        double width = passingTracks() == 0 ? title.width() : Math.min(title.width(), Math.max(NARROWEST_CARD, firstTrack - CLEARANCE - title.x()));
+        double width = passingTracks() == 0 ? title.width()
+                : Math.min(title.width(), Math.max(NARROWEST_CARD, firstTrack - CLEARANCE - title.x()));
         if (place.kind() != Kind.ROOT) {
             title = new Rect(title.x(), title.y(), width, Math.min(border.height(), height(place, width - BESIDE_TITLE)));
         }
@@ -223,12 +231,18 @@ final class PlaceHead {
         return SWITCH + (isHigh && !NameSizes.twoRows(names.name(box), width).isEmpty() ? Summary.ROW : 0);
     }
 
-    /// The card is left out if no room would remain for the contents.
+    /// In a low place the card is narrow, and beside the contents. It is left out if it has no room there either.
     private void addCard(double left, double right) {
         double height = (bundles.size() + (named.isEmpty() ? 0 : 1)) * (Summary.ROW + 1);
-        if (!bundles.isEmpty() && right - left >= NARROWEST_CARD && bottom + height + Pixels.LINE <= border.bottom()) {
+        if (bundles.isEmpty() || right - left < NARROWEST_CARD || bottom + height > border.bottom() - 1) {
+            return;
+        }
+        if (bottom + height + 2 * Pixels.LINE <= border.bottom()) {
             boxes.add(Summary.bundles(place.id(), bundles, named, new Rect(left, bottom, right - left, height)));
             bottom += height + PADDING + 1;
+        } else if (!hasPlaces() && right - COUNT_CARD - border.x() >= COUNT_CARD) {
+            boxes.add(Summary.bundles(place.id(), bundles, named, new Rect(right - COUNT_CARD, bottom, COUNT_CARD, height)));
+            contentsRight = right - COUNT_CARD - PADDING;
         }
     }
 }

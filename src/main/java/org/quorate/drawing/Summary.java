@@ -32,7 +32,8 @@ final class Summary {
     /// @param named the cards that a heading names; empty: the cables are those of the whole place
     static Placed bundles(BoxId place, List<Lead> leads, List<Placed> named, Rect bounds) {
         Cabling cabling = new Cabling(leads, List.of(), 0, 0, 0);
-        return new Placed(new Box(place.part(BUNDLES), Kind.TRAY, boxes(named), named.isEmpty() ? 0 : 1, true, cabling, false), bounds, place, true);
+        return new Placed(new Box(place.part(BUNDLES), Kind.TRAY, boxes(named), named.isEmpty() ? 0 : 1, true, cabling, false), bounds,
+                place, true);
     }
 
     private static List<Box> boxes(List<Placed> cards) {
@@ -49,7 +50,8 @@ final class Summary {
     }
 
     static boolean isCard(Placed placed) {
-        return placed.kind() == Kind.HOST || placed.kind() == Kind.STORAGE || placed.kind() == Kind.PDU || placed.kind() == Kind.QUORUM_DEVICE;
+        return placed.kind() == Kind.HOST || placed.kind() == Kind.STORAGE || placed.kind() == Kind.PDU
+                || placed.kind() == Kind.QUORUM_DEVICE;
     }
 
     /// Returns `20 × ring0`.

@@ -47,7 +47,8 @@ record SummaryLook(Scene scene, Directory directory, BoxNames names) implements 
 
     /// A row has a frame only if its name stays clear of that.
     private void row(Placed card, Pen pen) {
-        Optional<String> name = pen.height() < Summary.ROW - 1 ? Optional.empty() : names.fitted(card, NameSizes.NAME, pen.right() - INSET, pen);
+        Optional<String> name =
+                pen.height() < Summary.ROW - 1 ? Optional.empty() : names.fitted(card, NameSizes.NAME, pen.right() - INSET, pen);
         if (name.isPresent() && pen.height() >= Pixels.LINE - 0.5 && pen.textWidth(name.get(), NameSizes.NAME) + FRAMED <= pen.width()) {
             pen.ground(Token.HOST, colour(card));
         } else {

@@ -92,7 +92,8 @@ public final class ZoomedArrangement {
         Rect at = box.bounds();
         if (box.kind() == Kind.PDU || box.kind() == Kind.NETWORK) {
             double growth = Math.clamp((Pixels.LINE * view.unit() - at.height()) / 2, 0, box.kind() == Kind.PDU ? PDU_GROWTH : LIST_GROWTH);
-            return Inside.at(box, new Rect(at.x(), at.y() - growth, at.width(), at.height() + 2 * growth));
+            double top = box.kind() == Kind.PDU ? at.y() - growth : at.y();
+            return Inside.at(box, new Rect(at.x(), top, at.width(), at.height() + 2 * growth));
         }
         return box.kind() == Kind.SWITCH || box.kind() == Kind.SITE_LINK ? Inside.at(box, zooms.enlarged().getOrDefault(box.id(), at)) : box;
     }
@@ -146,6 +147,12 @@ public final class ZoomedArrangement {
     /// The boxes at a point, the innermost first.
     public List<Placed> at(double x, double y) {
         return collect(placed -> placed.bounds().contains(x, y)).reversed();
+    }
+
+    /// The objects of the stack whose name is at a point. Empty on a cell, and beside all stacks.
+    public List<ElementId> stacked(double x, double y) {
+        return at(x, y).stream().limit(1).filter(box -> Summary.is(box) && box.box().cabling().ports().isEmpty())
+                .flatMap(stack -> stack.box().children().stream()).flatMap(member -> member.id().element().stream()).toList();
     }
 
     /// A box and everything inside of it.

@@ -99,7 +99,8 @@ class FoldedCablingLawTest {
         Reading isRight() {
             assertThat(reader.ambiguities()).as("at %s", zoom).isEmpty();
             assertThat(Legibility.faults(list, FONTS)).filteredOn(fault -> zoom > SMALLEST || !fault.contains("shortened")).isEmpty();
-            statedBundles().forEach((place, stated) -> assertThat(stated).as("%s at %s", place, zoom).containsAllEntriesOf(readBundles(place)));
+            statedBundles()
+                    .forEach((place, stated) -> assertThat(stated).as("%s at %s", place, zoom).containsAllEntriesOf(readBundles(place)));
             assertThat(statedUplinks()).as("at %s", zoom).containsAll(readUplinks());
             for (Placed box : boxes.stream().filter(box -> !box.box().isOpenPlace()).toList()) {
                 assertThat(reader.lines()).as("lines through %s at %s", box.id(), zoom).noneMatch(box.bounds().grown(-0.5)::overlaps);
@@ -186,7 +187,8 @@ class FoldedCablingLawTest {
 
         private Set<List<BoxId>> statedUplinks() {
             Set<List<BoxId>> stated = new HashSet<>();
-            topology.all(Switch.class).forEach(device -> device.uplinks().forEach(to -> stated.add(List.of(shown(device.id()), shown(to)))));
+            topology.all(Switch.class)
+                    .forEach(device -> device.uplinks().forEach(to -> stated.add(List.of(shown(device.id()), shown(to)))));
             stated.removeIf(pair -> pair.getFirst().equals(pair.getLast()));
             return stated;
         }

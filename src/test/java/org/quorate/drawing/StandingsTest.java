@@ -296,7 +296,7 @@ class StandingsTest {
         ZoomedArrangement all = Scene.of(large, known, Placement.estimate(known)).seen(View.at(1));
         for (double zoom : new double[] {0.30, 0.31, 0.32, 0.33}) {
             assertThat(all.at(View.at(zoom)).boxes()).filteredOn(placed -> placed.kind() == Box.Kind.PDU).hasSize(8)
-                    .allSatisfy(pdu -> assertThat(pdu.bounds().height() * zoom).isGreaterThanOrEqualTo(Pixels.LINE));
+                    .allSatisfy(pdu -> assertThat(pdu.bounds().height() * zoom).isGreaterThanOrEqualTo(PduLook.LOWEST_NAMED));
         }
     }
 

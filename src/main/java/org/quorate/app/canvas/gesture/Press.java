@@ -2,6 +2,7 @@ package org.quorate.app.canvas.gesture;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.app.canvas.state.CanvasModel;
 import org.quorate.drawing.Level;
 import org.quorate.drawing.NodeShield;
@@ -100,7 +101,10 @@ public final class Press implements Gesture {
     private void select(Pointer pointer) {
         Optional<ElementId> clicked = pointer.alt() ? beneath() : hit.stream().findFirst().flatMap(placed -> placed.id().element());
         boolean adds = pointer.shift() || pointer.control();
-        if (clicked.isPresent() && adds) {
+        List<ElementId> stacked = model.seen().stacked(model.viewport().worldX(start.x()), model.viewport().worldY(start.y()));
+        if (!stacked.isEmpty() && !pointer.alt()) {
+            model.selection().set(Stream.concat(adds ? model.selection().ids().stream() : Stream.empty(), stacked.stream()).distinct().toList());
+        } else if (clicked.isPresent() && adds) {
             model.selection().toggle(clicked.get());
         } else if (clicked.isPresent()) {
             model.selection().set(clicked.get());

@@ -25,6 +25,7 @@ import org.quorate.drawing.BundledFonts;
 import org.quorate.drawing.Drawing;
 import org.quorate.drawing.LinkSet;
 import org.quorate.drawing.Palette;
+import org.quorate.drawing.RackRows;
 import org.quorate.drawing.Scene;
 import org.quorate.drawing.View;
 import org.quorate.finding.Finding;
@@ -71,6 +72,23 @@ class RepaintingLawTest {
                 });
                 assertThat(differing).as("the first pixel that differs after edit %d, %s", i, done).isNegative();
             }
+        }
+    }
+
+    @Test
+    void linesThatEnterTheViewArePainted() {
+        Drawing drawing = new Drawing(Scene.of(RackRows.WITH_CORES.design(8)), new BundledFonts());
+        Canvas kept = canvas(1);
+        DrawingPainter painter = new DrawingPainter(kept, colours);
+        for (int left : new int[] {0, 300, 900, 2500}) {
+            Viewport viewport = new Viewport(1, left, 0, WIDTH, HEIGHT);
+            Canvas whole = canvas(1);
+            int differing = fx(() -> {
+                painter.paint(drawing, viewport, View.at(1), LinkSet.NONE, colours, 1, true);
+                new DrawingPainter(whole, colours).paint(drawing, viewport, View.at(1), LinkSet.NONE, colours, 1, true);
+                return Arrays.mismatch(pixels(kept), pixels(whole));
+            });
+            assertThat(differing).as("the first pixel that differs at %d", left).isNegative();
         }
     }
 

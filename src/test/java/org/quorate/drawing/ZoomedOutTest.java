@@ -1,0 +1,83 @@
+package org.quorate.drawing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.quorate.finding.Finding;
+import org.quorate.finding.Severity;
+import org.quorate.layout.Placed;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+
+/// What remains readable below 100 %.
+class ZoomedOutTest {
+
+    private static final TextMeasure FONTS = new BundledFonts();
+    private static final View FAR = View.at(0.145);
+
+    private static final Scene SCENE = Scene.of(RackRows.TOP_OF_RACK.design(50));
+
+    private ElementId id(String name) {
+        return SCENE.topology().all(Element.class).filter(element -> element.name().equals(name)).findFirst().orElseThrow().id();
+    }
+
+    private static List<String> texts(Stream<Group> groups) {
+        return groups.flatMap(group -> group.shapes().stream()).filter(Shape.Text.class::isInstance).map(text -> ((Shape.Text) text).text())
+                .toList();
+    }
+
+    private List<String> texts(String name, double zoom) {
+        Placed box = SCENE.seen(View.at(zoom)).show(id(name)).orElseThrow();
+        return texts(Stream.of(new Drawing(SCENE, FONTS).group(box, View.at(zoom))));
+    }
+
+    @Test
+    void portsAndSwitchesNameTheirNetworks() {
+        for (double zoom : new double[] {0.74, 0.6, 0.45}) {
+            assertThat(texts("r1n1", zoom)).as("at %s", zoom).contains("r1n1", "ring0", "BMC");
+            assertThat(texts("swm1", zoom)).as("at %s", zoom).containsExactly("swm1", "mgmt");
+        }
+    }
+
+    @Test
+    void alikeHostsAreAStackWithCountedCables() {
+        assertThat(texts(new Drawing(SCENE, FONTS).list(FAR, LinkSet.NONE).groups().stream()))
+                .contains("rack2", "sw2", "swm2", "r2n1…20", "20 × ring0", "20 × BMC").doesNotContain("r2n2");
+    }
+
+    @Test
+    void aFindingIsMarkedOnTheCellOfItsHost() {
+        Finding finding = new Finding("A", Severity.ERROR, "", List.of(id("r2n7")), List.of(), List.of());
+        Placed cell = SCENE.seen(FAR).show(id("r2n7")).orElseThrow();
+        Drawing drawing = new Drawing(SCENE.marking(List.of(finding)), FONTS);
+        assertThat(drawing.badge(cell, FAR).orElseThrow().bounds().centerX()).isCloseTo(cell.bounds().centerX(), within(0.01));
+        assertThat(drawing.badge(SCENE.seen(FAR).show(id("r2n8")).orElseThrow(), FAR)).isEmpty();
+    }
+
+    @Test
+    void aFailedHostHasItsSignOnItsCell() {
+        Placed cell = SCENE.seen(FAR).show(id("r2n7")).orElseThrow();
+        Standings failed = new Standings(Map.of(cell.id(), new Standing(Standing.State.DEAD, "down")), Map.of(), List.of(), Set.of());
+        assertThat(new Drawing(SCENE, FONTS, new Prospect(failed, Optional.empty())).marks(cell, FAR)).singleElement()
+                .matches(sign -> sign.bounds().equals(cell.bounds()) && sign.shapes().stream().anyMatch(Shape.Glyph.class::isInstance));
+    }
+
+    @Test
+    void aSelectedHostHighlightsTheBundlesOfItsCables() {
+        assertThat(new Drawing(SCENE, FONTS).lines(FAR, LinkSet.of(Set.of(id("r2n7")))))
+                .filteredOn(link -> link.kind() == LinkKind.CABLE_ROUTE)
+                .extracting(Link::caption).containsExactly("20 cables of rack2 to sw2", "20 cables of rack2 to swm2");
+    }
+
+    @Test
+    void aNameInTwoRowsIsDividedBetweenWords() {
+        assertThat(NameSizes.twoRows("rack21", 26)).containsExactly("rack", "21");
+        assertThat(NameSizes.twoRows("rack21", 60)).isEmpty();
+    }
+}
