@@ -62,7 +62,8 @@ class PictureTest {
     @Test
     void aSelectionIsSmaller() throws IOException {
         BufferedImage part = read(Picture.png(design, ExportOptions.DEFAULT.withSelect(List.of(ElementId.of("node1")))));
-        assertThat(part.getWidth()).isLessThan(read(Picture.png(design, ExportOptions.DEFAULT)).getWidth() / 2);
+        BufferedImage whole = read(Picture.png(design, ExportOptions.DEFAULT));
+        assertThat(part.getWidth() * part.getHeight()).as("one host and its switches").isLessThan(whole.getWidth() * whole.getHeight() / 3);
     }
 
     @Test
@@ -88,7 +89,7 @@ class PictureTest {
             BufferedImage with = read(Picture.png(design, ExportOptions.DEFAULT.withLook(look.withLegend(true))));
             assertThat(with.getHeight()).isBetween(without.getHeight() + 60, without.getHeight() + 200);
             BufferedImage foot = with.getSubimage(0, without.getHeight(), with.getWidth(), with.getHeight() - without.getHeight());
-            assertThat(colours(foot)).contains(of(Token.INK), of(Token.FENCING));
+            assertThat(colours(foot)).contains(of(Token.INK), of(Token.OK));
         }
     }
 
