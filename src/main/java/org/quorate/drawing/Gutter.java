@@ -26,6 +26,8 @@ final class Gutter {
     /// The PDU of each lane, from the cards outwards.
     private final List<BoxId> lanes;
     private final List<Rect> cards;
+    /// The left edge of the cards and PDUs, which a folded rack moves.
+    private final double left;
     private final double lowestCard;
     private final double highestPdu;
 
@@ -35,6 +37,8 @@ final class Gutter {
         lanes = scene.arrangement().children(rack.id()).stream().filter(child -> child.kind() == Kind.PDU).map(Placed::id).toList();
         List<Placed> children = scene.seen(view).children(rack);
         cards = children.stream().filter(child -> child.kind() != Kind.PDU && child.kind() != Kind.SWITCH).map(Placed::footprint).toList();
+        left = children.stream().filter(child -> child.kind() != Kind.SWITCH).mapToDouble(child -> child.bounds().x())
+                .reduce(this.rack.x() + Sizes.GUTTER, Math::min);
         lowestCard = cards.stream().mapToDouble(Rect::bottom).max().orElse(this.rack.y());
         highestPdu = children.stream().filter(child -> child.kind() == Kind.PDU).mapToDouble(pdu -> pdu.bounds().y()).min()
                 .orElse(this.rack.bottom());
@@ -80,8 +84,8 @@ final class Gutter {
     /// At full detail, the outlets are written between the lanes and the cards.
     private double x(int lane) {
         double first = px(view.isFull() ? OUTLET : MARGIN);
-        double room = Math.max(0, Sizes.GUTTER - first - px(view.isFull() ? MARGIN : 2));
-        return rack.x() + Sizes.GUTTER - first - lane * Math.min(px(PITCH), room / Math.max(1, lanes.size() - 1));
+        double room = Math.max(0, left - rack.x() - first - px(view.isFull() ? MARGIN : 2));
+        return left - first - lane * Math.min(px(PITCH), room / Math.max(1, lanes.size() - 1));
     }
 
     /// The height of a lane between the cards and the PDUs.

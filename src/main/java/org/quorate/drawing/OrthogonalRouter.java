@@ -18,8 +18,9 @@ final class OrthogonalRouter {
     private static final double CLEAR = 8;
     /// the detour that is as bad as a bend
     private static final double BEND = 20;
-    /// The surcharge for running beside a cable, per unit of length.
-    private static final double BESIDE_CABLE = 4;
+    /// The surcharge for running beside a cable, and in addition for seeming to be one, per unit of length.
+    private static final double BESIDE_CABLE = 1;
+    private static final double ON_CABLE = 3;
     private static final int[] DX = {1, 0, -1, 0};
     private static final int[] DY = {0, 1, 0, -1};
 
@@ -163,6 +164,7 @@ final class OrthogonalRouter {
         cables.all().forEach(cable -> {
             int axis = cable.width() == 0 ? 1 : 0;
             streets(CableSpace.band(cable, (CLEAR - 0.5) * px), axis, at -> prices[axis][at] += BESIDE_CABLE);
+            streets(CableSpace.band(cable, CLEAR / 2 * px), axis, at -> prices[axis][at] += ON_CABLE);
         });
         for (Rect wall : walls) {
             streets(wall.grown(px / 4), 0, at -> prices[0][at] = Double.POSITIVE_INFINITY);
