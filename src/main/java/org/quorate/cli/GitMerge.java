@@ -18,9 +18,22 @@ final class GitMerge {
 
     /// With git's marks where both have changed the same lines; empty where git is not installed.
     static Optional<String> of(String base, String ours, String theirs) throws IOException {
+        return run(List.of("git", "merge-file", "-p"), base, ours, theirs);
+    }
+
+    /// Marks every difference between the two sides, also where Git would merge their lines. Empty if Git is not installed.
+    static Optional<String> ofAlternatives(String base, String ours, String theirs) throws IOException {
+        boolean marksAll = run(List.of("git", "merge-file", "-p", "--ours"), base, ours, theirs).equals(Optional.of(ours))
+                && run(List.of("git", "merge-file", "-p", "--theirs"), base, ours, theirs).equals(Optional.of(theirs));
+        // without a base, the style diff3 would mark the whole file
+        return marksAll ? of(base, ours, theirs)
+                : run(List.of("git", "-c", "merge.conflictStyle=merge", "merge-file", "-p"), "", ours, theirs);
+    }
+
+    private static Optional<String> run(List<String> words, String base, String ours, String theirs) throws IOException {
         Path folder = Files.createTempDirectory("quorate-merge-");
         try {
-            List<String> command = new ArrayList<>(List.of("git", "merge-file", "-p"));
+            List<String> command = new ArrayList<>(words);
             NAMES.forEach(name -> command.addAll(List.of("-L", name)));
             List<String> texts = List.of(ours, base, theirs);
             for (int i = 0; i < texts.size(); i++) {

@@ -71,9 +71,13 @@ final class MergeCommand implements Callable<Integer> {
             write(marked(merge));
         } catch (UnusableFileException apart) {
             Commands.ended(apart, streams);
-            write(GitMerge.of(text(base), text(ours), text(theirs)).orElseThrow(MergeCommand::withoutGit));
+            write(mergedByLines());
         }
         return ExitCode.FOUND;
+    }
+
+    private String mergedByLines() throws Refusal, IOException, UnusableFileException {
+        return GitMerge.of(text(base), text(ours), text(theirs)).orElseThrow(MergeCommand::withoutGit);
     }
 
     /// Also reads a text that has conflict markers.
@@ -112,7 +116,12 @@ final class MergeCommand implements Callable<Integer> {
     }
 
     /// The merged text, with git's marks where both have changed the same.
-    private static String marked(DesignMerge merge) throws Refusal, IOException, UnusableFileException {
-        return GitMerge.of(merge.text(Side.BASE), merge.text(Side.OURS), merge.text(Side.THEIRS)).orElseThrow(MergeCommand::withoutGit);
+    private String marked(DesignMerge merge) throws Refusal, IOException, UnusableFileException {
+        String our = merge.text(Side.OURS);
+        String their = merge.text(Side.THEIRS);
+        // equal if another edit overrides the conflicting value, as `blocks` overrides `when`
+        boolean areEqual = our.equals(their);
+        return GitMerge.ofAlternatives(areEqual ? text(base) : merge.text(Side.BASE), areEqual ? text(ours) : our,
+                areEqual ? text(theirs) : their).orElseThrow(MergeCommand::withoutGit);
     }
 }

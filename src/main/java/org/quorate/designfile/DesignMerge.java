@@ -8,8 +8,12 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.quorate.designfile.form.ElementList;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.designfile.yaml.InPlace;
+import org.quorate.designfile.yaml.MergePath;
+import org.quorate.designfile.yaml.MergeRules;
 import org.quorate.designfile.yaml.Node.Mapping;
 import org.quorate.designfile.yaml.Place;
 import org.quorate.designfile.yaml.TextMerge;
@@ -34,6 +38,10 @@ import org.quorate.model.edit.Renaming;
 /// have added without a number get different ones. A range that one side has cut is cut alike in all three texts.
 public final class DesignMerge {
 
+    private static final MergeRules RULES = new DesignMergeRules();
+    private static final MergePath FENCING_LINE = new MergePath(List.of("cluster", "fencing"));
+    private static final Set<String> SECTIONS_WITH_SHORT_FORMS = Set.of("topology", "cluster");
+
     private final DesignText.Parsed base;
     private final DesignText.Parsed ours;
     private final DesignText.Parsed theirs;
@@ -57,7 +65,7 @@ public final class DesignMerge {
         Mapping was = ShortForms.without(DesignText.tree(begun, version), following);
         Mapping ourTree = ShortForms.without(DesignText.tree(our, version), following);
         Mapping theirTree = ShortForms.without(DesignText.tree(their, version), following);
-        objects = side -> TreeMerge.merge(was, ourTree, theirTree, side);
+        objects = side -> TreeMerge.merge(was, ourTree, theirTree, RULES, side);
         int newest = Math.max(version, Math.max(ours.version(), theirs.version()));
         List<DesignText.Parsed> whole = List.of(written(inVersion(newest, base), begun), written(inVersion(newest, ours), our),
                 written(inVersion(newest, theirs), their));
@@ -65,7 +73,7 @@ public final class DesignMerge {
         List<DesignText.Parsed> cut = whole.stream().flatMap(text -> cuts.in(text).stream()).toList();
         areCutAlike = cut.size() == whole.size();
         List<Labelled> all = (areCutAlike ? cut : whole).stream().map(DesignMerge::labelled).toList();
-        texts = side -> TextMerge.merge(all.get(0), all.get(1), all.get(2), side);
+        texts = side -> TextMerge.merge(all.get(0), all.get(1), all.get(2), RULES, side);
     }
 
     /// Fence devices and levels that nobody has written: they are not merged, but follow from the merged hosts. There are none where both
@@ -163,21 +171,49 @@ public final class DesignMerge {
 
     /// Where both have changed the same, in the words of the file.
     public List<String> conflicts() {
-        List<String> written = texts.apply(Side.OURS).conflicts();
-        return written.isEmpty() || objects.apply(Side.OURS).conflicts().isEmpty() ? List.of() : written;
+        TextMerge.Merged written = texts.apply(Side.OURS);
+        List<MergePath> meant = objects.apply(Side.OURS).conflicts();
+        return Stream.concat(realConflicts(written, meant).stream(), unwrittenConflicts(written.conflicts(), meant).stream())
+                .map(MergePath::toString).distinct().toList();
+    }
+
+    /// A conflict between the texts is none if the objects merge. The objects do not show the values of short forms, though, or that one
+    /// side removed the operations to get those of the agent.
+    private static List<MergePath> realConflicts(TextMerge.Merged written, List<MergePath> meant) {
+        if (!meant.isEmpty()) {
+            return written.conflicts();
+        }
+        return written.conflicts().stream()
+                .filter(path -> isInShortForm(path) || written.removals().contains(path) && path.steps().getLast().equals("operations"))
+                .toList();
+    }
+
+    private static boolean isInShortForm(MergePath path) {
+        List<String> steps = path.steps();
+        return steps.size() > 2 && path.overlaps(FENCING_LINE) || steps.size() > 3 && steps.get(2).equals(ElementList.DEFAULTS);
+    }
+
+    /// Returns the conflicts between objects whose texts merge. In sections with short forms, such edits are edits of different values:
+    /// for example, one side changed a default, and the other side an object.
+    private static List<MergePath> unwrittenConflicts(List<MergePath> written, List<MergePath> meant) {
+        return meant.stream().filter(path -> !SECTIONS_WITH_SHORT_FORMS.contains(path.steps().getFirst()))
+                .filter(path -> written.stream().noneMatch(path::overlaps)).toList();
     }
 
     /// Our text with what they have changed, and the comments of both.
     ///
     /// @param side whose word counts in a conflict
-    /// @throws UnusableFileException if both together are no design: one has removed what the other needs
+    /// @return a text that can refer to an object which one side has removed
+    /// @throws UnusableFileException if the result is invalid in another way
     public String text(Side side) throws UnusableFileException {
         TextMerge.Merged written = texts.apply(side);
         TreeMerge.Merged meant = objects.apply(side);
-        if (!meant.conflicts().isEmpty() || written.conflicts().isEmpty() && isSaidOnce()) {
+        boolean isTextRight = !meant.conflicts().isEmpty() || !realConflicts(written, meant.conflicts()).isEmpty()
+                || written.conflicts().isEmpty() && isSaidOnce();
+        if (isTextRight && unwrittenConflicts(written.conflicts(), meant.conflicts()).isEmpty()) {
             return written.text();
         }
-        Design design = DesignText.parse("the merged design", YamlPrinter.print(meant.tree(), Comments.NONE)).design();
+        Design design = DesignText.parsePart("the merged design", YamlPrinter.print(meant.tree(), Comments.NONE)).design();
         DesignText.Parsed text = DesignText.parsePart("the merged text", written.text());
         List<ClusterElement> devices = text.shortForms().rule().filter(_ -> !followingDevices().isEmpty())
                 .map(rule -> rule.elements(design.topology())).orElse(List.of());

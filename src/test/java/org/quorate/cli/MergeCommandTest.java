@@ -120,6 +120,38 @@ class MergeCommandTest {
     }
 
     @Test
+    void aGoalAndAWithdrawnRiskAreMarked() throws IOException {
+        String base = Files.readString(Path.of("src/test/resources/cases/merge-base.yaml"));
+        Files.writeString(folder.resolve("base"), base);
+
+        CommandsTest.Outcome outcome = merge(base.replace("180", "300").replaceFirst(".*GOAL-01.*\n", ""),
+                base.replace("180", "60").replace("A spare is on order", "See ticket 41"));
+
+        assertThat(outcome.code()).isEqualTo(1);
+        assertThat(outcome.err()).contains("goals › shop › within", "settings › waivers › GOAL-01, shop, birch").hasLineCount(2);
+        assertThat(ours).content().contains("<<<<<<< ours\n=======\n    - {rule: GOAL-01", "within: 300} # agreed with sales\n=======\n")
+                .containsOnlyOnce("# nightly only");
+    }
+
+    @Test
+    void aConflictInTheOrderIsMarked() throws IOException {
+        String base = BASE.replace("- {group: shop, members: [address]}", "- group: shop\n      members:\n      - address\n      - web");
+        Files.writeString(folder.resolve("base"), base);
+
+        assertThat(merge(base.replace("members:\n", "members:\n      - db\n"), base + "      - db\n").code()).isEqualTo(1);
+        assertThat(ours).content().contains("<<<<<<< ours");
+    }
+
+    @Test
+    void aConflictBetweenDifferentKeysIsMarked() throws IOException {
+        String base = "quorate: 4\ndesign:\n  outside:\n    - {task: Create the database., when: after}\n";
+        Files.writeString(folder.resolve("base"), base);
+
+        assertThat(merge(base.replace("after", "before"), base.replace("after", "after, blocks: [db]")).code()).isEqualTo(1);
+        assertThat(ours).content().contains("<<<<<<< ours");
+    }
+
+    @Test
     void aSideThatCannotBeReadIsMergedByLines() throws IOException {
         CommandsTest.Outcome outcome =
                 merge(BASE.replace("alpha, cores: 8}", "alpha, cores: 8"), BASE.replace("alpha, cores: 8", "alpha, cores: 16"));

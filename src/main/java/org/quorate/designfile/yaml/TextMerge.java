@@ -20,10 +20,13 @@ public final class TextMerge {
     private static final Pattern BARE = Pattern.compile("[0-9]+|true|false");
 
     private final Side side;
-    private final List<String> conflicts = new ArrayList<>();
+    private final MergeRules rules;
+    private final List<MergePath> conflicts = new ArrayList<>();
+    private final List<MergePath> removals = new ArrayList<>();
 
-    private TextMerge(Side side) {
+    private TextMerge(Side side, MergeRules rules) {
         this.side = side;
+        this.rules = rules;
     }
 
     /// A text and what its items are, by their places.
@@ -36,17 +39,20 @@ public final class TextMerge {
     }
 
     /// @param conflicts where both have written something else, by keys and labels
-    public record Merged(String text, List<String> conflicts) {}
+    /// @param removals  the conflicts in which one side removed the value
+    public record Merged(String text, List<MergePath> conflicts, List<MergePath> removals) {}
 
     /// @param side whose words stand in a conflict
-    public static Merged merge(Labelled base, Labelled ours, Labelled theirs, Side side) {
-        TextMerge merge = new TextMerge(side);
-        String text = merge.merge(base.parts(), ours.parts(), theirs.parts(), "").text();
+    public static Merged merge(Labelled base, Labelled ours, Labelled theirs, MergeRules rules, Side side) {
+        TextMerge merge = new TextMerge(side, rules);
+        String text = merge.merge(base.parts(), ours.parts(), theirs.parts(), MergePath.ROOT, true).text();
         String ended = ours.text().endsWith("\n") ? text : text.stripTrailing();
-        return new Merged(ours.text().contains("\r\n") ? ended.replace("\n", "\r\n") : ended, List.copyOf(merge.conflicts));
+        return new Merged(ours.text().contains("\r\n") ? ended.replace("\n", "\r\n") : ended, List.copyOf(merge.conflicts),
+                List.copyOf(merge.removals));
     }
 
-    private WrittenPart merge(@Nullable WrittenPart base, WrittenPart ours, WrittenPart theirs, String path) {
+    /// @param isDivisible whether changes of both sides may be merged within the part
+    private WrittenPart merge(@Nullable WrittenPart base, WrittenPart ours, WrittenPart theirs, MergePath path, boolean isDivisible) {
         String before = base == null ? "" : base.text();
         if (ours.text().equals(theirs.text()) || theirs.text().equals(before)) {
             return ours;
@@ -54,7 +60,7 @@ public final class TextMerge {
         if (ours.text().equals(before)) {
             return theirs;
         }
-        WrittenPart core = core(base, ours, theirs, path);
+        WrittenPart core = core(base, ours, theirs, path, isDivisible);
         boolean isSeparated = !ours.beginsLine() || !theirs.beginsLine();
         String above = isSeparated ? chosen(base == null ? "" : base.above(), ours.above(), theirs.above())
                 : lines(base == null ? "" : base.above(), ours.above(), theirs.above());
@@ -66,16 +72,18 @@ public final class TextMerge {
     }
 
     /// One of both, but for the comments at it; or what both have written within.
-    private WrittenPart core(@Nullable WrittenPart base, WrittenPart ours, WrittenPart theirs, String path) {
+    private WrittenPart core(@Nullable WrittenPart base, WrittenPart ours, WrittenPart theirs, MergePath path, boolean isDivisible) {
         if (base != null && theirs.core().equals(base.core()) || ours.core().equals(theirs.core())) {
             return ours;
         }
         if (base != null && ours.core().equals(base.core())) {
             return theirs;
         }
-        if (ours.shape().equals(theirs.shape()) && ours.shape().kind() != Kind.VALUE) {
-            boolean isLike = base != null && base.shape().isSequence() == ours.shape().isSequence();
-            return joined(ours, merged(isLike && base != null ? base.parts() : List.of(), ours.parts(), theirs.parts(), path));
+        WrittenPart filled = ours.parts().isEmpty() ? theirs : ours;
+        boolean areAlike = !filled.parts().isEmpty() && ours.isCollectionLike(theirs) && (base == null || base.isCollectionLike(ours));
+        boolean isEmptied = (ours.parts().isEmpty() || theirs.parts().isEmpty()) && rules.isOmittedIfEmpty(path, ours.isList());
+        if (isDivisible && areAlike && (ours.shape().equals(theirs.shape()) || isEmptied)) {
+            return joined(filled, merged(filled.isList(), parts(base), ours.parts(), theirs.parts(), path));
         }
         Optional<WrittenPart> restyled = base == null ? Optional.empty()
                 : theirs.meaning().equals(base.meaning()) ? inStyleOf(theirs, ours)
@@ -119,21 +127,59 @@ public final class TextMerge {
         };
     }
 
-    private List<WrittenPart> merged(List<WrittenPart> base, List<WrittenPart> ours, List<WrittenPart> theirs, String path) {
-        Map<Object, WrittenPart> before = byKey(base);
-        Map<Object, WrittenPart> our = byKey(ours);
-        Map<Object, WrittenPart> their = byKey(theirs);
+    private static List<WrittenPart> parts(@Nullable WrittenPart part) {
+        return part == null ? List.of() : part.parts();
+    }
+
+    private List<WrittenPart> merged(boolean isList, List<WrittenPart> base, List<WrittenPart> ours, List<WrittenPart> theirs,
+            MergePath path) {
+        return isList ? items(base, ours, theirs, path) : entries(byKey(base), byKey(ours), byKey(theirs), path);
+    }
+
+    private List<WrittenPart> entries(Map<Object, WrittenPart> base, Map<Object, WrittenPart> ours, Map<Object, WrittenPart> theirs,
+            MergePath path) {
         List<WrittenPart> merged = new ArrayList<>();
-        for (Object key : TreeMerge.order(before.keySet(), our.keySet(), their.keySet())) {
-            String there = path.isEmpty() ? key.toString() : path + " › " + key;
-            one(before.get(key), our.get(key), their.get(key), there).ifPresent(merged::add);
+        for (Object key : MergedOrder.ofEntries(base.keySet(), ours.keySet(), theirs.keySet()).keys()) {
+            entry(base.get(key), ours.get(key), theirs.get(key), path.then(key)).ifPresent(merged::add);
         }
         return merged;
     }
 
-    private Optional<WrittenPart> one(@Nullable WrittenPart base, @Nullable WrittenPart ours, @Nullable WrittenPart theirs, String path) {
+    private Optional<WrittenPart> entry(@Nullable WrittenPart base, @Nullable WrittenPart ours, @Nullable WrittenPart theirs,
+            MergePath path) {
+        WrittenPart left = ours == null ? theirs : theirs == null ? ours : null;
+        if (base == null || left == null || !base.isCollectionLike(left) || !rules.isOmittedIfEmpty(path, left.isList())) {
+            return one(base, ours, theirs, path, true);
+        }
+        List<WrittenPart> remaining = merged(left.isList(), base.parts(), parts(ours), parts(theirs), path);
+        return remaining.isEmpty() ? Optional.empty() : Optional.of(left.parts().isEmpty() ? base : joined(left, remaining));
+    }
+
+    private List<WrittenPart> items(List<WrittenPart> base, List<WrittenPart> ours, List<WrittenPart> theirs, MergePath path) {
+        ListRules list = rules.listAt(path);
+        MatchedItems matched = new MatchedItems(compared(base, list), compared(ours, list), compared(theirs, list), list);
+        Map<Object, WrittenPart> before = matched.byKey(Side.BASE, base);
+        Map<Object, WrittenPart> our = matched.byKey(Side.OURS, ours);
+        Map<Object, WrittenPart> their = matched.byKey(Side.THEIRS, theirs);
+        MergedOrder order = MergedOrder.ofItems(before.keySet(), our.keySet(), their.keySet(), matched.areValues(), side);
+        if (order.isConflict()) {
+            conflicts.add(path);
+        }
+        List<WrittenPart> merged = new ArrayList<>();
+        for (Object key : order.keys()) {
+            one(before.get(key), our.get(key), their.get(key), path.then(key), !matched.isIndivisible(key)).ifPresent(merged::add);
+        }
+        return merged;
+    }
+
+    private static List<MergeItem> compared(List<WrittenPart> items, ListRules list) {
+        return items.stream().map(item -> MergeItem.of(item.key(), item.meaning(), list)).toList();
+    }
+
+    private Optional<WrittenPart> one(@Nullable WrittenPart base, @Nullable WrittenPart ours, @Nullable WrittenPart theirs, MergePath path,
+            boolean isDivisible) {
         if (ours != null && theirs != null) {
-            return Optional.of(merge(base, ours, theirs, path));
+            return Optional.of(merge(base, ours, theirs, path, isDivisible));
         }
         WrittenPart left = ours == null ? theirs : ours;
         if (base == null || left == null) {
@@ -143,6 +189,7 @@ public final class TextMerge {
             return Optional.empty();
         }
         conflicts.add(path);
+        removals.add(path);
         return Optional.ofNullable(side == Side.BASE ? base : side == Side.OURS ? ours : theirs);
     }
 

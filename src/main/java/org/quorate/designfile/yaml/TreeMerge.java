@@ -1,19 +1,20 @@
 package org.quorate.designfile.yaml;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.quorate.designfile.yaml.Node.Entry;
 import org.quorate.designfile.yaml.Node.Mapping;
+import org.quorate.designfile.yaml.Node.Scalar;
 import org.quorate.designfile.yaml.Node.Sequence;
 
 /// Brings together what two have made of one tree: what only one has changed is taken over, entry by entry and item by item.
 ///
-/// Items are the same by their labels, else by what they say.
+/// [MatchedItems] decides which items are the same.
 public final class TreeMerge {
 
     /// Whose word counts where both have changed the same.
@@ -24,122 +25,138 @@ public final class TreeMerge {
     }
 
     private final Side side;
-    private final List<String> conflicts = new ArrayList<>();
+    private final MergeRules rules;
+    private final List<MergePath> conflicts = new ArrayList<>();
 
-    private TreeMerge(Side side) {
+    private TreeMerge(Side side, MergeRules rules) {
         this.side = side;
+        this.rules = rules;
     }
 
     /// @param conflicts where both have changed the same, by keys and labels
-    public record Merged(Mapping tree, List<String> conflicts) {}
+    public record Merged(Mapping tree, List<MergePath> conflicts) {}
 
-    public static Merged merge(Mapping base, Mapping ours, Mapping theirs, Side side) {
-        TreeMerge merge = new TreeMerge(side);
-        Optional<Node> tree = merge.merge(Optional.of(base), Optional.of(ours), Optional.of(theirs), "");
+    /// The three versions of a node.
+    private record Versions(Optional<Node> base, Optional<Node> ours, Optional<Node> theirs) {
+
+        static Versions at(Object key, Map<Object, Node> base, Map<Object, Node> ours, Map<Object, Node> theirs) {
+            return new Versions(Optional.ofNullable(base.get(key)), Optional.ofNullable(ours.get(key)),
+                    Optional.ofNullable(theirs.get(key)));
+        }
+
+        Versions map(UnaryOperator<Node> change) {
+            return new Versions(base.map(change), ours.map(change), theirs.map(change));
+        }
+
+        List<Node> present() {
+            return Stream.of(ours, theirs, base).flatMap(Optional::stream).toList();
+        }
+
+        boolean areAll(Class<? extends Node> type) {
+            return present().stream().allMatch(type::isInstance);
+        }
+
+        boolean areChangedDifferently() {
+            return !ours.equals(theirs) && !theirs.equals(base) && !ours.equals(base);
+        }
+
+        boolean isRemoved() {
+            return ours.isEmpty() || theirs.isEmpty();
+        }
+    }
+
+    public static Merged merge(Mapping base, Mapping ours, Mapping theirs, MergeRules rules, Side side) {
+        TreeMerge merge = new TreeMerge(side, rules);
+        Optional<Node> tree = merge.merge(new Versions(Optional.of(base), Optional.of(ours), Optional.of(theirs)), MergePath.ROOT, true);
         return new Merged((Mapping) tree.orElseThrow(), List.copyOf(merge.conflicts));
     }
 
-    private Optional<Node> merge(Optional<Node> base, Optional<Node> ours, Optional<Node> theirs, String path) {
-        if (ours.equals(theirs) || theirs.equals(base)) {
-            return ours;
+    /// @param isDivisible whether changes of both sides may be merged within the node
+    private Optional<Node> merge(Versions versions, MergePath path, boolean isDivisible) {
+        if (!versions.areChangedDifferently()) {
+            return versions.ours().equals(versions.base()) ? versions.theirs() : versions.ours();
         }
-        if (ours.equals(base)) {
-            return theirs;
+        Node model = versions.present().getFirst();
+        if (isDivisible && model instanceof Mapping mapping && versions.areAll(Mapping.class)) {
+            List<Entry> entries = entries(versions, path);
+            return entries.isEmpty() && versions.isRemoved() ? Optional.empty() : Optional.of(mapping.withEntries(entries));
         }
-        Optional<Node> within = ours.flatMap(our -> theirs.flatMap(their -> within(base, our, their, path)));
-        if (within.isPresent()) {
-            return within;
+        if (isDivisible && model instanceof Sequence sequence && versions.areAll(Sequence.class)) {
+            List<Node> items = items(versions, path);
+            return items.isEmpty() && versions.isRemoved() ? Optional.empty() : Optional.of(Sequence.of(items, sequence.style()));
         }
         conflicts.add(path);
         return switch (side) {
-            case BASE -> base;
-            case OURS -> ours;
-            case THEIRS -> theirs;
+            case BASE -> versions.base();
+            case OURS -> versions.ours();
+            case THEIRS -> versions.theirs();
         };
     }
 
-    /// Empty where there is nothing within that could be merged.
-    private Optional<Node> within(Optional<Node> base, Node ours, Node theirs, String path) {
-        if (ours instanceof Mapping our && theirs instanceof Mapping their) {
-            return Optional
-                    .of(our.withEntries(entries(base.orElse(null) instanceof Mapping both ? both.entries() : List.of(), our, their, path)));
-        }
-        return ours instanceof Sequence our && theirs instanceof Sequence their
-                ? Optional.of(new Sequence(our.place(),
-                        items(base.orElse(null) instanceof Sequence both ? both.items() : List.of(), our, their, path), our.style()))
-                : Optional.empty();
-    }
-
-    private List<Entry> entries(List<Entry> base, Mapping ours, Mapping theirs, String path) {
-        Map<Object, Node> before = new LinkedHashMap<>();
-        base.forEach(entry -> before.put(entry.name(), entry.value()));
+    private List<Entry> entries(Versions mappings, MergePath path) {
+        Map<Object, Node> base = values(mappings.base());
+        Map<Object, Node> ours = values(mappings.ours());
+        Map<Object, Node> theirs = values(mappings.theirs());
         List<Entry> entries = new ArrayList<>();
-        merged(before, values(ours), values(theirs), path).forEach((name, value) -> entries.add(Entry.of(name.toString(), value)));
+        for (Object key : MergedOrder.ofEntries(base.keySet(), ours.keySet(), theirs.keySet()).keys()) {
+            Versions versions = Versions.at(key, base, ours, theirs);
+            boolean isDivisible = !versions.isRemoved() || rules.isOmittedIfEmpty(path.then(key), versions.areAll(Sequence.class));
+            merge(versions, path.then(key), isDivisible).ifPresent(value -> entries.add(Entry.of(key.toString(), value)));
+        }
         return entries;
     }
 
-    private static Map<Object, Node> values(Mapping mapping) {
+    private static Map<Object, Node> values(Optional<Node> node) {
         Map<Object, Node> values = new LinkedHashMap<>();
-        mapping.entries().forEach(entry -> values.put(entry.name(), entry.value()));
+        if (node.orElse(null) instanceof Mapping mapping) {
+            mapping.entries().forEach(entry -> values.put(entry.name(), entry.value()));
+        }
         return values;
     }
 
-    private List<Node> items(List<Node> base, Sequence ours, Sequence theirs, String path) {
-        return List.copyOf(merged(byKey(base), byKey(ours.items()), byKey(theirs.items()), path).values());
-    }
-
-    /// the same label or content, for the nth time
-    private record Key(Object what, int nth) {
-
-        @Override
-        public String toString() {
-            return what.toString();
+    private List<Node> items(Versions lists, MergePath path) {
+        ListRules list = rules.listAt(path);
+        MatchedItems matched =
+                new MatchedItems(compared(lists.base(), list), compared(lists.ours(), list), compared(lists.theirs(), list), list);
+        Map<Object, Node> base = matched.byKey(Side.BASE, items(lists.base()));
+        Map<Object, Node> ours = matched.byKey(Side.OURS, items(lists.ours()));
+        Map<Object, Node> theirs = matched.byKey(Side.THEIRS, items(lists.theirs()));
+        MergedOrder order = MergedOrder.ofItems(base.keySet(), ours.keySet(), theirs.keySet(), matched.areValues(), side);
+        if (order.isConflict()) {
+            conflicts.add(path);
         }
-    }
-
-    private static Map<Object, Node> byKey(List<Node> items) {
-        Map<Object, Integer> seen = new HashMap<>();
-        Map<Object, Node> byKey = new LinkedHashMap<>();
-        for (Node item : items) {
-            Object what = item instanceof Mapping mapping && mapping.label().isPresent() ? mapping.label().get() : item;
-            byKey.put(new Key(what, seen.merge(what, 1, Integer::sum)), item);
-        }
-        return byKey;
-    }
-
-    private Map<Object, Node> merged(Map<Object, Node> base, Map<Object, Node> ours, Map<Object, Node> theirs, String path) {
-        Map<Object, Node> merged = new LinkedHashMap<>();
-        for (Object key : order(base.keySet(), ours.keySet(), theirs.keySet())) {
-            String there = path.isEmpty() ? key.toString() : path + " › " + key;
-            merge(Optional.ofNullable(base.get(key)), Optional.ofNullable(ours.get(key)), Optional.ofNullable(theirs.get(key)), there)
-                    .ifPresent(value -> merged.put(key, value));
-        }
-        return merged;
-    }
-
-    /// The order of whoever has changed it, with what the other one has added behind what it stood behind there.
-    static List<Object> order(Set<Object> base, Set<Object> ours, Set<Object> theirs) {
-        boolean isOurs = !common(base, ours).equals(common(ours, base));
-        List<Object> order = new ArrayList<>(isOurs ? ours : theirs);
-        List<Object> other = List.copyOf(isOurs ? theirs : ours);
-        for (int i = 0; i < other.size(); i++) {
-            if (!order.contains(other.get(i)) && !base.contains(other.get(i))) {
-                order.add(place(order, other, i), other.get(i));
+        List<Node> items = new ArrayList<>();
+        for (Object key : order.keys()) {
+            Versions versions = Versions.at(key, base, ours, theirs);
+            boolean isDivisible = !versions.isRemoved() && !matched.isIndivisible(key);
+            if (list.identity().isEmpty() || versions.areAll(Scalar.class) || versions.areAll(Mapping.class)) {
+                merge(versions, path.then(key), isDivisible).ifPresent(items::add);
+            } else {
+                String textKey = list.identity().getFirst();
+                merge(versions.map(item -> expanded(item, textKey)), path.then(key), isDivisible)
+                        .ifPresent(item -> items.add(shortened(item, textKey)));
             }
         }
-        base.stream().filter(key -> !order.contains(key)).forEach(order::add);
-        return order;
+        return items;
     }
 
-    /// Behind all that it stood behind there; where its neighbour is gone, before what it stood before.
-    private static int place(List<Object> order, List<Object> other, int index) {
-        if (index == 0 || order.contains(other.get(index - 1))) {
-            return other.subList(0, index).stream().mapToInt(order::indexOf).max().orElse(-1) + 1;
-        }
-        return other.stream().skip(index + 1L).filter(order::contains).findFirst().map(order::indexOf).orElse(order.size());
+    private static List<Node> items(Optional<Node> node) {
+        return node.orElse(null) instanceof Sequence sequence ? sequence.items() : List.of();
     }
 
-    private static List<Object> common(Set<Object> order, Set<Object> with) {
-        return order.stream().filter(with::contains).toList();
+    private static List<MergeItem> compared(Optional<Node> node, ListRules list) {
+        return items(node).stream()
+                .map(item -> MergeItem.of(item instanceof Mapping mapping ? mapping.label().orElse("") : "",
+                        MergeItem.contentOf(item), list))
+                .toList();
+    }
+
+    /// Returns the long form of an item that is plain text.
+    private static Node expanded(Node item, String textKey) {
+        return item instanceof Scalar ? Mapping.of(List.of(Entry.of(textKey, item)), Node.Style.FLOW) : item;
+    }
+
+    private static Node shortened(Node item, String textKey) {
+        return item instanceof Mapping mapping && mapping.entries().size() == 1 ? mapping.value(textKey).orElse(item) : item;
     }
 }

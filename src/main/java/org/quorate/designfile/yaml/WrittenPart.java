@@ -1,15 +1,12 @@
 package org.quorate.designfile.yaml;
 
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.designfile.yaml.Node.Mapping;
-import org.quorate.designfile.yaml.Node.Scalar;
 import org.quorate.designfile.yaml.Node.Sequence;
 import org.quorate.designfile.yaml.Piece.Group;
 import org.quorate.designfile.yaml.Piece.Leaf;
@@ -17,7 +14,7 @@ import org.quorate.designfile.yaml.Piece.Member;
 
 /// An entry or item of a text with every character that belongs to it. All parts of a text, one behind the other, are the text.
 ///
-/// @param key     what it is among its siblings
+/// @param key     the key of an entry, or the label of an item, which can be empty
 /// @param meaning its value, however it is written
 /// @param column  where it begins in its line
 /// @param above   the lines above it; in braces and brackets what separates it from the one before it
@@ -27,7 +24,7 @@ import org.quorate.designfile.yaml.Piece.Member;
 /// @param behind  the rest of its last line, with comments below it that belong to it
 /// @param remarks its comments and those of its parts
 /// @param beginsLine whether it has lines of its own
-record WrittenPart(Object key, Shape shape, Object meaning, int column, String above, String head, String beside, List<WrittenPart> parts,
+record WrittenPart(String key, Shape shape, Object meaning, int column, String above, String head, String beside, List<WrittenPart> parts,
         String foot, String behind, List<String> remarks, boolean beginsLine) {
 
     /// How something is written. Parts of the same shape can stand together.
@@ -39,15 +36,6 @@ record WrittenPart(Object key, Shape shape, Object meaning, int column, String a
         VALUE,
         BLOCK,
         FLOW
-    }
-
-    /// The same label or content, for the nth time.
-    private record Key(Object what, int nth) {
-
-        @Override
-        public String toString() {
-            return what.toString();
-        }
     }
 
     WrittenPart {
@@ -79,22 +67,23 @@ record WrittenPart(Object key, Shape shape, Object meaning, int column, String a
         }
 
         /// @param inFlow whether it stands in braces or brackets
-        private WrittenPart part(Object key, Member member, Node node, int start, int end, boolean inFlow) {
+        private WrittenPart part(String key, Member member, Node node, int start, int end, boolean inFlow) {
             boolean isRoot = member.value() == map.root();
             boolean hasLine = !inFlow && !isRoot && map.beginsLine(member.start()) && start <= map.startOf(map.line(member.start()));
             int begin = hasLine ? map.startOf(map.line(member.start())) : isRoot ? start : member.start();
             String above = text.substring(start, begin);
             List<String> remarks = map.remarks(start, end).stream().map(TextMap.Remark::text).toList();
+            Object meaning = MergeItem.contentOf(node);
             int column = isRoot ? 0 : map.column(member.start());
             if (!(member.value() instanceof Group group) || group.members().isEmpty()) {
                 int last = member.value() instanceof Leaf ? Math.max(member.value().end(), begin) : member.value().end();
-                return new WrittenPart(key, new Shape(Kind.VALUE, false, 0), meaning(node), column, above, text.substring(begin, last), "",
+                return new WrittenPart(key, new Shape(Kind.VALUE, false, 0), meaning, column, above, text.substring(begin, last), "",
                         List.of(), "", text.substring(last, end), remarks, hasLine);
             }
             int first = group.members().getFirst().start();
             if (group.isFlow()) {
                 int last = group.members().getLast().end();
-                return new WrittenPart(key, new Shape(Kind.FLOW, group.isSequence(), 0), meaning(node), column, above,
+                return new WrittenPart(key, new Shape(Kind.FLOW, group.isSequence(), 0), meaning, column, above,
                         text.substring(begin, first), "", parts(group, node, first), text.substring(last, group.end()),
                         text.substring(group.end(), end), remarks, hasLine);
             }
@@ -102,7 +91,7 @@ record WrittenPart(Object key, Shape shape, Object meaning, int column, String a
             int head = isRoot ? 0 : map.beginsLine(first) ? endOfHead(member.start()) : first;
             List<WrittenPart> parts = parts(group, node, content);
             int behind = content + parts.stream().mapToInt(part -> part.text().length()).sum();
-            return new WrittenPart(key, new Shape(Kind.BLOCK, group.isSequence(), map.column(first)), meaning(node), column, above,
+            return new WrittenPart(key, new Shape(Kind.BLOCK, group.isSequence(), map.column(first)), meaning, column, above,
                     text.substring(begin, head), text.substring(head, content), parts, "", text.substring(behind, end), remarks, hasLine);
         }
 
@@ -116,40 +105,26 @@ record WrittenPart(Object key, Shape shape, Object meaning, int column, String a
             List<? extends Node> values =
                     node instanceof Sequence sequence ? sequence.items()
                             : ((Mapping) node).entries().stream().map(Node.Entry::value).toList();
-            Map<Object, Integer> seen = new HashMap<>();
             List<WrittenPart> parts = new ArrayList<>();
             int at = start;
             for (int i = 0; i < values.size(); i++) {
                 Member member = group.members().get(i);
-                Object what = group.isSequence() ? label(values.get(i)) : member.key();
+                String key = group.isSequence() ? labels.apply(values.get(i).place()) : member.key();
                 int end = group.isFlow() ? member.end() : map.startOf(map.lastLine(member) + 1);
-                parts.add(part(new Key(what, seen.merge(what, 1, Integer::sum)), member, values.get(i), at, end, group.isFlow()));
+                parts.add(part(key, member, values.get(i), at, end, group.isFlow()));
                 at = end;
             }
             return parts;
         }
+    }
 
-        /// What has no label is known by what it says first: an operation by its name.
-        private Object label(Node item) {
-            String label = labels.apply(item.place());
-            if (!label.isEmpty()) {
-                return label;
-            }
-            return item instanceof Mapping mapping && !mapping.entries().isEmpty() ? meaning(mapping.entries().getFirst().value())
-                    : meaning(item);
-        }
+    boolean isList() {
+        return meaning instanceof List;
+    }
 
-        private static Object meaning(Node node) {
-            return switch (node) {
-                case Scalar scalar -> scalar.text();
-                case Sequence sequence -> sequence.items().stream().map(Cutting::meaning).toList();
-                case Mapping mapping -> {
-                    Map<String, Object> entries = new LinkedHashMap<>();
-                    mapping.entries().forEach(entry -> entries.put(entry.name(), meaning(entry.value())));
-                    yield entries;
-                }
-            };
-        }
+    /// Whether both are lists, or both are mappings.
+    boolean isCollectionLike(WrittenPart other) {
+        return isList() ? other.isList() : meaning instanceof Map && other.meaning instanceof Map;
     }
 
     /// A block of which nothing is left.

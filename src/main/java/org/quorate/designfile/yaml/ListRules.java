@@ -1,0 +1,14 @@
+package org.quorate.designfile.yaml;
+
+import java.util.List;
+
+/// Describes how a merge recognises the items of one list that have no label.
+///
+/// @param identity  the keys whose values identify an item; an item that is plain text is the value of the first key
+/// @param isIndexed whether the position of an item is its meaning, so that two additions at one position conflict
+public record ListRules(List<String> identity, boolean isIndexed) {
+
+    public ListRules {
+        identity = List.copyOf(identity);
+    }
+}

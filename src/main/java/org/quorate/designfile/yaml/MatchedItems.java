@@ -1,0 +1,192 @@
+package org.quorate.designfile.yaml;
+
+import static org.quorate.designfile.yaml.ListEdit.NONE;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
+import org.quorate.designfile.yaml.TreeMerge.Side;
+
+/// Gives the items of the three versions of a list keys that are equal for the same object.
+///
+/// If it is uncertain whether both sides edited the same object, their items get one key and are indivisible. They then conflict unless
+/// they are equal, and the merge neither keeps both nor combines them.
+final class MatchedItems {
+
+    private final List<MergeItem> base;
+    private final Edited ours;
+    private final Edited theirs;
+    private final List<Key> keys = new ArrayList<>();
+    private final Set<Object> indivisible = new HashSet<>();
+
+    /// Base items have their index as the number.
+    private record Key(int number, String name) {
+
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    /// One side, with the number of each item's key.
+    private static final class Edited {
+
+        private final ListEdit edit;
+        private final int[] numbers;
+
+        Edited(ListEdit edit) {
+            this.edit = edit;
+            numbers = IntStream.range(0, edit.size()).map(edit::original).toArray();
+        }
+
+        List<Integer> withoutKey() {
+            return IntStream.range(0, numbers.length).filter(index -> numbers[index] == NONE).boxed().toList();
+        }
+
+        boolean lacks(int number) {
+            return IntStream.of(numbers).noneMatch(each -> each == number);
+        }
+    }
+
+    MatchedItems(List<MergeItem> base, List<MergeItem> ourItems, List<MergeItem> theirItems, ListRules rules) {
+        this.base = base;
+        boolean byIndex = rules.isIndexed() && base.size() == ourItems.size() && base.size() == theirItems.size()
+                && base.stream().allMatch(item -> item.content() instanceof String);
+        ours = new Edited(new ListEdit(base, ourItems, byIndex));
+        theirs = new Edited(new ListEdit(base, theirItems, byIndex));
+        for (int old = 0; old < base.size(); old++) {
+            newKey(base.get(old), old);
+            if (hasTwoNewIdentities(old)) {
+                indivisible.add(keys.get(old));
+            }
+        }
+        joinAdditionWithEdit(ours, theirs);
+        joinAdditionWithEdit(theirs, ours);
+        if (rules.isIndexed()) {
+            joinAdditions((our, their) -> ours.edit.gap(our).touches(theirs.edit.gap(their)));
+        } else {
+            joinAdditions((our, their) -> ourItems.get(our).equals(theirItems.get(their)));
+            joinAdditions((our, their) -> ourItems.get(our).identity().equals(theirItems.get(their).identity()));
+        }
+        for (int old = 0; old < base.size(); old++) {
+            matchReplacement(old, ours, theirs);
+            matchReplacement(old, theirs, ours);
+        }
+        for (Edited side : List.of(ours, theirs)) {
+            side.withoutKey().forEach(index -> side.numbers[index] = newKey(side.edit.item(index), index));
+        }
+    }
+
+    /// Returns the values of one version by their keys.
+    ///
+    /// @param values one for each item of that version
+    <T> Map<Object, T> byKey(Side side, List<T> values) {
+        Map<Object, T> byKey = new LinkedHashMap<>();
+        for (int index = 0; index < values.size(); index++) {
+            int number = side == Side.BASE ? index : (side == Side.OURS ? ours : theirs).numbers[index];
+            byKey.put(keys.get(number), values.get(index));
+        }
+        return byKey;
+    }
+
+    /// Whether different changes of both sides conflict even if they affect different values of the item.
+    boolean isIndivisible(Object key) {
+        return indivisible.contains(key);
+    }
+
+    /// Whether the items of our side are plain values.
+    boolean areValues() {
+        return IntStream.range(0, ours.edit.size()).allMatch(index -> ours.edit.item(index).content() instanceof String);
+    }
+
+    private int newKey(MergeItem item, int index) {
+        keys.add(new Key(keys.size(), item.name().isEmpty() ? "item " + (index + 1) : item.name()));
+        return keys.size() - 1;
+    }
+
+    private boolean hasTwoNewIdentities(int old) {
+        int our = ours.edit.successor(old);
+        int their = theirs.edit.successor(old);
+        return our != NONE && their != NONE && ours.edit.hasNewIdentity(our) && theirs.edit.hasNewIdentity(their)
+                && base.get(old).identity() instanceof Map
+                && !ours.edit.item(our).identity().equals(theirs.edit.item(their).identity());
+    }
+
+    /// One side adds an item with the identity that the other side gave to an existing item.
+    private void joinAdditionWithEdit(Edited adding, Edited editing) {
+        for (int edited = 0; edited < editing.numbers.length; edited++) {
+            if (!editing.edit.hasNewIdentity(edited)) {
+                continue;
+            }
+            MergeItem item = editing.edit.item(edited);
+            Optional<Integer> added =
+                    adding.withoutKey().stream().filter(index -> adding.edit.item(index).identity().equals(item.identity())).findFirst();
+            if (added.isPresent()) {
+                int number = adding.lacks(editing.numbers[edited]) ? editing.numbers[edited] : newKey(item, edited);
+                editing.numbers[edited] = number;
+                adding.numbers[added.get()] = number;
+                indivisible.add(keys.get(number));
+            }
+        }
+    }
+
+    private void joinAdditions(BiPredicate<Integer, Integer> isSame) {
+        List<Integer> candidates = new ArrayList<>(theirs.withoutKey());
+        for (int our : ours.withoutKey()) {
+            Optional<Integer> their = candidates.stream().filter(each -> isSame.test(our, each)).findFirst();
+            if (their.isEmpty()) {
+                continue;
+            }
+            candidates.remove(their.get());
+            MergeItem item = ours.edit.item(our);
+            int replaced = item.equals(theirs.edit.item(their.get())) ? replacedByBoth(our, their.get()) : NONE;
+            int number = replaced == NONE ? newKey(item, our) : replaced;
+            ours.numbers[our] = number;
+            theirs.numbers[their.get()] = number;
+            if (!item.isLabelled()) {
+                indivisible.add(keys.get(number));
+            }
+        }
+    }
+
+    /// Returns the base item that both sides may have replaced with these items, or [ListEdit#NONE].
+    private int replacedByBoth(int our, int their) {
+        return IntStream.range(0, base.size())
+                .filter(old -> mayReplace(ours, our, old) && mayReplace(theirs, their, old) && ours.lacks(old) && theirs.lacks(old))
+                .findFirst().orElse(NONE);
+    }
+
+    /// Gives a removed item's key to the item that may have replaced it, if the other side also changed or removed it.
+    private void matchReplacement(int old, Edited side, Edited other) {
+        MergeItem item = base.get(old);
+        int kept = other.edit.successor(old);
+        // an object with another id is a different object; a change of the removed one conflicts in any case
+        boolean isKept = kept != NONE && (item.isLabelled() || other.edit.item(kept).equals(item));
+        if (isKept || side.edit.successor(old) != NONE || !side.lacks(old)) {
+            return;
+        }
+        Optional<Integer> replacement = side.withoutKey().stream().filter(index -> mayReplace(side, index, old))
+                .min(Comparator.comparing((Integer index) -> !item.resembles(side.edit.item(index)))
+                        .thenComparing(index -> item.distance(side.edit.item(index))));
+        if (replacement.isPresent()) {
+            side.numbers[replacement.get()] = old;
+            indivisible.add(keys.get(old));
+        }
+    }
+
+    private boolean mayReplace(Edited side, int index, int old) {
+        if (side.edit.successor(old) != NONE) {
+            return false;
+        }
+        MergeItem item = base.get(old);
+        MergeItem candidate = side.edit.item(index);
+        return item.resembles(candidate) || side.edit.isInPlaceOf(index, old) && (!item.isLabelled() || item.distance(candidate) <= 2);
+    }
+}
