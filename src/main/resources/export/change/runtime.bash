@@ -5,11 +5,3 @@ set_aside_runtime_constraints() { run_runtime_program new.xml; }
 
 # keep_runtime_values PRESENT NEW: gives the file NEW the values and constraints that agents have written in PRESENT.
 keep_runtime_values() { run_runtime_program "$2" "$1"; }
-
-# back FILE: restores a saved configuration, apart from what agents write.
-back() {
-    cp -- "${1:?Specify the file that push has saved.}" back.xml
-    pcs cluster cib present.xml
-    keep_runtime_values present.xml back.xml
-    pcs cluster cib-push back.xml --config
-}

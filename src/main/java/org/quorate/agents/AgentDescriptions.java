@@ -107,6 +107,12 @@ public final class AgentDescriptions {
         return describe(name).byDefault().traffic(Traffic.Kind.STORAGE).map(Traffic::ports).orElse(List.of());
     }
 
+    /// The names on the lines that describe a node attribute.
+    List<String> attributeWriters() {
+        return lines.stream().filter(line -> line.statements().stream().anyMatch(AttributeWriterTable::isAboutAttribute)).map(Line::name)
+                .distinct().toList();
+    }
+
     private List<AgentStatement> statements(AgentName agent) {
         String fullName = agent.toString();
         String program = AROUND_PROGRAM.matcher(agent.type().toLowerCase(Locale.ROOT)).replaceAll("");

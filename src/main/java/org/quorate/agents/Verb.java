@@ -80,7 +80,9 @@ public enum Verb {
     /// the Python modules that it needs and that its package may lack; only in the built-in catalogue
     IMPORTS(1),
     /// the addresses or subnets from which a load balancer sends its health probes; only in the built-in catalogue
-    PROBED_FROM(1);
+    PROBED_FROM(1),
+    /// node attributes that it sets to values that cannot be predicted, where `*` is any text; only in the built-in catalogue
+    MEASURES(1);
 
     private final int least;
     @SuppressWarnings("ImmutableEnumChecker")
@@ -113,7 +115,7 @@ public enum Verb {
     static List<String> ofProfiles() {
         Set<Verb> builtIn =
                 EnumSet.of(TARGET_LIST, SNMP, WRITES, ROUTES, DETECTS, UNMOUNTS, REPLACES, CALLS, IMPORTS, PUBLISHES, LOOKS_UP,
-                        PROBED_FROM);
+                        PROBED_FROM, MEASURES);
         return Stream.of(values()).filter(verb -> !builtIn.contains(verb)).map(Identifiers::of).toList();
     }
 }

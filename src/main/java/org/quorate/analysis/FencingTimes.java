@@ -160,6 +160,21 @@ public final class FencingTimes {
         return device.map(facts.fenceTimeouts()::ofPacemaker).orElseGet(facts.fenceTimeouts()::ofAll);
     }
 
+    /// The time, in ms, for which fencing waits for a crash dump that a hung or powerless node never starts.
+    public long kdumpWait(Node node) {
+        if (!(facts.fencingMatrix().row(node.name()).orElse(null) instanceof FencingMatrix.ByDevice row)) {
+            return 0;
+        }
+        long time = 0;
+        for (FencingMatrix.Way way : row.ways()) {
+            if (way.devices().stream().noneMatch(device -> agent(device) == FenceAgent.KDUMP)) {
+                break;
+            }
+            time += failure(Attempt.failed(way.level(), way.devices())).typical();
+        }
+        return time;
+    }
+
     /// The typical time, in ms, until the last of a node's levels or devices has fenced it, after all others have failed.
     public long untilLastResort(Node node) {
         List<FencingMatrix.Way> ways = facts.fencePaths().row(node).possible();

@@ -83,6 +83,7 @@ final class DiffCommand implements Callable<Integer> {
             streams.notes().println(Terminal.line(comparison.sameness()));
             return;
         }
+        comparison.interruptions().forEach(sentence -> streams.notes().println("warning: " + Terminal.line(sentence)));
         comparison.errors().forEach(error -> streams.err().println("error: " + Terminal.line(error)));
         try {
             files.export(name, comparison.script(Optional.ofNullable(target)).text(), true);

@@ -1,5 +1,6 @@
 package org.quorate.diff;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,7 +23,6 @@ import org.quorate.export.change.SbdValues;
 import org.quorate.export.pcs.ChangeScript;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
-import org.quorate.model.Element;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.simulate.StartState;
@@ -69,8 +69,9 @@ public final class Comparison {
         this.after = after;
         this.checker = checker.forCluster();
         // the earlier design decides, so that both sides begin in the same state
-        this.status = status.filter(_ -> StartState.of(Facts.of(checker.described(before).topology(), Status.ifHealthy(status))).isImported())
-                .or(() -> Status.ifHealthy(status));
+        this.status =
+                status.filter(_ -> StartState.of(Facts.of(checker.described(before).topology(), Status.ifHealthy(status))).isImported())
+                        .or(() -> Status.ifHealthy(status));
         deployed = after.withTopology(
                 RuntimeValues.withNamedStateOf(RuntimeValues.withUnchangedState(after.topology(), before.topology()), before.topology()));
         changes = Differences.between(before, deployed);
@@ -158,9 +159,12 @@ public final class Comparison {
 
     /// How many resources that interrupts. Fence devices do not count: they fence wherever they run.
     public long interrupted() {
-        Set<String> devices = before.topology().fenceDevices().map(Element::name).collect(Collectors.toSet());
-        return moves().stream().filter(ResourceMove::interrupts).map(ResourceMove::resource).filter(name -> !devices.contains(name))
-                .distinct().count();
+        return Interruptions.among(moves(), before.topology()).stream().map(ResourceMove::resource).distinct().count();
+    }
+
+    /// Says which services the change script interrupts; empty if it interrupts none.
+    public List<String> interruptions() {
+        return Interruptions.sentences(moves(), before.topology(), hazards());
     }
 
     /// What is true of one of them only, the worst first, gains last.
@@ -209,7 +213,8 @@ public final class Comparison {
 
     /// Returns options with the errors and the verdict, for the header of the script.
     public ExportOptions scriptOptions() {
-        return ExportOptions.DEFAULT.withFindings(errors()).withGoals(goals.map(GoalComparison::summary).orElse(List.of()));
+        return ExportOptions.DEFAULT.withFindings(errors()).withGoals(goals.map(GoalComparison::summary).orElse(List.of()))
+                .withInterruptions(interruptions());
     }
 
     /// The script that leads from the earlier design to the later one. What is left out of it is work for hands.
@@ -218,7 +223,12 @@ public final class Comparison {
     /// @throws IllegalArgumentException if pcs has no such target
     public ExportResult script(Optional<String> target) {
         ExportOptions told = scriptOptions();
-        return ChangeScript.of(before, after, changes, target.map(told::withTarget).orElse(told));
+        return script(before, after, target.map(told::withTarget).orElse(told));
+    }
+
+    /// The same for variants of the two designs, such as those with hidden passwords.
+    public ExportResult script(Design earlier, Design later, ExportOptions options) {
+        return ChangeScript.of(checker.described(earlier), checker.described(later), changes, options);
     }
 
     /// How many objects stand elsewhere on the canvas, which means nothing.
@@ -293,7 +303,38 @@ public final class Comparison {
                         .ifPresent(worse -> kept.put(change, worse));
             }
         }
-        return new Reasons(because, kept);
+        List<ObjectChange> acting = new ArrayList<>();
+        List<ObjectChange> simulated = new ArrayList<>();
+        for (ObjectChange change : new Reasons(because, kept).without(suspects())) {
+            if (unwanted.getAsBoolean()) {
+                break;
+            }
+            Judged both = judged.orElseThrow();
+            if (causesMoves(change, both)) {
+                acting.add(change);
+            } else if (SimulatedChanges.includes(change, both.old().facts(), both.now().facts())) {
+                simulated.add(change);
+            }
+        }
+        return new Reasons(because, kept, acting, simulated);
+    }
+
+    /// Whether Pacemaker acts differently without a difference, or that difference alone interrupts a resource.
+    private boolean causesMoves(ObjectChange change, Judged both) {
+        if (both.moves().isEmpty() || change.part() != ObjectChange.Part.CIB) {
+            return false;
+        }
+        if (!Set.copyOf(movesWithout(List.of(change), both)).equals(Set.copyOf(both.moves()))) {
+            return true;
+        }
+        List<ResourceMove> interruptions = Interruptions.among(both.moves(), before.topology());
+        List<ObjectChange> others = changes.stream().filter(other -> !other.equals(change)).toList();
+        return !interruptions.isEmpty() && movesWithout(others, both).stream().anyMatch(interruptions::contains);
+    }
+
+    private List<ResourceMove> movesWithout(List<ObjectChange> undone, Judged both) {
+        Facts rest = Facts.withoutFixes(checker.described(both.aligned().without(undone)).topology(), status);
+        return new ResourceMoves(both.old().facts(), rest).all();
     }
 
     /// What objects of both designs would suffer from without a difference. That half of a new or removed thing is amiss says nothing.

@@ -10,10 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.cib.XmlElement;
 import org.quorate.diff.ResourceMove.Kind;
+import org.quorate.export.change.AttributeStages;
 import org.quorate.export.pcs.ChangeScript;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Nv;
@@ -25,6 +27,7 @@ import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.schedule.FreshStart;
 import org.quorate.simulate.schedule.LiveClusterState;
+import org.quorate.simulate.schedule.NodeState;
 import org.quorate.simulate.schedule.Placed;
 import org.quorate.simulate.schedule.Role;
 import org.quorate.simulate.schedule.Scheduler;
@@ -32,7 +35,7 @@ import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.schedule.Startup;
 
 /// What Pacemaker does when everything runs as one design says, and the change script leads to another one: what that
-/// removes is stopped first, then the new configuration is pushed.
+/// removes is stopped first, then the new configuration is pushed in its [AttributeStages].
 ///
 /// Source: a resource is restarted when parameters of its agent change, `op-digest` in lib/pacemaker/pcmk_sched_recurring.c and
 /// pcmk_sched_primitive.c; held against crm_simulate
@@ -54,23 +57,46 @@ final class ResourceMoves {
 
     List<ResourceMove> all() {
         Optional<Startup> reported = reported();
-        Startup started = reported.orElseGet(() -> FreshStart.unblocked(before).startup());
-        Map<String, Places> from = places(started.state());
-        Optional<Startup> cleared = ChangeScript.beforeThePush(before.topology(), after.topology())
-                .map(topology -> SchedulingProblem.of(Facts.of(topology)))
-                .map(problem -> reported.isPresent() ? Startup.asReported(started.given(problem)) : started.changedTo(problem));
+        boolean isReported = reported.isPresent();
+        AttributeStages stages = new AttributeStages(before, after);
+        Startup initial = reported.orElseGet(() -> FreshStart.unblocked(before).startup());
+        Map<String, Places> from = places(initial.state());
+        Startup started = withAttributes(initial, stages::withCopies);
+        Optional<Startup> cleared = ChangeScript.beforeThePush(stages.held(), after.topology())
+                .map(topology -> SchedulingProblem.of(Facts.of(topology))).map(problem -> settled(started.given(problem), isReported));
         Map<String, Places> meanwhile = cleared.map(rest -> places(rest.state())).orElse(from);
         Set<String> changed = changed();
-        ClusterState pushed = cleared.orElse(started).given(FreshStart.unblocked(after).problem()).restarting(changed);
-        Assignment first = Scheduler.assign(pushed.problem(), pushed);
-        Map<String, Places> to = places(reported.isPresent() ? Startup.asReported(pushed).state() : pushed.settled());
-        Map<String, String> restarts = restarts(pushed.problem(), first, changed);
+        SchedulingProblem last = FreshStart.unblocked(after).problem();
+        Optional<SchedulingProblem> early = stages.early().map(topology -> SchedulingProblem.of(Facts.of(topology)));
+        ClusterState pushed = cleared.orElse(started).given(early.orElse(last)).restarting(changed);
+        Map<String, String> restarts = restarts(pushed.problem(), Scheduler.assign(pushed.problem(), pushed), changed);
+        Startup applied = settled(pushed, isReported);
+        Map<String, Places> between = places(applied.state());
+        Map<String, Places> to = stages.changesAttributes() && stages.isPredictable()
+                ? places(settled(withAttributes(applied, stages::withoutUnwritten).given(last), isReported).state()) : between;
         cleared.ifPresent(rest -> takenAlong(rest, from, meanwhile, to).forEach(restarts::putIfAbsent));
+        takenAlong(applied, from, between, to).forEach(restarts::putIfAbsent);
         Set<String> names = new LinkedHashSet<>(to.keySet());
         names.addAll(from.keySet());
         List<ResourceMove> moves = new ArrayList<>();
         names.forEach(name -> moves.addAll(moves(name, of(from, name), of(meanwhile, name), of(to, name), restarts)));
         return moves;
+    }
+
+    private static Startup settled(ClusterState state, boolean isReported) {
+        return isReported ? Startup.asReported(state) : Startup.from(state);
+    }
+
+    private static Startup withAttributes(Startup cluster, UnaryOperator<Map<String, String>> change) {
+        Map<String, UnaryOperator<NodeState>> changes = new HashMap<>();
+        for (String node : cluster.state().problem().nodeNames()) {
+            Map<String, String> present = cluster.state().node(node).attributes();
+            Map<String, String> changed = change.apply(present);
+            if (!changed.equals(present)) {
+                changes.put(node, state -> state.with(changed));
+            }
+        }
+        return changes.isEmpty() ? cluster : new Startup(cluster.state().with(changes), cluster.assignment());
     }
 
     /// The cluster with the scores and attributes that its agents have really set; empty if the usual ones must be assumed.

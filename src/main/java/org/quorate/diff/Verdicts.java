@@ -138,6 +138,7 @@ final class Verdicts {
                 .filter(outcome -> before.facts.fencing().isEnabled() == isFenced || outcome.isGain() == isFenced);
         return Stream.of(keys.stream().flatMap(key -> consequence(key, before, after).stream()), failures, loosened(before, after, true),
                 loosened(after, before, false), newRemoteWatchdogs(before.facts, after.facts),
+                KdumpWaits.between(before.facts, after.facts),
                 scope.paths() ? SecondPaths.between(before.facts, after.facts) : Stream.<Consequence>empty()).flatMap(each -> each)
                 .sorted(java.util.Comparator.comparingInt(Consequence::rank)).toList();
     }

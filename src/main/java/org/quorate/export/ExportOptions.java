@@ -19,10 +19,12 @@ import org.quorate.model.ElementId;
 /// @param build    `pcs` or `cib`: how the guarded script builds the configuration; empty: with pcs
 /// @param runner   the name of the file beside the guarded script that holds its runner; empty: the script contains the runner
 /// @param goals    the verdict on the goals of the design, a sentence each, for the header
+/// @param interruptions the services that a change script interrupts, as sentences for the start of its header
 public record ExportOptions(Optional<String> target, Optional<String> section, List<ElementId> select, Optional<String> style,
-                            Look look, List<String> findings, Optional<String> build, Optional<String> runner, List<String> goals) {
+                            Look look, List<String> findings, Optional<String> build, Optional<String> runner, List<String> goals,
+                            List<String> interruptions) {
     public static final ExportOptions DEFAULT = new ExportOptions(Optional.empty(), Optional.empty(), List.of(), Optional.empty(), Look.PRINT, List.of(),
-            Optional.empty(), Optional.empty(), List.of());
+            Optional.empty(), Optional.empty(), List.of(), List.of());
 
     /// How a picture is drawn.
     ///
@@ -80,27 +82,27 @@ public record ExportOptions(Optional<String> target, Optional<String> section, L
     }
 
     public ExportOptions withTarget(String newTarget) {
-        return new ExportOptions(Optional.of(newTarget), section, select, style, look, findings, build, runner, goals);
+        return new ExportOptions(Optional.of(newTarget), section, select, style, look, findings, build, runner, goals, interruptions);
     }
 
     public ExportOptions withSection(String newSection) {
-        return new ExportOptions(target, Optional.of(newSection), select, style, look, findings, build, runner, goals);
+        return new ExportOptions(target, Optional.of(newSection), select, style, look, findings, build, runner, goals, interruptions);
     }
 
     public ExportOptions withSelect(List<ElementId> newSelect) {
-        return new ExportOptions(target, section, newSelect, style, look, findings, build, runner, goals);
+        return new ExportOptions(target, section, newSelect, style, look, findings, build, runner, goals, interruptions);
     }
 
     public ExportOptions withStyle(String newStyle) {
-        return new ExportOptions(target, section, select, Optional.of(newStyle), look, findings, build, runner, goals);
+        return new ExportOptions(target, section, select, Optional.of(newStyle), look, findings, build, runner, goals, interruptions);
     }
 
     public ExportOptions withBuild(String newBuild) {
-        return new ExportOptions(target, section, select, style, look, findings, Optional.of(newBuild), runner, goals);
+        return new ExportOptions(target, section, select, style, look, findings, Optional.of(newBuild), runner, goals, interruptions);
     }
 
     public ExportOptions withRunner(String newRunner) {
-        return new ExportOptions(target, section, select, style, look, findings, build, Optional.of(newRunner), goals);
+        return new ExportOptions(target, section, select, style, look, findings, build, Optional.of(newRunner), goals, interruptions);
     }
 
     /// Whether only a section or selected elements are wanted.
@@ -109,14 +111,18 @@ public record ExportOptions(Optional<String> target, Optional<String> section, L
     }
 
     public ExportOptions withFindings(List<String> newFindings) {
-        return new ExportOptions(target, section, select, style, look, newFindings, build, runner, goals);
+        return new ExportOptions(target, section, select, style, look, newFindings, build, runner, goals, interruptions);
     }
 
     public ExportOptions withLook(Look newLook) {
-        return new ExportOptions(target, section, select, style, newLook, findings, build, runner, goals);
+        return new ExportOptions(target, section, select, style, newLook, findings, build, runner, goals, interruptions);
     }
 
     public ExportOptions withGoals(List<String> verdict) {
-        return new ExportOptions(target, section, select, style, look, findings, build, runner, List.copyOf(verdict));
+        return new ExportOptions(target, section, select, style, look, findings, build, runner, List.copyOf(verdict), interruptions);
+    }
+
+    public ExportOptions withInterruptions(List<String> sentences) {
+        return new ExportOptions(target, section, select, style, look, findings, build, runner, goals, List.copyOf(sentences));
     }
 }

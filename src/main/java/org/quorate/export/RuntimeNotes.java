@@ -2,8 +2,11 @@ package org.quorate.export;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.agents.RuntimeValues;
 import org.quorate.agents.RuntimeWriters;
+import org.quorate.analysis.AttributeUse;
+import org.quorate.analysis.Facts;
 import org.quorate.finding.LeftOut;
 import org.quorate.model.Topology;
 import org.quorate.text.Names;
@@ -24,8 +27,23 @@ public final class RuntimeNotes {
                 .distinct().toList();
     }
 
-    /// The caution for an export that does not read the cluster; empty if no agent keeps state in the configuration.
+    /// The caution for an export that does not read the cluster; empty if nothing depends on what agents write.
     public static Optional<String> caution(Topology design) {
+        return Stream.concat(singlePush(design).stream(), lostState(design).stream()).reduce((first, second) -> first + " " + second);
+    }
+
+    /// The caution for an export that applies rules together with the resources that write their node attributes.
+    public static Optional<String> singlePush(Topology design) {
+        List<String> writers = new AttributeUse(Facts.of(design)).writers().stream().filter(writer -> !writer.isService())
+                .map(AttributeUse.Writer::resource).distinct().toList();
+        return writers.isEmpty() ? Optional.empty()
+                : Optional.of(("On a running cluster, services can stop if this export adds or changes %s, "
+                        + "because rules then read a node attribute that is not set yet. The guarded pcs script waits for the attribute.")
+                        .formatted(Names.listed(writers, NAMED)));
+    }
+
+    /// The caution about the state that agents keep in the configuration; empty if none does.
+    public static Optional<String> lostState(Topology design) {
         List<String> resources = new RuntimeWriters(design).withState();
         return resources.isEmpty() ? Optional.empty()
                 : Optional.of(("This export cannot keep the attributes and constraints that are written at run time for %s. "

@@ -1,7 +1,7 @@
 ## Applying the plan. CHANGED is the message for a stop at this moment; it is empty while nothing has been changed.
 
 # Matches the objects that only an interrupted run leaves in a configuration.
-readonly UNFINISHED='id="(joining|[^"]*-stopped-for-removal)"'
+readonly UNFINISHED='id="(joining|[^"]*-stopped-for-removal|[^"]*-held-for-stage)"'
 
 # Saves the configuration before its first change, and logs the rollback command in case the script is killed.
 keep_former() {
@@ -26,28 +26,60 @@ show_way_back() {
 Delete those that you no longer need for a rollback."
 }
 
+# push_stage FILE: pushes a configuration on the way to the new one.
+push_stage() {
+    capture crm_diff --no-version -o before.xml -n "$1" || live_pcs cluster cib-push "$1" diff-against=before.xml
+}
+
+# end_stage FILE: makes that configuration the base of the next push, unless the cluster's differs from it.
+end_stage() {
+    reread "$1"
+    cp "$1" before.xml
+}
+
+# Lets rules read copies of the node attributes whose writers the plan removes.
+hold_attributes() {
+    CHANGED='Stopped while rules read copies of node attributes. Run the script again to finish, or roll back.'
+    push_stage stage-held.xml
+    end_stage stage-held.xml
+}
+
+# Applies everything but the rules that need a node attribute, and waits for that attribute.
+start_writers() {
+    CHANGED="Stopped before the last stage: the rules that wait for a node attribute are not in effect. \
+Fix the cause and run the script again, with a new plan and code, or roll back."
+    push_stage stage-early.xml
+    wait_until_stable 'the resources that write node attributes have started.'
+    helper attributes new.xml 2>&1 | tee -a "$RUN_DIR/log" >&2 || exit 1
+    end_stage stage-early.xml
+}
+
 # Stops the resources that the plan removes, in the present configuration and therefore with their present timeouts.
 stop_leaving() {
     must helper leaving before.xml new.xml leaving.xml
     CHANGED="Stopped during the removal of: $LEAVING. These may be disabled, and their dependents stopped. \
 Run the script again to finish, with a new plan and code."
-    capture crm_diff --no-version -o before.xml -n leaving.xml ||
-        live_pcs cluster cib-push leaving.xml diff-against=before.xml
+    push_stage leaving.xml
     wait_until_stable "the resources to be removed have stopped: $LEAVING"
     capture helper inactive state.xml "$LEAVING" ||
         stop "Not removed, because still running: $(<output). 'crm_mon -1rf' shows why."
-    reread leaving.xml
-    cp leaving.xml before.xml
+    end_stage leaving.xml
 }
 
 # shellcheck disable=SC2034  # on_exit reads CHANGED
 push() {
+    if [[ -z $OFFLINE ]]; then must helper stages before.xml new.xml; fi
     keep_former
+    if [[ -e stage-held.xml ]]; then hold_attributes; fi
     if [[ -n $LEAVING ]]; then stop_leaving; fi
     # Earlier steps take time, during which a new node may have gone down.
     if [[ -n $CHANGED && -z $OFFLINE ]]; then require_connections new.xml; fi
     CHANGED="Stopped while the configuration was being applied: \
 it is applied completely or not at all${LEAVING:+ (apart from stopping $LEAVING and dependents)}. Check with --plan."
+    if [[ -e stage-early.xml ]]; then
+        start_writers
+        CHANGED='Stopped while the last stage was being applied. Check with --plan.'
+    fi
     if [[ -z $OFFLINE ]]; then
         live_pcs cluster cib-push new.xml diff-against=before.xml
     else

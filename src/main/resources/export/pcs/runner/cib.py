@@ -47,6 +47,8 @@ MILLISECONDS.update({"m": 60000, "min": 60000, "h": 3600000, "hr": 3600000})
 REMOVAL_SUFFIX = "-stopped-for-removal"
 # The id of the constraint that keeps new nodes empty until all have joined
 JOINING_CONSTRAINT = "joining"
+# Begins the name, and ends the id, of the copy of a node attribute that rules read while its writer stops
+HELD_PREFIX, HELD_SUFFIX = "quorate-held-", "-held-for-stage"
 
 
 def read_configuration(file):
@@ -82,3 +84,20 @@ def is_removal_stop(pair):
 def is_transient(parent, pair):
     """Whether the cluster or the runner has written a value for its own use."""
     return parent.tag == "cluster_property_set" and pair.get("name") in RUN_TIME_PROPERTIES or is_removal_stop(pair)
+
+
+def remove_held_values(configuration):
+    for node in configuration.findall("nodes/node"):
+        for values in [each for each in node if each.get("id", "").endswith(HELD_SUFFIX)]:
+            values[:] = [pair for pair in values if not pair.get("id", "").endswith(HELD_SUFFIX)]
+            if not len(values):
+                node.remove(values)
+
+
+def release_held_values(configuration):
+    """Undoes what an interrupted run has left: rules read the attributes themselves again."""
+    remove_held_values(configuration)
+    for element in configuration.iter():
+        for key, value in element.items():
+            if key.endswith("attribute") and value.startswith(HELD_PREFIX):
+                element.set(key, value[len(HELD_PREFIX) :])

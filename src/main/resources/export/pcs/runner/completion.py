@@ -31,6 +31,7 @@ def finish(old_file, new_file, salt):
             keep_values(new_owners[key], old_owner, key[1] or "cluster")
             keep_paused_monitors(new_owners[key], old_owner)
     keep_moves_and_bans(new, old)
+    cib.release_held_values(new)
     history.keep_spellings(new, old)
     runtime.keep(new, old, runtime.read_table())
     tree.write(new_file)

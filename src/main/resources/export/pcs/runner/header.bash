@@ -18,6 +18,8 @@
 #   auth, form         give pcs access to the hosts, and create the cluster
 # If the script contains several stages, it also defines:
 #   LATER_STAGES       one resource that each stage after the first adds
+# If the user's profile describes agents that write node attributes, it also defines:
+#   OWN_WRITERS        further lines for attribute-writers.txt
 
 # shellcheck shell=bash
 

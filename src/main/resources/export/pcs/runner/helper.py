@@ -12,6 +12,7 @@ import prediction
 import reliance
 import removal
 import status
+import waiting
 import watchdog
 import workcopy
 
@@ -30,6 +31,8 @@ COMMANDS = {
     "interrupted": prediction.show_interruptions,
     "removed": removal.show_removed,
     "leaving": removal.write_with_removed_disabled,
+    "stages": waiting.write_stages,
+    "attributes": waiting.require_attributes,
     "new-nodes": joining.show_new_nodes,
     "new-connections": joining.show_new_connections,
     "describe-node": joining.describe_node,

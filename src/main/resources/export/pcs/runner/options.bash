@@ -21,6 +21,7 @@ Builds the configuration on a copy, shows what would change, asks for approval, 
 Read from the environment, or asked for when needed: HACLUSTER_PASSWORD ${SECRETS[*]-}
 Settings: SETTLE_TIMEOUT=600 and REMOTE_TIMEOUT=120 seconds, BACKUP_DIR=${HOME:-/root}
           without REMOTE_TIMEOUT, a guest node also gets its remote-connect-timeout to boot
+          ATTRIBUTE_TIMEOUT=120 seconds (or SETTLE_TIMEOUT, if set) for a node attribute that a new rule reads
           SKIP_REMOTE_CHECK=yes if only other cluster nodes can reach a new remote node
 TEXT
 }

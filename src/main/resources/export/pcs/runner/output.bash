@@ -48,5 +48,5 @@ live_pcs() {
 
 # Runs a command of helper.py.
 helper() {
-    SECRETS=${SECRETS[*]-} PYTHONIOENCODING=utf-8 "${PYTHON:-python3}" helper.py "$@"
+    SECRETS=${SECRETS[*]-} OWN_WRITERS=${OWN_WRITERS-} PYTHONIOENCODING=utf-8 "${PYTHON:-python3}" helper.py "$@"
 }

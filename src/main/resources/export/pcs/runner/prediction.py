@@ -1,12 +1,16 @@
 """Asks crm_simulate what Pacemaker would do with the new configuration."""
+import copy
 import re
 import subprocess
 import sys
 import xml.etree.ElementTree as ET
 
+import attributes
 import cib
 import removal
+from masking import printable
 from objects import read_objects
+from stages import Stages
 
 LATER = "  later"
 ANYWAY = "  also without this plan"
@@ -76,28 +80,75 @@ def later_actions(old_file, new_file, immediate, absent_nodes):
     return list(later.values())
 
 
-def actions_of_two_pushes(old_file, new_file, leaving_file):
-    """The first push stops the removed resources, and the second push applies the rest."""
-    removal.write_with_removed_disabled(old_file, new_file, leaving_file)
-    first = transition(ET.parse(leaving_file).getroot(), "--simulate", "--save-output", leaving_file)
-    new = ET.parse(new_file).getroot()
-    new.find("status")[:] = ET.parse(leaving_file).find("status")
-    return first + transition(new)
+class Forecast:
+    """Simulates the pushes of a change, each with the status that the previous one leaves."""
+
+    def __init__(self, stages, old_file, new_file, scratch_file):
+        self.stages, self.scratch_file = stages, scratch_file
+        self.status = stages.old_root.find("status")
+        # last_actions follow once the writers have changed their attributes.
+        self.actions, self.last_actions, self.nodes, self.doubt = [], [], {}, ""
+        self.result = stages.new_root
+        if removal.removed_resources(old_file, new_file):
+            ET.ElementTree(stages.old_root if stages.held is None else stages.held).write(scratch_file)
+            removal.write_with_removed_disabled(scratch_file, new_file, scratch_file)
+            self.push(ET.parse(scratch_file).getroot())
+        if stages.awaited or stages.fading() & stages.read:
+            self.push(stages.new_root if stages.early is None else stages.early)
+            self.follow_attributes()
+        else:
+            self.actions += transition(self.with_status(stages.new_root))
+
+    def with_status(self, root):
+        result = copy.deepcopy(root)
+        cib.child(result, "status")[:] = [] if self.status is None else copy.deepcopy(self.status)
+        return result
+
+    def push(self, root):
+        self.actions += transition(self.with_status(root), "--simulate", "--save-output", self.scratch_file)
+        self.status = ET.parse(self.scratch_file).find("status")
+
+    def follow_attributes(self):
+        self.nodes = attributes.nodes_by_resource(self.scratch_file)
+        for writer in self.stages.awaited:
+            if not self.nodes[writer.resource]:
+                self.doubt = f"{writer.resource} would not start, so the script would stop before the last stage"
+            elif writer.value is None and not self.doubt:
+                self.doubt = f"{writer.attribute} is not known yet: the script stops if the last stage would interrupt"
+        if self.doubt:
+            self.result = self.with_status(self.stages.early)
+            return
+        self.stages.assume_written(self.status, self.nodes)
+        self.result = self.with_status(self.stages.new_root)
+        self.last_actions = [line for line in transition(copy.deepcopy(self.result)) if "(blocked)" not in line]
 
 
-def show_effects(old_file, new_file, leaving_file):
-    new = ET.parse(new_file).getroot()
-    pending = [line.split() for line in transition(ET.parse(old_file).getroot())]
-    immediate = transition(new)
-    absent_nodes = offline_nodes(new) | switched_nodes(new)
-    later = later_actions(old_file, new_file, immediate, absent_nodes)
-    if removal.removed_resources(old_file, new_file):
-        immediate = actions_of_two_pushes(old_file, new_file, leaving_file)
-    for line in immediate + later:
+def show_actions(lines, pending):
+    for line in lines:
         if line.split() not in pending:
             print("  > " + line)
         elif "(blocked)" not in line:
             print("  > " + line + ANYWAY)
+
+
+def show_effects(old_file, new_file, scratch_file):
+    stages = Stages(old_file, new_file)
+    forecast = Forecast(stages, old_file, new_file, scratch_file)
+    pending = [line.split() for line in transition(ET.parse(old_file).getroot())]
+    absent_nodes = offline_nodes(stages.new_root) | switched_nodes(stages.new_root)
+    immediate = forecast.actions + forecast.last_actions
+    if removal.removed_resources(old_file, new_file):
+        immediate += transition(copy.deepcopy(forecast.result))
+    ET.ElementTree(forecast.result).write(scratch_file)
+    later = later_actions(old_file, scratch_file, immediate, absent_nodes)
+    if stages.fading() and (stages.held is not None or stages.early is not None):
+        print(f"    first: rules keep the present values of {printable(', '.join(sorted(stages.fading())))}")
+    show_actions(forecast.actions, pending)
+    if stages.awaited:
+        print(printable("    then: the script waits until %s, and applies %s" % stages.describe_wait()))
+    if forecast.doubt:
+        print("  ! " + printable(forecast.doubt))
+    show_actions(forecast.last_actions + later, pending)
     if later:
         nodes = "nodes are back in service (%s), or " % ", ".join(sorted(absent_nodes)) if absent_nodes else ""
         print(f"    later: when {nodes}maintenance has ended and everything is managed")

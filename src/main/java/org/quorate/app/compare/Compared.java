@@ -12,7 +12,6 @@ import org.quorate.drawing.DiffDrawings;
 import org.quorate.drawing.Scene;
 import org.quorate.export.ExportResult;
 import org.quorate.export.change.ObjectChange;
-import org.quorate.export.pcs.ChangeScript;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.rules.Checker;
@@ -45,7 +44,7 @@ record Compared(FileLines earlier, FileLines later, Comparison comparison, DiffD
         Design before = OpenSecrets.hidden(comparison.before());
         Design after = OpenSecrets.hidden(comparison.after());
         return before == comparison.before() && after == comparison.after() ? script
-                : ChangeScript.of(before, after, comparison.changes(), comparison.scriptOptions());
+                : comparison.script(before, after, comparison.scriptOptions());
     }
 
     Compared with(Reasons found) {

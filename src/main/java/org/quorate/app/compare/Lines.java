@@ -28,6 +28,7 @@ import org.quorate.text.Names;
 record Lines(Compared compared, Set<String> toggled, boolean whole) {
 
     private static final String REST = "rest";
+    private static final String HARMLESS = "harmless";
     private static final String MOVES = "moves";
     private static final int MOST_MOVES = 4;
     private static final int MOST_COMMENTS = 8;
@@ -43,7 +44,7 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
         kept(lines, reasons);
         consequences(lines, reasons, severity -> severity.filter(known -> known == Severity.INFO).isPresent());
         consequences(lines, reasons, Optional::isEmpty);
-        moves(lines);
+        moves(lines, reasons);
         rest(lines, reasons);
         List<ObjectChange> paperwork = compared.comparison().paperwork();
         if (!paperwork.isEmpty()) {
@@ -180,28 +181,34 @@ record Lines(Compared compared, Set<String> toggled, boolean whole) {
         }
     }
 
-    private void moves(List<Line> lines) {
+    private void moves(List<Line> lines, Reasons reasons) {
         List<ResourceMove> moves = compared.comparison().moves();
         if (!moves.isEmpty()) {
             long interrupted = compared.comparison().interrupted();
+            List<Line> inside = new ArrayList<>();
+            moves.forEach(move -> inside.add(new Line.Said("", move.kind().word().toLowerCase(java.util.Locale.ROOT),
+                    move.resource() + " (" + move.places() + ")" + move.why().map(cause -> ", after " + cause).orElse(""), "")));
+            inside.addAll(changed(reasons.acting()));
             group(lines, MOVES,
                     interrupted == 0 ? "Pushing the CIB interrupts no service"
                             : "Pacemaker interrupts " + Count.of(interrupted, "resource"),
-                    "mdi2r-restart", interrupted == 0 ? "ok-icon" : "warning-icon", moves.size() > MOST_MOVES,
-                    moves.stream().map(move -> (Line) new Line.Said("", move.kind().word().toLowerCase(java.util.Locale.ROOT),
-                            move.resource() + " (" + move.places() + ")" + move.why().map(cause -> ", after " + cause).orElse(""), ""))
-                            .toList());
+                    "mdi2r-restart", interrupted == 0 ? "ok-icon" : "warning-icon", moves.size() > MOST_MOVES, inside);
         }
     }
 
     private void rest(List<Line> lines, Reasons reasons) {
         List<ObjectChange> rest =
                 compared.reasons().isEmpty() ? compared.comparison().changes() : reasons.without(compared.comparison().changes());
-        if (!rest.isEmpty()) {
-            String text = compared.reasons().isEmpty() ? Count.of(rest.size(), "difference") + " (analysing impact…)"
-                    : !compared.comparison().triesEach() ? Count.of(rest.size(), "difference") + " (too many to analyse individually)"
-                    : Count.of(rest.size(), "difference") + " with no direct impact";
-            group(lines, REST, text, "mdi2m-minus", "unknown-icon", compared.reasons().isPresent() && !lines.isEmpty(), changed(rest));
+        boolean isFolded = compared.reasons().isPresent() && !lines.isEmpty();
+        List<ObjectChange> unknown = rest.stream().filter(change -> !reasons.harmless().contains(change)).toList();
+        if (!unknown.isEmpty()) {
+            String reason = compared.reasons().isEmpty() ? " (analysing impact…)"
+                    : compared.comparison().triesEach() ? " (impact not fully simulated)" : " (too many to analyse individually)";
+            group(lines, REST, Count.of(unknown.size(), "difference") + reason, "mdi2m-minus", "unknown-icon", isFolded, changed(unknown));
+        }
+        if (!reasons.harmless().isEmpty()) {
+            group(lines, HARMLESS, Count.of(reasons.harmless().size(), "difference") + " with no direct impact", "mdi2m-minus",
+                    "unknown-icon", isFolded, changed(reasons.harmless()));
         }
     }
 

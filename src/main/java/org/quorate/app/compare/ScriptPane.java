@@ -49,6 +49,7 @@ final class ScriptPane extends VBox {
     private final Label hands = state("compare-hands", "mdi2h-hand-back-right-outline", "told");
     private final Label wrong = state("compare-errors", "mdi2a-alert-octagon", "wrong");
     private final Label unsafe = state("compare-unsafe", "mdi2a-alert", "incomplete");
+    private final Label stops = state("compare-interruptions", "mdi2r-restart", "incomplete");
     private final Button copy = Buttons.of("Copy", "mdi2c-content-copy", this::copy);
     private final Button write = Buttons.of("Save…", "mdi2c-content-save-outline", this::save);
     private Optional<Compared> shown = Optional.empty();
@@ -63,7 +64,7 @@ final class ScriptPane extends VBox {
         write.setId("compare-save");
         HBox head = new HBox(Labels.of("Change script", "pane-title"), new Spacer(), copy, write);
         head.getStyleClass().add("compare-script-head");
-        getChildren().addAll(head, unsafe, wrong, hands);
+        getChildren().addAll(head, stops, unsafe, wrong, hands);
         getStyleClass().add("compare-script-pane");
         setMinHeight(0);
     }
@@ -102,6 +103,7 @@ final class ScriptPane extends VBox {
         }
         tell(hands, "Manual steps (not in the script): ", hands(compared),
                 compared.script().leftOut().stream().map(LeftOut::message).toList());
+        tell(stops, "", compared.comparison().interruptions(), compared.comparison().interruptions());
         tell(wrong, "Errors in the new design: ", compared.comparison().errors(), compared.comparison().errors());
         List<String> hazards = compared.comparison().hazards().stream().map(Hazard::told).toList();
         tell(unsafe, "Risks during the change: ", hazards, hazards);

@@ -20,17 +20,20 @@ final class ExportNotices extends VBox {
     /// Further sentences are in the tooltip.
     private static final int SHOWN_SENTENCES = 3;
 
+    private final Label interruptions = label("export-interruptions");
     private final Label errors = label("export-errors");
     private final Label extent = label("export-complete");
     private final Label caution = label("export-caution");
 
     ExportNotices() {
+        interruptions.getStyleClass().add("incomplete");
+        interruptions.setGraphic(new FontIcon("mdi2a-alert"));
         errors.getStyleClass().add("wrong");
         errors.setGraphic(new FontIcon("mdi2a-alert-octagon"));
         extent.setText("Generating the export…");
         caution.getStyleClass().add("told");
         caution.setGraphic(new FontIcon("mdi2i-information"));
-        getChildren().addAll(errors, extent, caution);
+        getChildren().addAll(interruptions, errors, extent, caution);
     }
 
     private static Label label(String id) {
@@ -52,6 +55,7 @@ final class ExportNotices extends VBox {
 
     void showFailure(RuntimeException failure) {
         showExtent("The export failed: " + failure.getMessage(), false, List.of());
+        interruptions.setText("");
         caution.setText("");
     }
 
@@ -65,7 +69,9 @@ final class ExportNotices extends VBox {
         if (!exported.hazards().isEmpty()) {
             lines.add("Risks during the change: " + shortened(exported.hazards().stream().map(Hazard::told).toList()));
         }
-        boolean isComplete = lines.isEmpty() && leftOut.isEmpty() && (request.baseline().isPresent() || !request.isChangeScript());
+        interruptions.setText(String.join(" ", exported.interruptions()));
+        boolean isComplete = lines.isEmpty() && leftOut.isEmpty() && exported.interruptions().isEmpty()
+                && (request.baseline().isPresent() || !request.isChangeScript());
         lines.add(request.isChangeScript() ? changes(request, exported.whole(), leftOut) : contents(request, leftOut));
         showExtent(String.join("\n", lines), isComplete, Stream.concat(warnings.stream(), leftOut.stream()).toList());
         caution.setText(exported.caution().orElse(""));

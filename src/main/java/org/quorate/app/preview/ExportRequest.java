@@ -6,6 +6,7 @@ import org.jspecify.annotations.NullMarked;
 import org.quorate.agents.RuntimeValues;
 import org.quorate.diff.Hazard;
 import org.quorate.diff.Hazards;
+import org.quorate.diff.Interruptions;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.Needs;
@@ -31,8 +32,9 @@ record ExportRequest(Format format, Optional<String> target, Optional<Style> sty
     /// @param shown   the same text with passwords hidden
     /// @param hazards the risks of a change script
     /// @param caution the exporter's advice on applying the text
+    /// @param interruptions the services that a change script interrupts, as sentences
     record Exported(ExportResult whole, ExportResult shown, List<Hazard> hazards, Optional<String> caution,
-            Optional<Deployment> deployment) {}
+            Optional<Deployment> deployment, List<String> interruptions) {}
 
     boolean isChangeScript() {
         return style.filter(Style::isChangeScript).isPresent();
@@ -55,12 +57,12 @@ record ExportRequest(Format format, Optional<String> target, Optional<Style> sty
         if (format.exporter() instanceof DeploymentExporter exporter) {
             Deployment deployment = exporter.deployment(design, options);
             return new Exported(deployment.overview(), withoutPasswords(deployment.overview(), design, options), List.of(),
-                    exporter.caution(options), Optional.of(deployment));
+                    exporter.caution(options), Optional.of(deployment), List.of());
         }
         ExportOptions styled = style.map(chosen -> chosen.applyTo(options)).orElse(options);
         ExportResult whole = format.exporter().export(design, styled);
         Optional<String> caution = whole.text().isEmpty() ? Optional.empty() : format.exporter().caution(design, options);
-        return new Exported(whole, withoutPasswords(whole, design, styled), List.of(), caution, Optional.empty());
+        return new Exported(whole, withoutPasswords(whole, design, styled), List.of(), caution, Optional.empty(), List.of());
     }
 
     private ExportResult withoutPasswords(ExportResult whole, Design design, ExportOptions options) {
@@ -68,13 +70,17 @@ record ExportRequest(Format format, Optional<String> target, Optional<Style> sty
         return hidden.equals(design) ? whole : format.exporter().export(hidden, options);
     }
 
-    private static Exported changes(Design before, Design after, ExportOptions options) {
+    private static Exported changes(Design before, Design after, ExportOptions header) {
+        List<ObjectChange> changes = Differences.between(before, after);
+        List<Hazard> hazards = Hazards.of(before, after, changes);
+        List<String> interruptions = changes.isEmpty() ? List.of() : Interruptions.of(before, after, changes, hazards);
+        ExportOptions options = header.withInterruptions(interruptions);
         ExportResult whole = changeScript(before, after, options);
         Design hiddenBefore = OpenSecrets.hidden(before);
         Design hiddenAfter = OpenSecrets.hidden(after);
         boolean hasPasswords = !hiddenBefore.equals(before) || !hiddenAfter.equals(after);
         return new Exported(whole, hasPasswords ? changeScript(hiddenBefore, hiddenAfter, options) : whole,
-                Hazards.of(before, after, Differences.between(before, after)), Optional.empty(), Optional.empty());
+                hazards, Optional.empty(), Optional.empty(), interruptions);
     }
 
     private static ExportResult changeScript(Design before, Design after, ExportOptions options) {

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.agents.AttributeWriterTable;
 import org.quorate.agents.RuntimeWriters;
 import org.quorate.analysis.Encryption;
 import org.quorate.analysis.Facts;
@@ -22,6 +23,7 @@ import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.TaskNotice;
 import org.quorate.export.WatchdogNotice;
+import org.quorate.export.change.AttributeStages;
 import org.quorate.export.change.CorosyncValues;
 import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
@@ -75,6 +77,8 @@ public final class ChangeScript {
     private final PcsPlan whole;
     private final ClusterStart start;
     private final List<Part> parts;
+    private final AttributeStages stages;
+    private final List<String> ownWriters;
     private final ChangeScriptGuards turnover;
     private final Optional<JoinText> join;
     private final List<Command> corosync;
@@ -106,9 +110,14 @@ public final class ChangeScript {
                 : JoinText.withLevelsAsXml(parts(old, meanwhile, RenamedProperties.NONE), meanwhile, joining.keySet());
         parts = parts(meanwhile, now, RenamedProperties.between(before, PacemakerTarget.applied(after, options.target())));
         order = parts.isEmpty() ? Optional.empty() : StopOrder.of(corosync, changes, !joining.isEmpty());
-        turnover = new ChangeScriptGuards(leaving(old.topology(), now.topology()).map(Resource::name).toList(),
-                leaving(now.topology(), old.topology()).map(Resource::name).toList(), RemoteChecks.between(old.topology(), now.topology()),
-                !new RuntimeWriters(before.topology()).withState().isEmpty());
+        stages = new AttributeStages(Facts.of(before.topology()), Facts.of(after.topology()));
+        ownWriters = AttributeWriterTable.own(List.of(before.topology(), after.topology()));
+        // Disabling a writer before the rollback would stop the resources whose rules read its attribute.
+        List<String> coming =
+                leaving(now.topology(), old.topology()).map(Resource::name).filter(name -> !stages.isReadProbe(name)).toList();
+        turnover = new ChangeScriptGuards(leaving(old.topology(), now.topology()).map(Resource::name).toList(), coming,
+                RemoteChecks.between(old.topology(), now.topology()), !new RuntimeWriters(before.topology()).withState().isEmpty(),
+                stages.mayBeNeeded());
         secrets = PcsPlanner.secrets(Stream.concat(first.stream(), parts.stream()).toList());
         spelling = Spelling.plain(secrets, version);
         join = joining.isEmpty() ? Optional.empty() : Optional.of(new JoinText(first, joining, entries(old, now, joining.keySet()),
@@ -320,7 +329,7 @@ public final class ChangeScript {
         if (!functions.isEmpty()) {
             text.line("    " + String.join(" | ", functions) + ") \"$@\" ;;");
         }
-        if (turnover.keepsState() && !parts.isEmpty()) {
+        if (turnover.hasBack() && !parts.isEmpty()) {
             text.line("    back) \"$@\" ;;");
         }
         text.lines("    *) grep '^#  ' \"$0\"; exit 2 ;;\nesac");
@@ -341,7 +350,7 @@ public final class ChangeScript {
 
     private void head(List<String> functions) {
         String variables = secrets.names().stream().map(name -> name + "=... ").collect(Collectors.joining());
-        text.title(after.info(),
+        text.title(options.interruptions(), after.info(),
                 "Changes the " + whole.cluster() + " with pcs " + version.number() + ". Run as root on a cluster node"
                         + (functions.size() > 1 ? ", in this order:" : ":"));
         text.line("#");
@@ -352,6 +361,7 @@ public final class ChangeScript {
         if (join.isPresent()) {
             text.lines("#\n#   " + FormingText.DEFAULT_CLUSTER_NOTICE);
         }
+        text.paragraph(stages.description());
         text.paragraph(tasks);
         text.paragraph(WatchdogNotice.unchecked(after.topology(), ExportOptions.DEFAULT));
         text.list("This change requires stopping the whole cluster:", order.map(StopOrder::sentence).stream().toList());
@@ -364,6 +374,9 @@ public final class ChangeScript {
                 # shellcheck disable=SC2016,SC2088,SC2317    # values of the design are not meant to expand
                 set -euo pipefail
                 umask 077""");
+        if (turnover.isStaged() && !ownWriters.isEmpty()) {
+            text.line("OWN_WRITERS=" + ShellQuoting.word(String.join("\n", ownWriters)));
+        }
         if (version.hasRoleVariables() && Stream.concat(parts.stream(), join.stream().flatMap(nodes -> nodes.parts().stream()))
                 .flatMap(part -> part.steps().stream()).anyMatch(PcsPlan::hasRole)) {
             Roles.VARIABLES.forEach(text::line);

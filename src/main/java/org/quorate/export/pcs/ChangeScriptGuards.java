@@ -14,11 +14,18 @@ import org.quorate.export.pcs.command.Spelling;
 /// @param coming  those that it adds, and the way back removes
 /// @param remotes the nodes to check before the push
 /// @param keepsState whether agents of the cluster keep state in its configuration
-record ChangeScriptGuards(List<String> leaving, List<String> coming, RemoteChecks remotes, boolean keepsState) {
+/// @param isStaged whether the change concerns a node attribute that a resource writes and a rule reads
+record ChangeScriptGuards(List<String> leaving, List<String> coming, RemoteChecks remotes, boolean keepsState, boolean isStaged) {
 
     private static final String WAIT = "crm_resource --wait --timeout=600s";
     private static final String WAY_BACK_WITH_STATE =
             "echo \"To roll back (also undoes later changes by others): bash ${0@Q} back $former\"";
+
+    private static final List<String> REVIEW_FILES =
+            List.of("pcs/runner/cib.py", "pcs/runner/objects.py", "pcs/runner/masking.py", "change/changes.py");
+    private static final List<String> STAGE_FILES = List.of("pcs/runner/runtime.py", "pcs/runner/attributes.py", "pcs/runner/stages.py",
+            "pcs/runner/removal.py", "pcs/runner/prediction.py", "pcs/runner/waiting.py", "change/staging.py",
+            ScriptSnippet.ATTRIBUTE_WRITERS);
 
     ChangeScriptGuards {
         leaving = List.copyOf(leaving);
@@ -27,6 +34,11 @@ record ChangeScriptGuards(List<String> leaving, List<String> coming, RemoteCheck
 
     boolean removes() {
         return !leaving.isEmpty();
+    }
+
+    /// Whether a rollback needs more than one pcs command.
+    boolean hasBack() {
+        return keepsState || isStaged;
     }
 
     /// The functions that `build` and `push` call. No free text of the cluster is printed: the script cannot know what is a secret there.
@@ -45,24 +57,52 @@ record ChangeScriptGuards(List<String> leaving, List<String> coming, RemoteCheck
         if (removes()) {
             stopIfActive(text, spelling, "CIB_file=before.xml active_resources ' managed=\"false\"'",
                     "Not built: cannot remove these running, unmanaged resources.");
+        }
+        if (removes() && !isStaged) {
             text.inside(spelling.command("cp before.xml stopping.xml; logged pcs -f stopping.xml", disable()));
             text.line(
                     INDENTATION
                             + "echo \"To stop the removed resources, Pacemaker would do this:\"; foresee stopping.xml; rm stopping.xml");
         }
+        text.line(INDENTATION + "echo \"To apply the new configuration, Pacemaker would do this:\"; "
+                + (isStaged ? "s=$(stages predict before.xml new.xml stage-present.xml); echo \"${s:-  nothing}\"; stages clean"
+                        : "foresee new.xml"));
         text.lines("""
-                    echo "To apply the new configuration, Pacemaker would do this:"; foresee new.xml
                     [[ -z $held ]] || printf '%s\\n' "More may stop or move when these states end; see the guarded script's plan:" "$held"
                 }""");
         remotes.writeFunctions(text);
         ScriptSnippet.functions(text, "change/review.bash");
+        if (hasBack()) {
+            back(text);
+        }
+        if (isStaged) {
+            ScriptSnippet.functions(text, "change/stages.bash");
+        }
         text.lines("\n" + ScriptSnippet.fileWriter("write_python_modules",
-                List.of("pcs/runner/cib.py", "pcs/runner/objects.py", "pcs/runner/masking.py", "change/changes.py")));
+                isStaged ? Stream.concat(REVIEW_FILES.stream(), STAGE_FILES.stream()).toList() : REVIEW_FILES));
         if (keepsState) {
             ScriptSnippet.functions(text, "change/runtime.bash");
             ScriptSnippet.program(text, "runtime_program", "pcs/runner/runtime.py");
             ScriptSnippet.program(text, "runtime_table", "/agents/runtime-values.txt");
         }
+    }
+
+    private void back(ScriptText text) {
+        text.lines("""
+
+                # back FILE: restores a saved configuration, apart from what agents write.
+                back() {
+                    cp -- "${1:?Specify the file that push has saved.}" back.xml
+                    pcs cluster cib present.xml""");
+        if (keepsState) {
+            text.line(INDENTATION + "keep_runtime_values present.xml back.xml");
+        }
+        if (isStaged) {
+            text.inside(List.of("stages write present.xml back.xml",
+                    "if [[ -e stage-early.xml ]]; then pcs cluster cib-push stage-early.xml --config; await_attributes back.xml; fi",
+                    "stages clean"));
+        }
+        text.lines(INDENTATION + "pcs cluster cib-push back.xml --config\n}");
     }
 
     /// Precedes the commands of `build`.
@@ -96,11 +136,18 @@ record ChangeScriptGuards(List<String> leaving, List<String> coming, RemoteCheck
                         rm "$former"; echo "Nothing was pushed: the cluster has changed since the build. Run build again." >&2; exit 1
                     fi
                 """);
-        text.line(INDENTATION + (keepsState ? WAY_BACK_WITH_STATE : BuildText.WAY_BACK));
+        if (isStaged) {
+            text.line(INDENTATION + "stages write before.xml new.xml \"$former\"; base=before.xml");
+        }
+        text.line(INDENTATION + (hasBack() ? WAY_BACK_WITH_STATE : BuildText.WAY_BACK));
         if (!coming.isEmpty()) {
             echo(text, "Before you roll back, disable %s. Dependent resources also stop.".formatted(String.join(", ", coming)));
         }
         text.line(INDENTATION + "trap 'echo \"Not finished: $state\" >&2' EXIT");
+        if (removes() && isStaged) {
+            text.inside(List.of("state='rules may read copies of node attributes. Roll back.'",
+                    "if [[ -e stage-held.xml ]]; then push_stage stage-held.xml; fi"));
+        }
         if (removes()) {
             text.lines("""
                         state='resources to be removed may be disabled, and their dependents stopped. Roll back, or build and push again.'
@@ -113,8 +160,14 @@ record ChangeScriptGuards(List<String> leaving, List<String> coming, RemoteCheck
             text.line(INDENTATION + WAIT);
             stopIfActive(text, spelling, "active_resources", "Not removed: these resources still run. 'crm_mon -1rf' shows why.");
         }
+        if (isStaged) {
+            text.inside(List.of("state='the rules that wait for a node attribute are not in effect. Roll back, '",
+                    "state+=\"or fix the cause and create the script again from the cluster's CIB.\"",
+                    "if [[ -e stage-early.xml ]]; then push_stage stage-early.xml; await_attributes new.xml; fi"));
+        }
+        String exception = isStaged ? " (apart from the earlier stages)" : removes() ? " (apart from the disabling)" : "";
         text.inside(List.of("state=\"the change was applied either completely or not at all%s. Check with 'pcs config'.\""
-                .formatted(removes() ? " (apart from the disabling)" : ""), BuildText.PUSH,
+                .formatted(exception), isStaged ? "push_stage new.xml; stages clean" : BuildText.PUSH,
                 "state=\"the change is applied, and the cluster continues on its own. Check progress with 'pcs status'.\"",
                 WAIT, "trap - EXIT"));
     }

@@ -1,8 +1,10 @@
 package org.quorate.export.pcs;
 
 import java.util.List;
+import java.util.Optional;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
+import org.quorate.export.RuntimeNotes;
 import org.quorate.export.WatchdogNotice;
 import org.quorate.export.pcs.command.PcsPlan;
 import org.quorate.export.pcs.command.PcsPlan.Part;
@@ -32,7 +34,14 @@ final class Excerpt {
         });
     }
 
+    /// The caution for an excerpt that can contain a rule or the writer of its node attribute.
+    static Optional<String> caution(Topology topology, ExportOptions options) {
+        boolean isConcerned = options.isPartial() && options.section().map(List.of("resources", "constraints")::contains).orElse(true);
+        return isConcerned ? RuntimeNotes.singlePush(topology) : Optional.empty();
+    }
+
     ExportResult render(Topology topology) {
+        caution(topology, options).ifPresent(text::comment);
         text.comment("Commands for work.xml, a copy of the configuration (pcs cluster cib work.xml)");
         WatchdogNotice.unchecked(topology, options).forEach(text::comment);
         List<Part> parts = plan.parts().stream().filter(part -> options.section().map(part.section()::equals).orElse(true))

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.agents.AttributeWriterTable;
 import org.quorate.export.DeploymentStages;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
@@ -28,6 +29,7 @@ final class GuardedScript {
     private final PcsVersion version;
     private final Info info;
     private final List<String> laterStages;
+    private final List<String> ownWriters;
     private final ExportOptions options;
     private final List<String> refusals;
     private final Optional<EmbeddedCib> embedded;
@@ -42,6 +44,7 @@ final class GuardedScript {
         this.version = version;
         info = design.info();
         laterStages = DeploymentStages.firstResources(design);
+        ownWriters = AttributeWriterTable.own(List.of(design.topology()));
         this.options = options;
         this.refusals = refusals;
         this.embedded = embedded;
@@ -129,6 +132,9 @@ final class GuardedScript {
         sentences("FORCED", plan.forced());
         if (!laterStages.isEmpty()) {
             array("LATER_STAGES", laterStages.stream());
+        }
+        if (!ownWriters.isEmpty()) {
+            variable("OWN_WRITERS", String.join("\n", ownWriters));
         }
         if (embedded.isEmpty() && plan.hasRoles() && version.hasRoleVariables()) {
             Roles.VARIABLES.forEach(text::line);

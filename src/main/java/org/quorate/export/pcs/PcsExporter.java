@@ -61,7 +61,8 @@ public final class PcsExporter implements Exporter {
 
     @Override
     public Optional<String> caution(Design design, ExportOptions options) {
-        return RuntimeNotes.caution(design.topology()).filter(_ -> options.section().equals(Optional.of("nodes")));
+        return options.section().equals(Optional.of("nodes")) ? RuntimeNotes.lostState(design.topology())
+                : Excerpt.caution(design.topology(), options);
     }
 
     /// Whether the options ask for a whole script in the guarded style, which is the only one that has a [Runner].

@@ -2,11 +2,15 @@ package org.quorate.export.pcs;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import org.quorate.agents.AttributeWriterTable;
 import org.quorate.export.pcs.command.ScriptText;
 import org.quorate.text.DataFile;
 
 /// Copies files from the resource folder `export` into a script.
 final class ScriptSnippet {
+
+    /// The one file that is derived from the agent catalogue instead of being read.
+    static final String ATTRIBUTE_WRITERS = "attribute-writers.txt";
 
     private ScriptSnippet() {
     }
@@ -39,6 +43,9 @@ final class ScriptSnippet {
 
     /// @param file relative to the folder `export`, unless it starts with a slash
     static String read(String file) {
+        if (file.equals(ATTRIBUTE_WRITERS)) {
+            return AttributeWriterTable.builtIn();
+        }
         String path = file.startsWith("/") ? file : "/export/" + file;
         return DataFile.text(ScriptSnippet.class, path).replace("\r\n", "\n");
     }

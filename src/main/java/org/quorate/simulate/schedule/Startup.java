@@ -21,6 +21,11 @@ public record Startup(ClusterState state, Assignment assignment) {
         return new Settling(problem).settled(ClusterState.fresh(problem).limitedBy(limits));
     }
 
+    /// Settles a state in which agents set their usual attributes and scores.
+    public static Startup from(ClusterState state) {
+        return new Settling(state.problem()).settled(state);
+    }
+
     /// Settles a state in which agents change nothing unless their resource starts or stops.
     public static Startup asReported(ClusterState state) {
         return new Settling(state.problem(), Optional.of(new ReportedAttributes(state))).settled(state);
@@ -40,7 +45,6 @@ public record Startup(ClusterState state, Assignment assignment) {
 
     /// This cluster when it has got another configuration and come to rest again.
     public Startup changedTo(SchedulingProblem later) {
-        ClusterState pushed = given(later);
-        return new Settling(pushed.problem()).settled(pushed);
+        return from(given(later));
     }
 }

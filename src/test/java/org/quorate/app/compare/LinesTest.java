@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.Designs;
 import org.quorate.FixedDesigns;
+import org.quorate.PingDesigns;
 import org.quorate.app.files.Opened;
 import org.quorate.diff.Consequence;
 import org.quorate.diff.Reasons;
@@ -58,6 +60,39 @@ class LinesTest {
 
         assertThat(List.of(lines.byConsequence(), lines.byObject(), lines.byFileLine())).allSatisfy(list -> assertThat(list)
                 .filteredOn(Line.Said.class::isInstance).singleElement().asString().contains("before", "not before Monday"));
+    }
+
+    /// Returns the heading of each difference.
+    private static Map<String, String> headings(Designs before, Designs after) {
+        Compared compared = Compared.of(Opened.fresh(before.design(), List.of()), Opened.fresh(after.design(), List.of()),
+                new Checker(Rules.standard()));
+        Map<String, String> headings = new HashMap<>();
+        String heading = "";
+        for (Line line : new Lines(compared.with(compared.comparison().reasons(() -> false)), Set.of(), true).byConsequence()) {
+            if (line instanceof Line.Heading title) {
+                heading = title.text();
+            } else if (line instanceof Line.Changed changed) {
+                headings.put(changed.change().title(), heading);
+            }
+        }
+        return headings;
+    }
+
+    private static Designs web() {
+        return Designs.cluster().nodes(3).links(1).fenceEach().resourceDefault("resource-stickiness", "100").resource("web")
+                .location("web", "node1", "50");
+    }
+
+    @Test
+    void onlyASimulatedDifferenceHasNoDirectImpact() {
+        Designs pinging = PingDesigns.withBan(PingDesigns.withPing(web(), "ping", "10.0.0.1 10.0.0.2"), "web", "pingd");
+        Designs dumping = web().fence("kdump", "fence_kdump", "node1").level("node1", 1, "kdump").level("node1", 2, "fence-node1");
+
+        assertThat(headings(web(), web().location("web", "node2", "10")).values()).containsExactly("1 difference with no direct impact");
+        assertThat(headings(web(), web().location("web", "node1", "-INFINITY")).values()).noneMatch(text -> text.contains("no direct"));
+        assertThat(headings(web(), pinging)).hasSize(3).containsEntry("clone ping-clone", "Pushing the CIB interrupts no service")
+                .containsEntry("constraint web-needs", "1 difference (impact not fully simulated)");
+        assertThat(headings(web(), dumping)).containsEntry("fencing level 1 of node1", "Fencing time of node1");
     }
 
     private static void listsEveryValue(Design before, Design after) {

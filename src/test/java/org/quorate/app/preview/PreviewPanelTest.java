@@ -200,7 +200,8 @@ class PreviewPanelTest {
 
         window.commit(Edit.remove("Delete", List.of(Designs.id("db"))));
         Frames.until(() -> script(window).contains("resource remove db"));
-        assertThat(script(window)).doesNotContain("resource create");
+        assertThat(script(window)).doesNotContain("resource create").startsWith("#!/usr/bin/env bash\n#\n# WARNING: ");
+        assertThat(window.labels("#export-interruptions")).singleElement().asString().contains("stops db");
         window.run(Command.SAVE);
         Frames.until(() -> script(window).isEmpty());
         Frames.after(() -> style.setValue(Style.GUARDED));

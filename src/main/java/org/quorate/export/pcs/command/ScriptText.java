@@ -46,9 +46,16 @@ public final class ScriptText {
 
     /// @param what it is for
     public void title(Info info, String what) {
+        title(List.of(), info, what);
+    }
+
+    /// @param warnings sentences that precede the title
+    public void title(List<String> warnings, Info info, String what) {
         String revision = info.revision().isBlank() ? "" : "revision " + info.revision();
         String title = Stream.of(info.title(), revision).filter(text -> !text.isBlank()).collect(Collectors.joining(", "));
-        lines("#!/usr/bin/env bash\n#");
+        line("#!/usr/bin/env bash");
+        paragraph(warnings.stream().map("WARNING: "::concat).toList());
+        line("#");
         comment(title.isEmpty() ? what : title + ": " + Character.toLowerCase(what.charAt(0)) + what.substring(1));
     }
 
