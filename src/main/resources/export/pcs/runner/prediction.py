@@ -139,8 +139,10 @@ def show_effects(old_file, new_file, scratch_file):
     immediate = forecast.actions + forecast.last_actions
     if removal.removed_resources(old_file, new_file):
         immediate += transition(copy.deepcopy(forecast.result))
-    ET.ElementTree(forecast.result).write(scratch_file)
-    later = later_actions(old_file, scratch_file, immediate, absent_nodes)
+    if forecast.result is not stages.new_root:
+        ET.ElementTree(forecast.result).write(scratch_file)
+        new_file = scratch_file
+    later = later_actions(old_file, new_file, immediate, absent_nodes)
     if stages.fading() and (stages.held is not None or stages.early is not None):
         print(f"    first: rules keep the present values of {printable(', '.join(sorted(stages.fading())))}")
     show_actions(forecast.actions, pending)

@@ -189,7 +189,7 @@ class PreviewPanelTest {
 
     @Test
     void itIsWrittenInTheStyleThatIsChosen(TestWindow window) throws Exception {
-        window.open(Designs.cluster().nodes(2).resource("db").resource("web").design());
+        window.open(Designs.cluster().nodes(2).fenceEach().resource("db").resource("web").design());
         window.openPanel("export");
         ComboBox<Style> style = window.lookup("#export-style").queryComboBox();
         Frames.after(() -> style.setValue(Style.PLAIN));
