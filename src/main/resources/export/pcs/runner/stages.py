@@ -75,7 +75,7 @@ class Stages:
     def __init__(self, old_file, new_file, status_file=None):
         self.old_root, self.new_root = ET.parse(old_file).getroot(), ET.parse(new_file).getroot()
         self.old, self.new = self.old_root.find("configuration"), self.new_root.find("configuration")
-        self.status_file = status_file or old_file
+        self.status_file, self.nodes = status_file or old_file, None
         self.values = attributes.values_by_node(ET.parse(self.status_file).getroot())
         self.read = attributes.read_by(self.new)
         wanted = self.read | attributes.read_by(self.old)
@@ -160,7 +160,9 @@ class Stages:
     def has_not_written(self, writer):
         if writer.is_service or self.old_root.find("status/node_state") is None:
             return False
-        nodes = attributes.nodes_by_resource(self.status_file)[writer.resource]
+        if self.nodes is None:
+            self.nodes = attributes.nodes_by_resource(self.status_file)
+        nodes = self.nodes[writer.resource]
         return not nodes or any(writer.attribute not in self.values[node] for node in nodes)
 
     def assume_written(self, status, nodes):
