@@ -49,6 +49,20 @@ class UnsafeFixTest {
     }
 
     @Test
+    void theImportedStatusCounts(@TempDir Path folder) throws IOException {
+        Path cib = Files.writeString(folder.resolve("cib.xml"), """
+                <cib validate-with="pacemaker-3.0" have-quorum="0" dc-uuid="1"><configuration>
+                <crm_config><cluster_property_set id="options"><nvpair id="policy" name="no-quorum-policy" value="ignore"/>
+                <nvpair id="fencing" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
+                <nodes><node id="1" uname="alder"/><node id="2" uname="birch"/><node id="3" uname="cedar"/></nodes>
+                <resources><primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/></resources><constraints/></configuration>
+                <status><node_state id="1" uname="alder" in_ccm="true" crmd="online" join="member" expected="member"/></status></cib>""");
+
+        assertThat(Answer.to("fix", cib.toString(), "QUO-22", "--dry-run").err())
+                .contains("web would stay stopped with the imported cluster status");
+    }
+
+    @Test
     void aGoalFixStatesItsPriceFirst() {
         assertThat(Answer.typing("\n", "fix", "src/test/resources/safety/remote-racks.yaml", "GOAL-01", "--ask", "--dry-run").err())
                 .containsSubsequence("Enable watchdog fencing", "Unsafe: work1 and work2", "Afterwards", "Your choice");

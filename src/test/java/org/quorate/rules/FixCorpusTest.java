@@ -33,12 +33,17 @@ import org.quorate.simulate.Status;
 /// Applies all automatic fixes to each CIB of Pacemaker's scheduler tests below a folder (`-Dquorate.corpus=FOLDER`). crm_simulate
 /// must then run every resource that it ran before, after a fresh start and from the CIB's own status.
 ///
-/// `-Dquorate.corpus.fixed=N` takes only N of the CIBs. `target/corpus-fixes.txt` has the figures, and names each withheld fix.
+/// `-Dquorate.corpus.fixed=N` takes only N small CIBs. `target/corpus-fixes.txt` has the figures, and names each withheld fix.
 @Tag("corpus")
 class FixCorpusTest {
 
     /// The CIBs in which a resource stops, each with the reason.
-    private static final Map<String, String> EXCEPTIONS = Map.of();
+    private static final Map<String, String> EXCEPTIONS = Map.of("bug-5025-4.xml",
+            "The resource has failed, and the cluster has no quorum. Pacemaker clears the failure, because the resource's agent changed.",
+            "promoted-score-startup.xml", "OPS-17 removes promotion scores, which the agent writes. crm_simulate runs no agents.");
+
+    /// A larger CIB takes seconds.
+    private static final long LARGEST_IN_SAMPLE = 30_000;
 
     private static final Pattern CONFIGURATION = Pattern.compile("(?s)<configuration>.*</configuration>");
     private static final Pattern SCHEMA = Pattern.compile("validate-with=\"[^\"]*\"");
@@ -78,8 +83,13 @@ class FixCorpusTest {
         }
         List<Path> tests = all.stream().filter(file -> file.toString().contains("cts/scheduler/xml/")).toList();
         List<Path> chosen = tests.isEmpty() ? all : tests;
-        int step = Math.max(1, Math.ceilDiv(chosen.size(), Integer.getInteger("quorate.corpus.fixed", Integer.MAX_VALUE)));
-        return Stream.iterate(0, index -> index < chosen.size(), index -> index + step).map(chosen::get).toList();
+        Integer sample = Integer.getInteger("quorate.corpus.fixed");
+        if (sample == null) {
+            return chosen;
+        }
+        List<Path> small = chosen.stream().filter(file -> file.toFile().length() <= LARGEST_IN_SAMPLE).toList();
+        int step = Math.ceilDiv(small.size(), sample);
+        return Stream.iterate(0, index -> index < small.size(), index -> index + step).map(small::get).toList();
     }
 
     private void judge(String name, String cib) {

@@ -6,8 +6,14 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.export.ExportOptions;
+import org.quorate.export.cib.CibExporter;
 import org.quorate.finding.Finding;
+import org.quorate.finding.UnusableFileException;
+import org.quorate.importing.Importer;
+import org.quorate.importing.NamedText;
 import org.quorate.model.Design;
+import org.quorate.simulate.safety.Price.Kind;
 
 /// What is applied unasked, and what is not.
 class FixerTest {
@@ -33,6 +39,41 @@ class FixerTest {
         Design encrypted = fixer.fix(udpu.totem("crypto_cipher", "aes256").totem("crypto_hash", "sha256").design(), List.of()).design();
         assertThat(encrypted.topology().cluster().corosync().transport()).isEmpty();
         assertThat(encrypted.topology().cluster().corosync().totem()).containsEntry("crypto_cipher", "aes256");
+    }
+
+    @Test
+    void aMonitorReplacesAnEmptyListOfOperations() throws UnusableFileException {
+        Design design = imported("""
+                <nodes><node id="1" uname="alder"/></nodes>
+                <resources><primitive id="web" class="ocf" provider="heartbeat" type="Dummy"><operations/></primitive></resources>""");
+
+        String exported = new CibExporter().export(fixer.fix(design, List.of("RES-24")).design(), ExportOptions.DEFAULT).text();
+
+        assertThat(exported).contains("monitor").containsOnlyOnce("<operations");
+    }
+
+    @Test
+    void theNodesOfAnotherStackAreNotRenumberedUnasked() throws UnusableFileException {
+        Fixer.Fixed fixed = fixer.fix(imported("<nodes><node id=\"a\" uname=\"alder\"/></nodes><resources/>"), List.of());
+
+        assertThat(fixed.open()).extracting(Finding::rule).contains("NOD-02");
+    }
+
+    @Test
+    void aFixThatBreaksAMetGoalIsWithheld() {
+        Design design = Designs.cluster().hosts(3).fenceEach().survive(1).resource("ip", "ocf:heartbeat:IPaddr2")
+                .param("ip", "ip", "192.0.2.80").resource("web").order("ip", "web").location("ip", "node2", "-INFINITY")
+                .location("ip", "node3", "-INFINITY").design();
+
+        Fixer.Fixed fixed = fixer.fix(design, List.of("RES-11"));
+
+        assertThat(fixed.design()).isEqualTo(design);
+        assertThat(fixed.unsafe().values()).singleElement().satisfies(prices -> assertThat(prices.getFirst().kind()).isEqualTo(Kind.GOAL));
+    }
+
+    private static Design imported(String nodesAndResources) throws UnusableFileException {
+        String cib = "<cib validate-with=\"pacemaker-3.0\"><configuration><crm_config/>%s<constraints/></configuration></cib>";
+        return Importer.read(List.of(new NamedText("cib.xml", cib.formatted(nodesAndResources))), false).design();
     }
 
     /// With the name spelled right, the device would switch off one machine for two nodes.

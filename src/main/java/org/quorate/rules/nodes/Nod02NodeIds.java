@@ -43,8 +43,9 @@ final class Nod02NodeIds implements Rule {
                 Names.listed(wrong.stream().map(ClusterNode::name).toList(), 3), Count.form(wrong.size(), "has a non-numeric id",
                         "have non-numeric ids")),
                 wrong.stream().map(ClusterNode::id).toList()).withCase("not-numbers").as(Severity.WARNING);
-        return problem.fix("Assign numeric node ids", wrong.stream().map(node -> renumbered(node,
-                free(used))).reduce(Edit::then).orElseThrow());
+        // A running cluster identifies its DC and each node's status by these ids, so it must be restarted.
+        Edit all = wrong.stream().map(node -> renumbered(node, free(used))).reduce(Edit::then).orElseThrow();
+        return problem.choice(Edit.of("Assign numeric node ids", all::apply));
     }
 
     private static Edit renumbered(ClusterNode node, long id) {

@@ -21,15 +21,16 @@ final class CausedFindings {
 
     static List<Price> between(CheckedDesign before, CheckedDesign after) {
         List<Price> prices = new ArrayList<>(wrongHosts(before, after));
-        // Disabled fencing masks every fault in the devices and in what depends on them.
+        // Disabled fencing, maintenance and standby mask the faults in whatever they keep out of use.
+        List<Finding> removed = FindingChanges.between(before.allFindings(), after.allFindings()).removed();
         boolean enablesFencing = !before.facts().fencing().isEnabled() && after.facts().fencing().isEnabled();
-        if (enablesFencing) {
+        if (enablesFencing || removed.stream().anyMatch(gone -> gone.has(Trait.ENDS_MAINTENANCE))) {
             return prices;
         }
         List<Finding> caused = new ArrayList<>(added(grave(before.findings()), grave(after.findings())));
         caused.removeIf(before::masks);
         // Rules cannot see through a name that refers to nothing.
-        for (Finding gone : FindingChanges.between(before.findings(), after.findings()).removed()) {
+        for (Finding gone : removed) {
             if (gone.has(Trait.MISSPELLING) && gone.severity() == Severity.ERROR) {
                 caused.removeIf(finding -> !Collections.disjoint(finding.subjects(), gone.subjects()));
             }
