@@ -62,7 +62,7 @@ class FixerTest {
     @Test
     void aFixThatBreaksAMetGoalIsWithheld() {
         Design design = Designs.cluster().hosts(3).fenceEach().survive(1).resource("ip", "ocf:heartbeat:IPaddr2")
-                .param("ip", "ip", "192.0.2.80").resource("web").order("ip", "web").location("ip", "node2", "-INFINITY")
+                .param("ip", "ip", "192.0.2.80").resource("web").order("ip", "web").location("web", "node2", "-INFINITY")
                 .location("ip", "node3", "-INFINITY").design();
 
         Fixer.Fixed fixed = fixer.fix(design, List.of("RES-11"));
