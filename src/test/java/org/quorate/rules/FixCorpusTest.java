@@ -40,7 +40,8 @@ class FixCorpusTest {
     /// The CIBs in which a resource stops, each with the reason.
     private static final Map<String, String> EXCEPTIONS = Map.of("bug-5025-4.xml",
             "The resource has failed, and the cluster has no quorum. Pacemaker clears the failure, because the resource's agent changed.",
-            "promoted-score-startup.xml", "OPS-17 removes promotion scores, which the agent writes. crm_simulate runs no agents.");
+            "promoted-score-startup.xml", "OPS-17 removes promotion scores, which the agent writes. crm_simulate runs no agents.",
+            "promoted-pseudo.xml", "After OPS-01 ends a standby, DRBD moves to a node where only its agent would set a promotion score.");
 
     /// A larger CIB takes seconds.
     private static final long LARGEST_IN_SAMPLE = 30_000;
