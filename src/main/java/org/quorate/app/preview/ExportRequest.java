@@ -51,7 +51,8 @@ record ExportRequest(Format format, Optional<String> target, Optional<Style> sty
         ExportOptions targeted = target.map(header::withTarget).orElse(header);
         ExportOptions options = part.isEmpty() ? targeted : targeted.withSelect(Needs.of(design.topology(), part));
         if (isChangeScript()) {
-            Design before = baseline.orElse(design);
+            Design earlier = baseline.orElse(design);
+            Design before = earlier.withTopology(earlier.topology().withOwnAgents(design.topology().ownAgents()));
             return changes(before, startsFromImport() ? RuntimeValues.deployed(design, before) : design, options);
         }
         if (format.exporter() instanceof DeploymentExporter exporter) {

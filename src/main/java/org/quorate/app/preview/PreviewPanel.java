@@ -62,7 +62,7 @@ public final class PreviewPanel implements Panel {
     private final Selection selection;
     private final Derived<Meaning, CheckResult> check;
     private final GoalTask goals;
-    private final Derived<Design, Exported> result;
+    private final Derived<Meaning, Exported> result;
     private final ExportChoices choices;
     private final ExportNotices notices = new ExportNotices();
     private final ToggleButton linked = new ToggleButton(null, new FontIcon("mdi2l-link-variant"));
@@ -96,7 +96,7 @@ public final class PreviewPanel implements Panel {
         choices = new ExportChoices(session, selection, formats, store);
         request = choices.request().getValue();
         content = new VBox();
-        result = new Derived<>(session, design -> request.format().isDesignFile() ? design : session.meaning().design(), this::export,
+        result = new Derived<>(session, design -> request.format().isDesignFile() ? new Meaning(design, session.facts()) : session.meaning(), this::export,
                 tasks.background(), tasks.foreground(), REST,
                 content.sceneProperty().map(Objects::nonNull).orElse(false));
         content.getStyleClass().add("preview");
@@ -224,7 +224,8 @@ public final class PreviewPanel implements Panel {
         result.refresh();
     }
 
-    private Exported export(Design design) {
+    private Exported export(Meaning meaning) {
+        Design design = meaning.design().withTopology(meaning.design().topology().withOwnAgents(meaning.ownAgents()));
         return request.export(design, ExportOptions.DEFAULT.withFindings(errors).withGoals(verdict));
     }
 

@@ -20,6 +20,7 @@ import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
 import org.quorate.app.canvas.gesture.Spots;
 import org.quorate.export.ExportOptions;
+import org.quorate.designfile.DesignText;
 import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
@@ -59,6 +60,21 @@ class PreviewPanelTest {
         window.fire("#export-save");
         Frames.until(() -> Files.exists(file));
         assertThat(file).isExecutable().content().contains(errors.getFirst());
+    }
+
+    @Test
+    void theScriptKnowsWhichAttributesTheAgentsOfTheProfileSet(TestWindow window) throws Exception {
+        Files.writeString(window.home().resolve("team.yaml"), "quorate: 3\nagents:\n  \"ocf:shop:probe\": sets door-state 1\n");
+        window.open(DesignText.parse("shop.yaml", """
+                quorate: 2
+                settings: {profile: team.yaml}
+                cluster:
+                  nodes: [{node: node1..node3}]
+                  resources: [{primitive: watch, agent: "ocf:shop:probe"}]
+                """).design());
+        window.openPanel("export");
+        Frames.until(() -> script(window).contains("ocf:shop:probe"));
+        assertThat(script(window)).contains("door-state");
     }
 
     @Test
