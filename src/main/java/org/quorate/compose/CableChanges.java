@@ -26,7 +26,8 @@ final class CableChanges {
 
     private static final int MOST_NAMES = 5;
 
-    private CableChanges() {}
+    private CableChanges() {
+    }
 
     /// Returns the selected objects of a card's kind if the card is selected, else only the card. Hosts and storage count as one kind.
     static List<Element> cards(Draft draft, Element card, Collection<ElementId> selection) {
@@ -63,7 +64,8 @@ final class CableChanges {
             IntStream.rangeClosed(1, PortEdits.ports(card).size()).forEach(number -> parts.add(Part.port(card.id(), number)));
             Element cabled = card;
             for (Part part : parts) {
-                Optional<Port> open = PortEdits.find(card, part).filter(port -> port.network().equals(network.id()) && port.through().isEmpty());
+                Optional<Port> open =
+                        PortEdits.find(card, part).filter(port -> port.network().equals(network.id()) && port.through().isEmpty());
                 if (open.isPresent()) {
                     cabled = PortEdits.with(cabled, part, Optional.of(new Port(network.id(), Optional.of(device), open.get().address())));
                 }
@@ -86,7 +88,8 @@ final class CableChanges {
     static Optional<Element> commonPlace(Draft draft, List<Element> elements) {
         List<Optional<ElementId>> places = elements.stream().map(CableChanges::place).distinct().toList();
         if (places.size() > 1) {
-            places = places.stream().map(place -> draft.topology().find(place, Rack.class).map(Rack::site).orElse(place)).distinct().toList();
+            places = places.stream().map(place -> draft.topology().find(place, Rack.class).map(Rack::site).orElse(place)).distinct()
+                    .toList();
         }
         return places.size() == 1 ? places.getFirst().flatMap(draft.topology()::find).flatMap(draft::placeOf) : Optional.empty();
     }

@@ -92,7 +92,8 @@ public final class Patching {
         if (own.isPresent() && device.carries(own.get().id())) {
             return through(device, own.get()).map(Verdict::of).orElseGet(() -> unchanged(device));
         }
-        List<Network> carried = CableChanges.networks(draft, isManagementPort()).stream().filter(each -> device.carries(each.id())).toList();
+        List<Network> carried =
+                CableChanges.networks(draft, isManagementPort()).stream().filter(each -> device.carries(each.id())).toList();
         List<Offer> offers = new ArrayList<>();
         carried.forEach(network -> through(device, network).ifPresent(offers::add));
         own.ifPresent(network -> offers.add(belongsElsewhere(network, carried) ? 1 : 0, extending(device, network)));
@@ -114,8 +115,8 @@ public final class Patching {
 
     private Optional<Offer> through(Switch device, Network network) {
         List<Element> changed = changed(network, _ -> Optional.of(device.id()));
-        String change = present.isPresent() && !isOn(network.id()) ? "; the network changes to " : " on ";
-        Offer offer = new Offer(subject() + " to " + device.name() + change + network.name(), Edit.put(label(device), changed), cards());
+        String change = isOn(network.id()) ? "" : (present.isPresent() ? "; the network changes to " : " on ") + network.name();
+        Offer offer = new Offer(subject() + " to " + device.name() + change, Edit.put(label(device), changed), cards());
         return changed.isEmpty() ? Optional.empty() : Optional.of(offer);
     }
 
@@ -132,7 +133,8 @@ public final class Patching {
         List<Element> changed = new ArrayList<>();
         for (Part each : ports) {
             Optional<Port> old = PortEdits.find(owner(each), each);
-            Optional<Port> next = Optional.of(new Port(network.id(), through.apply(old.flatMap(Port::through)), old.flatMap(Port::address)));
+            Optional<Port> next =
+                    Optional.of(new Port(network.id(), through.apply(old.flatMap(Port::through)), old.flatMap(Port::address)));
             if (!next.equals(old)) {
                 changed.add(PortEdits.with(owner(each), each, next));
             }

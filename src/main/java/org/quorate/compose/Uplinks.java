@@ -13,14 +13,16 @@ import org.quorate.model.edit.Edit;
 /// Adds, moves and removes uplinks between switches.
 public final class Uplinks {
 
-    private Uplinks() {}
+    private Uplinks() {
+    }
 
     static Verdict added(Switch from, Switch to) {
         if (from.uplinks().contains(to.id()) || to.uplinks().contains(from.id())) {
             return Verdict.refused(from.name() + " and " + to.name() + " are already connected");
         }
         return Verdict.of(Offer.changing("Add uplink from " + from.name() + " to " + to.name(),
-                from.name() + " gets an uplink to " + to.name(), withUplinks(from, Stream.concat(from.uplinks().stream(), Stream.of(to.id())))));
+                from.name() + " gets an uplink to " + to.name(),
+                withUplinks(from, Stream.concat(from.uplinks().stream(), Stream.of(to.id())))));
     }
 
     /// Replaces the uplink between two switches with another uplink.
@@ -37,7 +39,8 @@ public final class Uplinks {
         }
         Verdict added = added(lower.get(), upper.get());
         return added instanceof Verdict.Offers offers
-                ? Verdict.of(new Offer(offers.best().effect(), Edit.of("Move uplink", removal.then(offers.best().edit())::apply), List.of(from)))
+                ? Verdict.of(
+                        new Offer(offers.best().effect(), Edit.of("Move uplink", removal.then(offers.best().edit())::apply), List.of(from)))
                 : added;
     }
 
@@ -47,7 +50,8 @@ public final class Uplinks {
     }
 
     private static Design without(Design design, ElementId from, ElementId to) {
-        return Changes.element(design, from, Switch.class, device -> withUplinks(device, device.uplinks().stream().filter(id -> !id.equals(to))));
+        return Changes.element(design, from, Switch.class,
+                device -> withUplinks(device, device.uplinks().stream().filter(id -> !id.equals(to))));
     }
 
     private static Switch withUplinks(Switch device, Stream<ElementId> uplinks) {

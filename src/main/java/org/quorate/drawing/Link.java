@@ -2,6 +2,7 @@ package org.quorate.drawing;
 
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Rect;
 import org.quorate.model.Diagram.Point;
@@ -63,6 +64,12 @@ public record Link(BoxId id, LinkKind kind, String caption, Set<BoxId> ends, Sta
             bounds = bounds.union(new Rect(corner.x(), corner.y(), 0, 0));
         }
         return bounds.grown(18);
+    }
+
+    /// Returns the straight parts of the route, as rectangles without width or height.
+    public List<Rect> segments() {
+        List<Rect> corners = route.stream().map(point -> new Rect(point.x(), point.y(), 0, 0)).toList();
+        return IntStream.range(1, corners.size()).mapToObj(i -> corners.get(i - 1).union(corners.get(i))).toList();
     }
 
     public static double length(Point from, Point to) {

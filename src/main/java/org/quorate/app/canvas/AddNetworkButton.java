@@ -21,7 +21,6 @@ final class AddNetworkButton extends Button {
         this.model = model;
         setId("canvas-add-network");
         setAccessibleText("Add network");
-        getStyleClass().add("canvas-add-network");
         setManaged(false);
         setVisible(false);
         setFocusTraversable(false);
@@ -31,14 +30,17 @@ final class AddNetworkButton extends Button {
 
     void update() {
         Viewport viewport = model.viewport();
-        Optional<Rect> last = model.picture().arrangement().children(BoxId.ROOT).stream().filter(placed -> placed.kind() == Box.Kind.NETWORK)
-                .reduce((_, next) -> next).flatMap(placed -> model.seen().find(placed.id())).map(placed -> viewport.screen(placed.bounds()));
+        Optional<Rect> last =
+                model.picture().arrangement().children(BoxId.ROOT).stream().filter(placed -> placed.kind() == Box.Kind.NETWORK)
+                        .reduce((_, next) -> next).flatMap(placed -> model.seen().find(placed.id()))
+                        .map(placed -> viewport.screen(placed.bounds()));
         if (last.isEmpty() || model.probe().isPresent()) {
             setVisible(false);
             return;
         }
         autosize();
-        Rect place = new Rect(Math.round(last.get().right() + GAP), Math.round(last.get().centerY() - getHeight() / 2), getWidth(), getHeight());
+        Rect place =
+                new Rect(Math.round(last.get().right() + GAP), Math.round(last.get().centerY() - getHeight() / 2), getWidth(), getHeight());
         relocate(place.x(), place.y());
         setVisible(new Rect(0, 0, viewport.width(), viewport.height()).contains(place));
     }

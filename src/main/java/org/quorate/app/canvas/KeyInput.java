@@ -34,7 +34,8 @@ final class KeyInput {
             event.consume();
             return;
         }
-        boolean used = model.probe().isEmpty() && model.links().selected().isPresent() && link(event) || switch (event.getCode()) {
+        boolean isOnLink = model.probe().isEmpty() && !pointer.isBusy() && model.links().selected().isPresent();
+        boolean used = isOnLink && link(event) || switch (event.getCode()) {
             case ESCAPE -> escape();
             case TAB -> !event.isShortcutDown() && walk(event.isShiftDown() ? Walk.previous(model) : Walk.next(model));
             case ENTER -> !event.isAltDown() && walk(Walk.into(model));

@@ -19,6 +19,7 @@ import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
+import org.quorate.app.canvas.state.Feedback;
 import org.quorate.model.Diagram.Point;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
@@ -63,13 +64,20 @@ class CablingInTheWindowTest {
     @Test
     void theMouseCablesAPortAndDeleteRemovesOnlyTheCable(TestWindow window) throws Exception {
         CanvasView canvas = open(window);
+        Frames.after(() -> canvas.model().look(canvas.model().viewport().zoomedTo(0.8)));
+        Frames.after(() -> canvas.reveal(List.of(host(window, "node1").id(), device(window, "sw-2"))));
         Bounds target = canvas.boundsOf(device(window, "sw-2")).orElseThrow();
 
-        window.drag(port(canvas, "node1/port3"), MouseButton.PRIMARY).moveTo(canvas.localToScreen(target.getCenterX(), target.getCenterY()));
+        window.drag(port(canvas, "node1/port3"), MouseButton.PRIMARY)
+                .moveTo(canvas.localToScreen(target.getCenterX(), target.getCenterY()));
         window.drop();
         assertThat(host(window, "node1").ports().get(2).through()).contains(device(window, "sw-2"));
 
         window.clickOn(port(canvas, "node1/port1"));
+        window.drag(port(canvas, "node1/port1"), MouseButton.PRIMARY).moveBy(30, 0);
+        Frames.after(() -> canvas.fireEvent(new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.ESCAPE, false, false, false, false)));
+        assertThat(canvas.model().feedback()).as("Esc cancels the drag of a selected cable").isEqualTo(Feedback.NONE);
+        window.drop();
         window.run(Command.DELETE);
         assertThat(host(window, "node1").ports()).hasSize(3).first().matches(port -> port.through().isEmpty());
     }
@@ -89,7 +97,8 @@ class CablingInTheWindowTest {
         choose(window, "bmc");
         choose(window, "sw-m");
         assertThat(List.of(host(window, "node1"), host(window, "node2")))
-                .allMatch(host -> host.controller().orElseThrow().port().orElseThrow().through().equals(Optional.of(device(window, "sw-m"))));
+                .allMatch(
+                        host -> host.controller().orElseThrow().port().orElseThrow().through().equals(Optional.of(device(window, "sw-m"))));
     }
 
     @Test

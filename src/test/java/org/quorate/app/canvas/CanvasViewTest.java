@@ -30,6 +30,7 @@ import org.quorate.app.action.Command;
 import org.quorate.app.canvas.state.Viewport;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
+import org.quorate.app.preview.Highlight;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.theme.Theme;
 import org.quorate.app.theme.Themes;

@@ -77,7 +77,8 @@ public final class LinkGesture implements Gesture {
     }
 
     private void click() {
-        if (!(link.states() instanceof Statement.Cable(Part port)) || !CableHits.isOnQuestionMark(link, model.viewport(), start.x(), start.y())) {
+        if (!(link.states() instanceof Statement.Cable(Part port))
+                || !CableHits.isOnQuestionMark(link, model.viewport(), start.x(), start.y())) {
             model.links().select(link);
             return;
         }

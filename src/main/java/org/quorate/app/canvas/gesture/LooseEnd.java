@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.quorate.app.canvas.state.CanvasModel;
 import org.quorate.app.canvas.state.Feedback;
 import org.quorate.app.canvas.state.Viewport;
@@ -91,17 +90,13 @@ final class LooseEnd {
             }
         }
         for (Link link : model.links().drawn()) {
-            Optional<Placed> device = link.kind() == LinkKind.TRUNK ? link.states().element().flatMap(model.seen()::show) : Optional.empty();
+            Optional<Placed> device =
+                    link.kind() == LinkKind.TRUNK ? link.states().element().flatMap(model.seen()::show) : Optional.empty();
             if (device.isPresent() && verdict(device.get()) instanceof Verdict.Offers) {
-                segments(link).stream().filter(segment -> segment.grown(1).overlaps(area)).forEach(found::add);
+                link.segments().stream().filter(segment -> segment.grown(1).overlaps(area)).forEach(found::add);
             }
         }
         targets = found;
         return targets;
-    }
-
-    private static List<Rect> segments(Link link) {
-        List<Rect> corners = link.route().stream().map(point -> new Rect(point.x(), point.y(), 0, 0)).toList();
-        return IntStream.range(1, corners.size()).mapToObj(i -> corners.get(i - 1).union(corners.get(i))).toList();
     }
 }

@@ -10,7 +10,8 @@ import org.quorate.model.ElementId;
 /// Decides what the pointer is on while the design is edited, and which gesture a press starts there.
 public final class Pointing {
 
-    private Pointing() {}
+    private Pointing() {
+    }
 
     /// Marks what is at a point of the screen.
     ///

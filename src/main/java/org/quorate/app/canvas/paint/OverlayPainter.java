@@ -1,7 +1,10 @@
 package org.quorate.app.canvas.paint;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import javafx.scene.Node;
 import org.quorate.app.canvas.state.CanvasModel;
 import org.quorate.app.canvas.state.Feedback;
@@ -16,10 +19,12 @@ import org.quorate.drawing.SearchMark;
 import org.quorate.drawing.Statement;
 import org.quorate.drawing.Token;
 import org.quorate.drawing.ZoomedArrangement;
+import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.model.Diagram.Point;
 import org.quorate.model.ElementId;
+import org.quorate.model.Network;
 
 /// Shows the signs of interaction over the drawing: hover, selection, focus, and what a gesture shows. A drag changes only this.
 public final class OverlayPainter {
@@ -111,6 +116,7 @@ public final class OverlayPainter {
         ZoomedArrangement seen = model.seen();
         double px = colours.palette() == Palette.HIGH_CONTRAST ? 3 : 2;
         model.links().ofSelection().forEach(link -> line(link, Token.SELECTION, 3));
+        cablesOfNetworks(model);
         for (ElementId id : model.selection().ids()) {
             for (Placed placed : seen.instances(id)) {
                 if (placed.bounds().overlaps(viewport.visible())) {
@@ -122,6 +128,19 @@ public final class OverlayPainter {
             model.selection().primary().flatMap(seen::show)
                     .ifPresent(placed -> dashed(snapped(Handles.frame(placed, viewport)).grown(FOCUS_GAP)));
         }
+    }
+
+    /// Highlights the cables of the selected networks in view.
+    private void cablesOfNetworks(CanvasModel model) {
+        Set<BoxId> networks = model.selection().elements().stream().filter(Network.class::isInstance).map(network -> BoxId.of(network.id()))
+                .collect(Collectors.toSet());
+        if (networks.isEmpty()) {
+            return;
+        }
+        model.links().drawn().stream()
+                .filter(link -> link.states() instanceof Statement.Cable && !Collections.disjoint(link.ends(), networks))
+                .flatMap(link -> link.segments().stream()).filter(segment -> segment.grown(1).overlaps(viewport.visible())).limit(MOST_FRAMES)
+                .forEach(segment -> marks.fill(screen(segment).grown(Math.min(5, 6 * viewport.zoom())), colours.of(Token.SELECTION), 0.25));
     }
 
     /// The frame stays open at a badge on its upper right corner.

@@ -6,6 +6,7 @@ import org.quorate.drawing.Level;
 import org.quorate.drawing.Link;
 import org.quorate.drawing.Statement;
 import org.quorate.layout.Cable;
+import org.quorate.layout.Cabling;
 import org.quorate.model.Diagram.Point;
 
 /// Finds the parts of cables at a point of the screen: ports with their labels, junction dots and question marks.
@@ -17,7 +18,8 @@ public final class CableHits {
     private static final double QUESTION_RADIUS = 8;
     private static final double LABEL_INSET = 9;
 
-    private CableHits() {}
+    private CableHits() {
+    }
 
     /// Returns the cable whose port, label or end is at a point. Of several, the nearest.
     static Optional<Link> at(CanvasModel model, double x, double y) {
@@ -62,14 +64,16 @@ public final class CableHits {
         if (Math.abs(square.y() - at.y()) > reach || at.x() > square.x() + reach) {
             return false;
         }
-        boolean hasLabel = model.view().level() == Level.FULL;
+        boolean hasLabel = model.view().level().compareTo(Level.OVERVIEW) >= 0;
         return at.x() >= square.x() - reach || (hasLabel && at.x() >= square.x() - LABEL_INSET - labelWidth(model, port));
     }
 
+    /// Below 100 %, a label keeps its size on the screen as far as its column allows.
     private static double labelWidth(CanvasModel model, Part port) {
-        return model.seen().show(port.element()).stream().flatMap(card -> card.box().cabling().ports().stream())
-                .flatMap(lead -> lead.cables().stream()).filter(cable -> cable.from().equals(port)).mapToDouble(Cable::labelWidth).max()
-                .orElse(0);
+        Cabling cabling = model.seen().show(port.element()).map(card -> card.box().cabling()).orElse(Cabling.NONE);
+        double width = cabling.ports().stream().flatMap(lead -> lead.cables().stream()).filter(cable -> cable.from().equals(port))
+                .mapToDouble(Cable::labelWidth).max().orElse(0);
+        return Math.max(width, Math.min(width / model.viewport().zoom(), cabling.width()));
     }
 
     private static double distance(Point one, Point other) {

@@ -83,7 +83,7 @@ class CableGestureTest {
         for (double fromSquare : List.of(0.0, -18.0, end("node1/port3").x() + 8 - port("node1/port3").x())) {
             String hint = bench.pull(Bench.moved(port("node1/port3"), fromSquare, 0), on("sw-2"));
 
-            assertThat(hint).isEqualTo("The lan port of node1 is connected to sw-2 on lan");
+            assertThat(hint).isEqualTo("The lan port of node1 is connected to sw-2");
             assertThat(cables("node1")).contains("node1/port3 on lan to sw-2");
             assertThat(steps()).hasSize(1);
             bench.model.session().undo();
@@ -97,7 +97,8 @@ class CableGestureTest {
 
         bench.pull(end("node1/port2"), trunk);
 
-        assertThat(bench.get(Host.class, "node1").ports().get(1)).isEqualTo(new Port(id("lan"), Optional.of(id("sw-2")), Optional.of("10.0.2.1")));
+        assertThat(bench.get(Host.class, "node1").ports().get(1))
+                .isEqualTo(new Port(id("lan"), Optional.of(id("sw-2")), Optional.of("10.0.2.1")));
     }
 
     @Test
@@ -163,7 +164,8 @@ class CableGestureTest {
     @Test
     void deletingACableLeavesItsPortAndDeletingAgainRemovesThePort() {
         bench.model.session().commit(bench.model.links().removal(line("node1/port1")));
-        assertThat(bench.get(Host.class, "node1").ports().getFirst()).isEqualTo(new Port(id("ring0"), Optional.empty(), Optional.of("10.0.0.1")));
+        assertThat(bench.get(Host.class, "node1").ports().getFirst())
+                .isEqualTo(new Port(id("ring0"), Optional.empty(), Optional.of("10.0.0.1")));
 
         bench.model.session().commit(bench.model.links().removal(line("node1/port1")));
         assertThat(bench.get(Host.class, "node1").ports()).extracting(Port::network).containsExactly(id("lan"), id("lan"));
@@ -177,7 +179,8 @@ class CableGestureTest {
         assertThat(bench.asked).hasSize(2);
         bench.answer(0);
 
-        assertThat(bench.get(Host.class, "node2").ports()).contains(new Port(id("ring1"), Optional.of(id("sw-2")), Optional.of("10.0.1.2")));
+        assertThat(bench.get(Host.class, "node2").ports())
+                .contains(new Port(id("ring1"), Optional.of(id("sw-2")), Optional.of("10.0.1.2")));
         assertThat(cables("node1")).contains("node1/port4 on ring1 to sw-2");
         assertThat(steps()).hasSize(1);
     }

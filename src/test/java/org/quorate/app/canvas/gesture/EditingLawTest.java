@@ -177,7 +177,8 @@ class EditingLawTest {
         return to.x() >= from.x() && to.y() >= from.y() && (isBelowTrunks || after.arrangement().children(now.parent()).stream()
                 .anyMatch(other -> !other.id().equals(now.id()) && other.footprint().overlaps(there.grown(NEAR))
                         && before.arrangement().find(other.id())
-                                .filter(was -> stays(before, after, was, other) && isAsLarge(was.footprint(), other.footprint())).isEmpty()));
+                                .filter(was -> stays(before, after, was, other) && isAsLarge(was.footprint(), other.footprint()))
+                                .isEmpty()));
     }
 
     private static boolean isAsLarge(Rect one, Rect other) {

@@ -36,7 +36,7 @@ class PictureTest {
         ZoomedArrangement afar = picture.seen(View.at(0.2));
         Rect seen = afar.show(web.id()).orElseThrow().bounds();
         assertThat(afar.at(seen.centerX(), seen.centerY())).extracting(Placed::kind)
-                .containsExactly(Box.Kind.HOST, Box.Kind.RACK, Box.Kind.SITE);
+                .containsExactly(Box.Kind.HOST, Box.Kind.TRAY, Box.Kind.RACK, Box.Kind.SITE);
     }
 
     @Test
