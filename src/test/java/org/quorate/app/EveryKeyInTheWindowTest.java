@@ -192,7 +192,7 @@ class EveryKeyInTheWindowTest {
             }
             Stream.of(Command.FOLD, Command.LAYOUT_PACKED, Command.FOLD, Command.LAYOUT_PACKED).forEach(window.actions()::run);
             select(window, "node1");
-            Stream.of(Command.LOCK, Command.FIT_SELECTION).forEach(window.actions()::run);
+            Stream.of(Command.LOCK, Command.OVERLAY_FENCING, Command.FIT_SELECTION).forEach(window.actions()::run);
         });
         window.settle();
         LinkPick links = canvas.model().links();
@@ -215,6 +215,7 @@ class EveryKeyInTheWindowTest {
         }
         window.settle();
         window.run(Command.RELEASE_LINE);
+        window.run(Command.OVERLAY_NONE);
     }
 
     private static void editGoals(TestWindow window) {

@@ -41,12 +41,15 @@ final class LinkSearch {
     void open(ElementId from) {
         Point2D place = beside(from);
         List<Link> links = view.linksOf(from);
-        ask("Type the name of the object to connect to", place, text -> Stream.concat(
-                links.stream().filter(link -> text.isEmpty() || contains(link.caption(), text))
-                        .limit(text.isEmpty() ? SearchList.MOST / 2 : SearchList.MOST)
-                        .map(link -> new Row(link.caption(), new FontIcon("mdi2v-vector-polyline"), () -> select(link))),
-                named(text).filter(element -> !element.id().equals(from) && !offers(from, element).isEmpty())
-                        .map(element -> row(element, () -> link(from, element, place)))));
+        ask("Type the name of the object to connect to", place, text -> {
+            Stream<Row> lines = links.stream().filter(link -> contains(link.caption(), text))
+                    .limit(text.isEmpty() ? SearchList.MOST / 2 : SearchList.MOST)
+                    .map(link -> new Row(link.caption(), new FontIcon("mdi2v-vector-polyline"), () -> select(link)));
+            Stream<Row> objects = named(text).filter(element -> !element.id().equals(from) && !offers(from, element).isEmpty())
+                    .map(element -> row(element, () -> link(from, element, place)));
+            // A typed name means the object, although existing lines to it match too.
+            return text.isEmpty() ? Stream.concat(lines, objects) : Stream.concat(objects, lines);
+        });
     }
 
     /// With several selected cards, a cable is moved at once, because selecting it would end their selection.

@@ -102,6 +102,18 @@ class CablingInTheWindowTest {
     }
 
     @Test
+    void aTypedSwitchGetsANewPortAlthoughACableLeadsThere(TestWindow window) throws Exception {
+        open(window);
+        window.select(host(window, "spare").id());
+        for (int i = 0; i < 2; i++) {
+            window.run(Command.CONNECT);
+            choose(window, "sw-w");
+        }
+
+        assertThat(host(window, "spare").ports()).hasSize(3);
+    }
+
+    @Test
     void aButtonAfterTheListAddsANetwork(TestWindow window) throws Exception {
         open(window);
 

@@ -23,6 +23,7 @@ import org.quorate.drawing.ZoomedArrangement;
 import org.quorate.finding.Finding;
 import org.quorate.layout.Arrangement;
 import org.quorate.layout.Box;
+import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
 import org.quorate.layout.StoredPositions;
@@ -383,7 +384,9 @@ public final class CanvasModel {
     }
 
     private void fit(double largest) {
-        Rect all = shown().bounds();
+        // Trunks run beside the last card.
+        Rect all = shown().children(BoxId.ROOT).stream().filter(placed -> !placed.box().cabling().ports().isEmpty()).map(Placed::footprint)
+                .reduce(shown().bounds(), Rect::union);
         Viewport centred = viewport.fitting(all, largest, covered);
         // spare room goes to the foot first, where legends and the timeline open
         look(all.width() > 0 ? centred.panned(0, -Math.clamp(centred.screenY(all.y()) - LEAST_ABOVE, 0, MOST_RAISED)) : viewport.zoomedTo(1));

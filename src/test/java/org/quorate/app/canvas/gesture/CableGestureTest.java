@@ -294,6 +294,15 @@ class CableGestureTest {
     }
 
     @Test
+    void zoomToFitShowsTheTrunkBesideTheLastCard() throws Exception {
+        open("drawn");
+        bench.model.resize(650, 680);
+        bench.model.fit();
+
+        assertThat(end("node3/bmc").x()).isLessThan(650);
+    }
+
+    @Test
     void aBmcIsCabledToANetworkWithoutSwitchesAlsoWithTheConnectTool() throws Exception {
         open("drawn");
         for (boolean usesTool : List.of(false, true)) {
