@@ -60,8 +60,11 @@ record NetworkLook(Scene scene, NetworkColours colours, BoxNames names) implemen
     }
 
     private void name(Placed placed, Pen pen) {
+        nameAt(placed, pen.view().isFull() ? 18 : Math.min(SMALL_HEADER - 1.5, pen.height() / 2 + 3.2), pen);
+    }
+
+    private void nameAt(Placed placed, double baseline, Pen pen) {
         Font font = pen.view().isFull() ? NAME : SMALL_NAME;
-        double baseline = pen.view().isFull() ? 18 : Math.min(SMALL_HEADER - 1.5, pen.height() / 2 + 3.2);
         if (pen.height() >= Pixels.LINE - 3) {
             names.fitted(placed, font, pen.right() - (pen.view().isFull() ? 4 : 1), pen)
                     .ifPresent(name -> pen.textMiddle(pen.right() / 2, baseline, name, font, Token.INK));
@@ -139,8 +142,10 @@ record NetworkLook(Scene scene, NetworkColours colours, BoxNames names) implemen
         if (pen.view().isFull() && !time.isEmpty() && both <= pen.right() - 4) {
             double end = pen.whole((pen.right() - both) / 2, 18, link.name(), NAME, Token.INK, pen.right());
             pen.whole(end + 6, 18, time, DETAIL, Token.MUTED, pen.right());
-        } else {
+        } else if (pen.view().isFull() || fitsRow(NetworkBoxes.carried(link, scene.topology()), pen)) {
             name(placed, pen);
+        } else {
+            nameAt(placed, pen.height() / 2 + 3.2, pen);
         }
         secondRow(NetworkBoxes.carried(link, scene.topology()), 33, pen);
     }
@@ -154,7 +159,8 @@ record NetworkLook(Scene scene, NetworkColours colours, BoxNames names) implemen
         }
         pen.pill(isFull ? 10 : 1, pen.height() / 2 - 4, isFull ? 20 : SMALL_SWATCH - 4, 8, 2, colours.of(placed.id().element()));
         double baseline = pen.height() / 2 + pen.view().text(10.5) * 0.36;
-        double end = names.write(placed, isFull ? NetworkBoxes.SWATCH : SMALL_SWATCH, baseline, isFull ? NAME : SMALL_NAME, pen.right() - 2, pen);
+        double end = names.write(placed, isFull ? NetworkBoxes.SWATCH : SMALL_SWATCH, baseline, isFull ? NAME : SMALL_NAME, pen.right() - 2,
+                pen);
         pen.whole(end + (isFull ? 10 : 5), baseline, network.subnet().orElse(""), DETAIL, Token.MUTED, pen.right() - 2);
     }
 }

@@ -141,7 +141,9 @@ final class PlaceHead {
             addCard(left, Math.min(left + cardWidth(), border.right() - passingWidth() - PITCH));
             return;
         }
-        double firstTrack = lastTrack(boxes.isEmpty() ? border.right() : boxes.getFirst().bounds().x()) - (passingTracks() - 1) * PITCH;
+        double margin = border.width() > cardWidth() + passingWidth() + PITCH ? PITCH : 0;
+        double firstTrack =
+                lastTrack(boxes.isEmpty() ? border.right() - margin : boxes.getFirst().bounds().x()) - (passingTracks() - 1) * PITCH;
         if (boxes.isEmpty()) {
             narrowTitle(firstTrack);
         }
