@@ -8,7 +8,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.MachineRole;
 import org.quorate.analysis.Node;
 import org.quorate.model.ClusterNode;
@@ -36,6 +38,7 @@ final class Directory {
     private final Map<ElementId, Primitive> makers = new HashMap<>();
     private final List<ElementId> rings;
     private final NetworkColours colours;
+    private final Map<String, FencingMatrix.ByDevice> fencing = new ConcurrentHashMap<>();
     private final Set<String> pinned = new HashSet<>();
     private final Set<String> confined = new HashSet<>();
     private final Map<String, Set<String>> tickets = new HashMap<>();
@@ -54,6 +57,11 @@ final class Directory {
         topology.all(Tag.class).forEach(tag -> tag.references().forEach(name -> tags.computeIfAbsent(name, _ -> new LinkedHashSet<>()).add(tag.name())));
         rings = rings(topology);
         colours = new NetworkColours(topology);
+    }
+
+    /// How a cluster node or remote node is fenced.
+    FencingMatrix.ByDevice fencing(Node node) {
+        return fencing.computeIfAbsent(node.name(), _ -> FencingMatrix.rowOf(node, facts.fencing(), facts.fencePaths()));
     }
 
     NetworkColours colours() {

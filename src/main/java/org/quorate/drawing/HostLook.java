@@ -60,7 +60,7 @@ final class HostLook implements Look {
     private void full(Placed placed, ElementId id, Token kind, Optional<Node> node, Pen pen) {
         pen.icon(11, 11, 22, kind == Token.REMOTE ? Icon.REMOTE_HOST : Icon.HOST, kind);
         double right = pen.width() - placed.box().cabling().width() - 6;
-        double shield = node.filter(_ -> hasShields).flatMap(present -> NodeShield.of(placed, present, scene.facts()))
+        double shield = node.filter(_ -> hasShields).flatMap(present -> NodeShield.of(placed, present, scene.facts(), directory::fencing))
                 .map(found -> found.draw(pen)).orElse(right);
         names.write(placed, 40, 20, Font.text(13.5, Weight.SEMI_BOLD), shield - 4, pen);
         // below the marks, also where it is larger to be read

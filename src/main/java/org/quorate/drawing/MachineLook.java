@@ -102,7 +102,7 @@ final class MachineLook implements Look {
         boolean hasTwoRows = !placed.compact() && (voter.isPresent() || !ports(id).isEmpty() || directory.address(id).isPresent());
         double middle = placed.compact() ? pen.height() / 2 : hasTwoRows ? 12 : 18;
         pen.icon(9, placed.compact() ? middle - 8 : 10, 16, role == MachineRole.OPAQUE ? Icon.OPAQUE_VM : Icon.VM, color(role));
-        Optional<NodeShield> shield = voter.filter(_ -> hasShields).flatMap(node -> NodeShield.of(placed, node, scene.facts()));
+        Optional<NodeShield> shield = voter.filter(_ -> hasShields).flatMap(node -> NodeShield.of(placed, node, scene.facts(), directory::fencing));
         double right = shield.map(found -> found.draw(pen) - 4).orElseGet(() -> pin(id, pen.right() - 8, middle - 9, pen));
         if (crowns.isOn(placed, pen.view())) {
             Crowns.draw(right - 14, middle - 7, 14, pen);

@@ -2,6 +2,7 @@ package org.quorate.drawing;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Node;
@@ -24,11 +25,11 @@ public record NodeShield(Placed card, Shield shield, List<ElementId> devices) {
     private static final int MOST_LEVELS = 4;
 
     /// Guest nodes have no shield, because they are fenced via their host.
-    static Optional<NodeShield> of(Placed card, Node node, Facts facts) {
+    static Optional<NodeShield> of(Placed card, Node node, Facts facts, Function<Node, FencingMatrix.ByDevice> rows) {
         if (node.kind() == Node.Kind.GUEST || card.compact() || (card.kind() != Box.Kind.HOST && card.kind() != Box.Kind.VM)) {
             return Optional.empty();
         }
-        FencingMatrix.ByDevice row = FencingMatrix.rowOf(node, facts.fencing(), facts.fencePaths());
+        FencingMatrix.ByDevice row = rows.apply(node);
         List<ElementId> devices = row.ways().stream().flatMap(way -> way.devices().stream()).distinct()
                 .flatMap(name -> facts.fencing().device(name).stream()).map(device -> device.primitive().id()).toList();
         return Optional.of(new NodeShield(card, Shield.of(row, facts.nodes()), devices));
@@ -41,7 +42,7 @@ public record NodeShield(Placed card, Shield shield, List<ElementId> devices) {
         }
         return facts.nodes().all().stream()
                 .filter(node -> card.id().element().equals(node.machine()) || card.id().element().equals(Optional.of(node.element())))
-                .filter(_ -> card.id().isElement()).findFirst().flatMap(node -> of(card, node, facts))
+                .filter(_ -> card.id().isElement()).findFirst().flatMap(node -> of(card, node, facts, own -> FencingMatrix.rowOf(own, facts.fencing(), facts.fencePaths())))
                 .filter(found -> found.area(view).contains(x, y));
     }
 
