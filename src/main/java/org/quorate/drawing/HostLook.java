@@ -26,7 +26,7 @@ final class HostLook implements Look {
         this.names = names;
         this.portRow = new PortRow(scene, directory, prospect.now().moves());
         this.hasShields = prospect.hasShields();
-        this.tile = new HostTile(scene, directory, names);
+        this.tile = new HostTile(scene, directory, names, hasShields);
     }
 
     @Override
@@ -43,9 +43,9 @@ final class HostLook implements Look {
         }
     }
 
-    /// The width that the vote takes at the right of a heading, in pixels.
+    /// The width that the vote and the shield take at the right of a heading, in pixels.
     double vote(Placed placed, View view) {
-        return HostTile.vote(placed, placed.id().element().flatMap(directory::node), view);
+        return tile.signs(placed, placed.id().element().flatMap(directory::node), view);
     }
 
     static Token color(MachineRole role) {

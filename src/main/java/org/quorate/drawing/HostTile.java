@@ -9,16 +9,21 @@ import org.quorate.layout.Placed;
 import org.quorate.model.Host;
 import org.quorate.model.PowerSupply;
 
-/// A machine seen from farther away than 100 %: name and vote, and as far as there is room its supplies.
+/// A machine seen from farther away than 100 %: name, vote and shield, and as far as there is room its supplies.
 final class HostTile {
 
     private static final double VOTE = 16;
+    private static final double SHIELD = 15;
+    /// the narrowest heading that has a shield beside the vote
+    private static final double WITH_SHIELD = 116;
 
     private final Scene scene;
     private final Directory directory;
     private final BoxNames names;
+    private final boolean hasShields;
 
-    HostTile(Scene scene, Directory directory, BoxNames names) {
+    HostTile(Scene scene, Directory directory, BoxNames names, boolean hasShields) {
+        this.hasShields = hasShields;
         this.scene = scene;
         this.directory = directory;
         this.names = names;
@@ -29,14 +34,15 @@ final class HostTile {
             line(placed, kind, pen);
             return;
         }
-        pen.bar(3, kind);
-        double right = pen.right() - vote(placed, node, pen.view()) - 4;
+        double right = pen.right() - signs(placed, node, pen.view()) - 4;
         vote(placed, node, kind, pen);
         double left = 8;
         String name = names.of(placed);
         if (pen.view().level() != Level.SQUARES && 26 + pen.textWidth(name, Font.text(11.5, Weight.SEMI_BOLD)) <= right) {
             pen.icon(left, 4, 14, kind == Token.REMOTE ? Icon.REMOTE_HOST : Icon.HOST, kind);
             left = 26;
+        } else {
+            pen.bar(3, kind);
         }
         boolean far = pen.view().level() == Level.SQUARES;
         Font font = Font.text(far ? 10.5 : 11.5, Weight.SEMI_BOLD);
@@ -46,6 +52,7 @@ final class HostTile {
             pen.icon(left, 4, 12, kind == Token.REMOTE ? Icon.REMOTE_HOST : Icon.HOST, kind);
         }
         List<Placed> inside = scene.seen(pen.view()).children(placed);
+        role(placed, node, pen);
         more(placed, inside, pen);
         supplies(placed, inside, pen);
     }
@@ -60,8 +67,26 @@ final class HostTile {
         }
     }
 
-    /// The width that the vote takes at the right edge, in pixels.
-    static double vote(Placed placed, Optional<Node> node, View view) {
+    /// An empty card has room for its role below the name.
+    private void role(Placed placed, Optional<Node> node, Pen pen) {
+        double foot = placed.box().hasFoot() || pen.view().spare() ? Pixels.SPARE_ROW : 0;
+        if (placed.box().children().isEmpty() && pen.view().level() == Level.OVERVIEW && pen.height() - foot >= 38) {
+            pen.parts(8, 31, node.map(directory::roleAndVotes).orElse(List.of("not in the cluster")), Font.text(10, Weight.REGULAR),
+                    Token.MUTED, pen.width() - CardPorts.smallLabels(placed, pen.view()) - 3);
+        }
+    }
+
+    /// The width that the vote and the shield take at the right edge, in pixels.
+    double signs(Placed placed, Optional<Node> node, View view) {
+        return vote(placed, node, view) + (hasShield(placed, node, view) ? SHIELD : 0);
+    }
+
+    private boolean hasShield(Placed placed, Optional<Node> node, View view) {
+        return hasShields && vote(placed, node, view) > 0 && !placed.compact()
+                && placed.bounds().width() > (WITH_SHIELD + CardPorts.smallLabels(placed, view)) * view.unit();
+    }
+
+    private static double vote(Placed placed, Optional<Node> node, View view) {
         boolean shown = node.isPresent() && (view.level() == Level.OVERVIEW || view.level() == Level.NAMES)
                 && placed.bounds().width() > (90 + CardPorts.smallLabels(placed, view)) * view.unit();
         return shown ? VOTE + 4 : 0;
@@ -72,6 +97,9 @@ final class HostTile {
             return;
         }
         double x = pen.width() - CardPorts.smallLabels(placed, pen.view()) - VOTE - 5;
+        if (hasShield(placed, node, pen.view())) {
+            NodeShield.of(placed, node.orElseThrow(), scene.facts(), directory::fencing).ifPresent(shield -> shield.sign(x - SHIELD - 1, 4, 14, pen));
+        }
         if (node.orElseThrow().isClusterNode()) {
             pen.block(x, 4, VOTE, 15, kind, Integer.toString(directory.votes(node.get())), 10.5, Token.HOST);
         } else {

@@ -21,6 +21,7 @@ record NetworkLook(Scene scene, NetworkColours colours, BoxNames names) implemen
 
     private static final double SMALL_HEADER = 12;
     private static final double SMALL_ROW = 9;
+    private static final double CHIP_ROW = 14;
     private static final double FRAMED = 7;
     private static final Font NAME = Font.text(12, Weight.SEMI_BOLD);
     private static final Font SMALL_NAME = Font.text(10, Weight.SEMI_BOLD);
@@ -34,7 +35,7 @@ record NetworkLook(Scene scene, NetworkColours colours, BoxNames names) implemen
             ground(Token.TRUNK, placed, pen);
             if (pen.view().isFull() || !names.writeInTwoRows(placed, 0.5, pen.width() - 1, pen.height(), pen)) {
                 name(placed, pen);
-                rows(device, pen);
+                rows(device, placed, pen);
             }
         } else if (element instanceof SiteLink link) {
             siteLink(placed, link, pen);
@@ -44,7 +45,7 @@ record NetworkLook(Scene scene, NetworkColours colours, BoxNames names) implemen
             pen.fill(0, 0, pen.width(), pen.height(), Token.HOST);
             pen.dashedFrame(colours.of(placed.id().element()), 1);
             name(placed, pen);
-            secondRow(NetworkBoxes.NO_SWITCHES, 39, pen);
+            secondRow(NetworkBoxes.NO_SWITCHES, 39, placed, pen);
         }
     }
 
@@ -60,7 +61,13 @@ record NetworkLook(Scene scene, NetworkColours colours, BoxNames names) implemen
     }
 
     private void name(Placed placed, Pen pen) {
-        nameAt(placed, pen.view().isFull() ? 18 : Math.min(SMALL_HEADER - 1.5, pen.height() / 2 + 3.2), pen);
+        nameAt(placed, pen.view().isFull() ? 18 : Math.min(SMALL_HEADER - 1.5 + spare(placed, pen), pen.height() / 2 + 3.2), pen);
+    }
+
+    /// Returns how far the texts of a small box move down, if it has more height than they need.
+    private static double spare(Placed placed, Pen pen) {
+        double rows = placed.kind() == Box.Kind.SITE_LINK ? SMALL_ROW : placed.box().rows() * CHIP_ROW;
+        return pen.view().isFull() ? 0 : Math.clamp((pen.height() - SMALL_HEADER - rows - 3) / 2, 0, 5);
     }
 
     private void nameAt(Placed placed, double baseline, Pen pen) {
@@ -71,11 +78,11 @@ record NetworkLook(Scene scene, NetworkColours colours, BoxNames names) implemen
         }
     }
 
-    private static void secondRow(String text, double baseline, Pen pen) {
+    private static void secondRow(String text, double baseline, Placed placed, Pen pen) {
         if (pen.view().isFull()) {
             centred(text, baseline, DETAIL, Token.MUTED, pen);
         } else if (pen.height() >= SMALL_HEADER + SMALL_ROW + 3) {
-            smallRow(text, SMALL_HEADER + SMALL_ROW - 0.5, Token.MUTED, pen);
+            smallRow(text, SMALL_HEADER + SMALL_ROW - 0.5 + 1.3 * spare(placed, pen), Token.MUTED, pen);
         }
     }
 
@@ -95,8 +102,9 @@ record NetworkLook(Scene scene, NetworkColours colours, BoxNames names) implemen
     }
 
     /// A network is a stripe of colour only where its name has no room.
-    private void smallRows(List<ElementId> networks, List<String> rows, Pen pen) {
-        double room = pen.height() - SMALL_HEADER - 2;
+    private void smallRows(List<ElementId> networks, List<String> rows, double spare, Pen pen) {
+        double top = SMALL_HEADER + 1.3 * spare;
+        double room = pen.height() - top - 2;
         int shown = Math.min(rows.size(), (int) (room / SMALL_ROW));
         if (shown < networks.size()) {
             double width = (pen.width() - 4) / networks.size();
@@ -105,22 +113,26 @@ record NetworkLook(Scene scene, NetworkColours colours, BoxNames names) implemen
             }
             return;
         }
-        double pitch = Math.min(room / Math.max(1, shown), Pixels.LINE - 2);
+        double pitch = Math.min(room / Math.max(1, shown), CHIP_ROW);
         for (int i = 0; i < shown; i++) {
             Token colour = i < networks.size() ? colours.of(Optional.of(networks.get(i))) : Token.MUTED;
-            double middle = SMALL_HEADER + (i + 0.5) * pitch;
-            smallRow(rows.get(i), middle + 2.8, colour, pen);
+            double middle = top + (i + 0.5) * pitch;
+            boolean isChip = i < networks.size() && pitch == CHIP_ROW && pen.textWidth(rows.get(i), NameSizes.DETAIL) + 2 * FRAMED <= pen.width();
+            if (isChip) {
+                pen.pill(4, middle - 6, pen.width() - 8, 12.5, 3, colour);
+            }
+            smallRow(rows.get(i), middle + (isChip ? 3.5 : 2.8), isChip ? Token.HOST : colour, pen);
             if (i < networks.size() && !fitsRow(rows.get(i), pen)) {
                 pen.fill(3, middle - 1, pen.width() - 6, 3, colour);
             }
         }
     }
 
-    private void rows(Switch device, Pen pen) {
+    private void rows(Switch device, Placed placed, Pen pen) {
         List<ElementId> networks = device.networks();
         List<String> rows = NetworkBoxes.rows(device, scene.topology());
         if (!pen.view().isFull()) {
-            smallRows(networks, rows, pen);
+            smallRows(networks, rows, spare(placed, pen), pen);
             return;
         }
         for (int i = 0; i < rows.size(); i++) {
@@ -147,7 +159,7 @@ record NetworkLook(Scene scene, NetworkColours colours, BoxNames names) implemen
         } else {
             nameAt(placed, pen.height() / 2 + 3.2, pen);
         }
-        secondRow(NetworkBoxes.carried(link, scene.topology()), 33, pen);
+        secondRow(NetworkBoxes.carried(link, scene.topology()), 33, placed, pen);
     }
 
     private void listed(Placed placed, Network network, Pen pen) {

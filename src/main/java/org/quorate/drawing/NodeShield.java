@@ -88,10 +88,7 @@ public record NodeShield(Placed card, Shield shield, List<ElementId> devices) {
     double draw(Pen pen) {
         Rect area = area(pen.view()).moved(-card.bounds().x(), -card.bounds().y());
         Token ink = shield.state().ink;
-        pen.icon(area.x(), area.y(), SIGN, icon(shield.state()), ink);
-        if (shield.state() == Shield.State.UNKNOWN) {
-            pen.icon(area.x() + 3.5, area.y() + 3, 9, Icon.QUESTION, ink);
-        }
+        sign(area.x(), area.y(), SIGN, pen);
         double baseline = area.centerY() + pen.view().text(FONT.size()) * 0.36;
         if (hasLevels()) {
             levels(area.x() + SIGN, area.centerY(), baseline, pen);
@@ -99,6 +96,14 @@ public record NodeShield(Placed card, Shield shield, List<ElementId> devices) {
             pen.whole(area.x() + SIGN + 3, baseline, words(), FONT, ink, area.right() + 1);
         }
         return area.x();
+    }
+
+    /// Draws the shield without its levels.
+    void sign(double x, double y, double size, Pen pen) {
+        pen.icon(x, y, size, icon(shield.state()), shield.state().ink);
+        if (shield.state() == Shield.State.UNKNOWN) {
+            pen.icon(x + size * 0.22, y + size * 0.19, size * 0.56, Icon.QUESTION, shield.state().ink);
+        }
     }
 
     /// A level that cannot work has a cross in place of its number.

@@ -127,7 +127,7 @@ final class Pen {
 
     /// From afar, boxes are many and square corners are quicker to paint.
     private double radius() {
-        return view.isFull() ? RADIUS : 0;
+        return view.level().compareTo(Level.OVERVIEW) >= 0 ? RADIUS : 0;
     }
 
     /// The bar of colour at the left edge, which says the kind.

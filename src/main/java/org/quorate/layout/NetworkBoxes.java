@@ -27,6 +27,8 @@ public final class NetworkBoxes {
     private static final double NARROWEST = 76;
     private static final double WIDEST = 280;
     private static final double PADDING = 22;
+    /// A name in the list takes this many times its width when the view is zoomed out.
+    private static final double ZOOMED_OUT = 2.4;
 
     private NetworkBoxes() {
     }
@@ -74,7 +76,8 @@ public final class NetworkBoxes {
             case Switch device -> texts.addAll(rows(device, topology));
             case SiteLink link -> texts.addAll(List.of(link.name() + "  " + roundTrip(link), carried(link, topology)));
             case Network network when box.kind() == Box.Kind.NETWORK -> {
-                return SWATCH + Math.min(WIDEST, TextWidths.of(network.name())) + TextWidths.of(network.subnet().orElse("")) + PADDING;
+                double name = Math.min(WIDEST, TextWidths.of(network.name()));
+                return Math.ceil(SWATCH + Math.max(name * ZOOMED_OUT, name + TextWidths.of(network.subnet().orElse(""))) + PADDING);
             }
             default -> texts.add(NO_SWITCHES);
         }

@@ -20,6 +20,8 @@ final class SwitchRow {
 
     private static final int MOST_STRAIGHT = 5;
     private static final double WIDEST = 1800;
+    /// Above racks there is space for switches that keep their names when the view is zoomed out.
+    private static final double ABOVE_RACKS = 126;
     /// One track fits between two switches.
     private static final double GAP = 26;
     /// The lowest stored position that still belongs to the row.
@@ -49,6 +51,14 @@ final class SwitchRow {
             Child device = pinned.get(i);
             pinned.set(i, new Child(device.laid(), Math.max(device.x(), pinned.get(i - 1).right()), device.y()));
         }
+    }
+
+    private double width(Box device) {
+        return hasPlaces() ? Math.max(ABOVE_RACKS, device.cabling().width()) : device.cabling().width();
+    }
+
+    private boolean hasPlaces() {
+        return place.children().stream().anyMatch(child -> child.kind() == Kind.SITE || child.kind() == Kind.RACK);
     }
 
     static Laid laid(Box device) {
@@ -98,8 +108,7 @@ final class SwitchRow {
     /// @param header where they would begin without switches and trunks
     /// @param below  lays them out from a given height
     Contents contents(double header, Function<Top, List<Child>> below) {
-        boolean hasPlaces = place.children().stream().anyMatch(child -> child.kind() == Kind.SITE || child.kind() == Kind.RACK);
-        if (!hasPlaces && automatic.size() <= MOST_STRAIGHT) {
+        if (!hasPlaces() && automatic.size() <= MOST_STRAIGHT) {
             Top top = top(header, true);
             List<Child> boxes = below.apply(top);
             if (isOneColumn(boxes)) {
@@ -139,7 +148,7 @@ final class SwitchRow {
             return arranged(besideColumn(contents, left), rowTop(top, true), true);
         }
         double room = contents.stream().mapToDouble(Child::right).max().orElse(start) - start;
-        double width = automatic.stream().mapToDouble(device -> device.cabling().width() + GAP).sum() - GAP;
+        double width = automatic.stream().mapToDouble(device -> width(device) + GAP).sum() - GAP;
         return arranged(start + Math.floor(Math.max(0, room - Math.min(width, WIDEST)) / 2), rowTop(top, false), true);
     }
 
@@ -173,7 +182,7 @@ final class SwitchRow {
         double y = top;
         double used = 0;
         for (Box device : automatic) {
-            double width = device.cabling().width();
+            double width = width(device);
             if (used > 0 && used + width > WIDEST) {
                 x = left;
                 y += height + (place.cabling().tracks() + 2) * Cabling.TRACK;

@@ -29,6 +29,7 @@ public final class CableRouter {
     private static final double TIGHT_STUB = 0.75;
     private static final double OPEN_END = 1;
     private static final double FARTHEST_STRAIGHT = 70;
+    private static final double ROW = 20;
     private static final double WRONG_SIDE = 6;
 
     private final boolean isTight;
@@ -82,9 +83,9 @@ public final class CableRouter {
 
     private static List<CableLine> route(CableRouter router) {
         router.planRisers();
-        // The farthest riser lays one long line, which the nearer ones join.
+        // In the nearest row of racks, the farthest riser lays one long line, which the others join. Lower rows continue the risers above them.
         router.risers.sort(Comparator.comparingDouble((Riser riser) -> riser.target.bounds().x()).thenComparing(riser -> riser.target.id())
-                .thenComparingDouble(riser -> -router.distanceToTarget(riser)));
+                .thenComparingDouble(router::rowFromTarget).thenComparingDouble(riser -> -router.distanceToTarget(riser)));
         router.risers.stream().filter(router::isStraight).forEach(router::connect);
         router.addLinks();
         router.risers.stream().filter(riser -> !router.isStraight(riser)).forEach(router::connect);
@@ -94,6 +95,13 @@ public final class CableRouter {
     private boolean isStraight(Riser riser) {
         return (isTight || riser.column == grid.nearest(riser.target.bounds().centerX()))
                 && riser.target.parent().equals(riser.ports.getFirst().card.parent());
+    }
+
+    private double rowFromTarget(Riser riser) {
+        Placed card = riser.ports.getFirst().card;
+        Placed place = boxes.get(card.parent());
+        double top = place != null && !place.id().equals(riser.target.parent()) ? place.bounds().y() : riser.firstRow * grid.pitch();
+        return Math.floor(Math.abs(top - riser.target.bounds().y()) / (ROW * grid.pitch()));
     }
 
     private double distanceToTarget(Riser riser) {
@@ -150,7 +158,7 @@ public final class CableRouter {
         targets.removeIf(target -> {
             int column = grid.nearest(target.bounds().centerX());
             return column >= firstColumn && column < firstColumn + FARTHEST_STRAIGHT
-                    && target.parent().equals(place)
+                    && target.parent().equals(place) && !isRackBetween(target, cards)
                     && cards.isFreeUpTo((column + 1) * grid.pitch()) && tryRiser(cards, target, column, byTarget, false);
         });
         int column = firstColumn;
@@ -160,6 +168,11 @@ public final class CableRouter {
             }
             column++;
         }
+    }
+
+    private boolean isRackBetween(Placed target, CardColumn cards) {
+        Rect way = target.bounds().union(new Rect(target.bounds().centerX(), cards.bounds().y(), 0, 0));
+        return grid.contentsOf(target.parent()).stream().anyMatch(box -> box.box().isOpenPlace() && box.bounds().overlaps(way));
     }
 
     private void addOpenEnd(PortEnd port) {

@@ -21,6 +21,8 @@ final class Trunk {
     private final List<Door> doors;
     private final TrackGrid grid;
     private final Map<Crossing, CableLine> drawn = new LinkedHashMap<>();
+    /// The sites and racks that hold one of its ends.
+    private final Set<BoxId> places;
 
     /// @param number identifies the trunk on the grid
     Trunk(int number, Placed target, List<Door> doors, TrackGrid grid) {
@@ -28,6 +30,7 @@ final class Trunk {
         this.target = target;
         this.doors = List.copyOf(doors);
         this.grid = grid;
+        places = new HashSet<>(grid.placesAround(target.id()));
     }
 
     int number() {
@@ -42,8 +45,7 @@ final class Trunk {
     ///
     /// @param approach the points of the line before each door
     Optional<CableLine> add(CableLine.Kind kind, BoxId from, Lead lead, Map<Door, List<Point>> approach, TrackSearch search) {
-        Set<BoxId> places = new HashSet<>(grid.placesAround(from));
-        places.addAll(grid.placesAround(target.id()));
+        places.addAll(grid.placesAround(from));
         List<Door> starts = List.copyOf(approach.keySet());
         Optional<TrackSearch.Path> path = search.find(number, starts, drawn.isEmpty() ? doors : List.of(), drawn.keySet(), places);
         if (path.isEmpty()) {
