@@ -5,10 +5,10 @@ public enum Level {
 
     /// below 15 %: stacks of hosts
     MAP(0, 0.1, "stacks of hosts"),
-    /// 15 to 25 %: names of hosts, a square for each guest
+    /// 15 to 28 %: names of hosts, a square for each guest
     SQUARES(0.15, 0.2, "guests as squares"),
-    /// 25 to 50 %: names of hosts and guests, and of what else has room
-    NAMES(0.25, 0.39, "host and VM names"),
+    /// 28 to 50 %: names of hosts and guests, and of what else has room
+    NAMES(0.28, 0.39, "host and VM names"),
     /// 50 to 75 %: names and supplies
     OVERVIEW(0.5, 0.6, "names and power"),
     /// 75 % and more: everything

@@ -28,7 +28,7 @@ public final class NetworkBoxes {
     private static final double WIDEST = 280;
     private static final double PADDING = 22;
     /// A name in the list takes this many times its width when the view is zoomed out.
-    private static final double ZOOMED_OUT = 2.4;
+    private static final double ZOOMED_OUT = 2.8;
 
     private NetworkBoxes() {
     }

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LevelTest {
 
     @ParameterizedTest
-    @CsvSource({"1, FULL", "0.75, FULL", "0.74, OVERVIEW", "0.5, OVERVIEW", "0.49, NAMES", "0.25, NAMES", "0.24, SQUARES", "0.15, SQUARES", "0.14, MAP", "0.01, MAP"})
+    @CsvSource({"1, FULL", "0.75, FULL", "0.74, OVERVIEW", "0.5, OVERVIEW", "0.49, NAMES", "0.28, NAMES", "0.27, SQUARES", "0.15, SQUARES", "0.14, MAP", "0.01, MAP"})
     void eachZoomHasItsLevel(double zoom, Level level) {
         assertThat(Level.at(zoom)).isEqualTo(level);
     }

@@ -128,7 +128,7 @@ public final class CableRouter {
             if (isTight) {
                 return new Trunk(++trunks, target, Door.around(target.bounds(), false, grid), grid);
             }
-            int column = grid.nearest(target.bounds().centerX());
+            int column = doorColumn(target);
             Door below = Door.below(target.bounds(), column, 0, grid);
             below.porch().users[TrackGrid.VERTICAL] = ++trunks;
             grid.at(column, below.porch().row + 1).users[TrackGrid.VERTICAL] = trunks;
@@ -138,6 +138,28 @@ public final class CableRouter {
             }
             return new Trunk(trunks, target, doors, grid);
         });
+    }
+
+    /// Above racks, the trunk leaves beside the risers of the racks, which would otherwise have to step aside.
+    private int doorColumn(Placed target) {
+        Rect box = target.bounds();
+        List<Rect> strips = new ArrayList<>();
+        for (Placed place : grid.contentsOf(target.parent())) {
+            for (Placed card : grid.contentsOf(place.id())) {
+                if (!card.box().cabling().ports().isEmpty() && card.footprint().right() >= box.x() && card.bounds().right() <= box.right()) {
+                    strips.add(new Rect(card.bounds().right() + Cabling.STUB, 0, card.box().cabling().margin() - Cabling.STUB, 1));
+                }
+            }
+        }
+        int middle = grid.nearest(box.centerX());
+        for (int offset = 0; offset < box.width() / grid.pitch() / 2 - 1; offset++) {
+            for (int column : List.of(middle - offset, middle + offset)) {
+                if (strips.stream().noneMatch(strip -> strip.contains(column * grid.pitch(), 0))) {
+                    return column;
+                }
+            }
+        }
+        return middle;
     }
 
     private void planRisers(CardColumn cards) {

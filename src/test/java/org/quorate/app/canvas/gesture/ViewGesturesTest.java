@@ -96,9 +96,10 @@ class ViewGesturesTest {
     @Test
     void a_legend_covers_nothing_of_what_is_fitted_or_of_what_is_revealed() {
         Bench large = Bench.of(FixedDesigns.named("scale-out-16-64-64"));
-        large.model.resize(790, 583);
+        large.model.resize(876, 631);
         large.model.fit();
-        assertThat(large.model.view().level()).as("in a window of 1280x720").isEqualTo(Level.NAMES);
+        assertThat(large.model.view().level()).as("in a window of 1366x768").isEqualTo(Level.NAMES);
+        large.model.resize(790, 583);
         large.model.cover(68);
         large.model.fit();
         Rect all = large.model.picture().arrangement().bounds();
