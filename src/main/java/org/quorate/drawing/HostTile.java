@@ -67,10 +67,10 @@ final class HostTile {
         }
     }
 
-    /// An empty card has room for its role below the name.
+    /// An empty card has room for its role below the name, except for the signs of a what-if.
     private void role(Placed placed, Optional<Node> node, Pen pen) {
-        double foot = placed.box().hasFoot() || pen.view().spare() ? Pixels.SPARE_ROW : 0;
-        if (placed.box().children().isEmpty() && pen.view().level() == Level.OVERVIEW && pen.height() - foot >= 38) {
+        double foot = placed.box().hasFoot() ? Pixels.SUPPLIES : 0;
+        if (placed.box().children().isEmpty() && !pen.view().spare() && pen.view().level() == Level.OVERVIEW && pen.height() - foot >= 38) {
             pen.parts(8, 31, node.map(directory::roleAndVotes).orElse(List.of("not in the cluster")), Font.text(10, Weight.REGULAR),
                     Token.MUTED, pen.width() - CardPorts.smallLabels(placed, pen.view()) - 3);
         }

@@ -250,7 +250,7 @@ public final class CableRouter {
         Door up = new Door(top, grid.at(riser.column, grid.atOrBefore(top.y() - 1)), TrackGrid.VERTICAL, 0);
         boolean isTargetBelow = riser.target.bounds().y() > bottom.y();
         Door down =
-                new Door(bottom, grid.at(riser.column, grid.atOrAfter(bottom.y() + 1)), TrackGrid.VERTICAL, isTargetBelow ? 0 : WRONG_SIDE);
+                new Door(bottom, grid.at(riser.column, grid.atOrAfter(bottom.y() + 1)), TrackGrid.VERTICAL, isTargetBelow ? 0 : WRONG_SIDE + (isTight ? 0 : up.porch().row - riser.firstRow));
         for (int row = up.porch().row + 1; row < down.porch().row; row++) {
             grid.at(riser.column, row).users[TrackGrid.VERTICAL] = TrackGrid.CLOSED;
         }
