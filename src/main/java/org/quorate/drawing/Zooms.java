@@ -23,6 +23,8 @@ final class Zooms {
     private static final double CLEARANCE = 3;
     /// A box of this width holds at least the end of a name, in pixels.
     private static final double ABBREVIATED = 36;
+    /// Below this zoom, single cables are too close to follow.
+    private static final double LEAST_UNFOLDED = 0.3;
     private static final double FINE_STEP = 0.005;
     private static final double COARSE_STEP = 0.02;
     private static final int MOST_VARIANTS = 8;
@@ -62,7 +64,7 @@ final class Zooms {
         return cables;
     }
 
-    /// A design is folded below the level [Level#NAMES], and at that level if a switch has no room for its name.
+    /// A design is folded below 30 %, and at the level [Level#NAMES] if a switch has no room for its name.
     synchronized Optional<FoldedLayout> folded(View view) {
         if (view.level().compareTo(Level.NAMES) > 0 || (view.level() == Level.NAMES && namesSwitches(view.zoom()))) {
             return Optional.empty();
@@ -79,7 +81,7 @@ final class Zooms {
 
     private boolean namesSwitches(double zoom) {
         enlarged();
-        return zoom >= leastNamed;
+        return zoom >= Math.max(LEAST_UNFOLDED, leastNamed);
     }
 
     /// The bounds of switches and site links below 100 %, where their texts need all free space around them.
