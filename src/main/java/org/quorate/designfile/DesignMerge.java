@@ -70,10 +70,24 @@ public final class DesignMerge {
         List<DesignText.Parsed> whole = List.of(written(inVersion(newest, base), begun), written(inVersion(newest, ours), our),
                 written(inVersion(newest, theirs), their));
         RangeCuts cuts = RangeCuts.madeIn(whole.get(0).shortForms(), List.of(whole.get(1).shortForms(), whole.get(2).shortForms()));
+        Optional<List<DesignText.Parsed>> cut = cutAlike(whole, cuts);
+        // New names can cut a range in the base too. The side that gave them keeps its range, unless the texts then conflict.
+        if (!begun.equals(base.design()) && !textMerge(cut.orElse(whole)).apply(Side.OURS).conflicts().isEmpty()) {
+            cut = cutAlike(whole, RangeCuts.madeIn(base.shortForms(), whole.stream().map(DesignText.Parsed::shortForms).toList()));
+        }
+        areCutAlike = cut.isPresent();
+        texts = textMerge(cut.orElse(whole));
+    }
+
+    private static Optional<List<DesignText.Parsed>> cutAlike(List<DesignText.Parsed> whole, RangeCuts cuts) {
         List<DesignText.Parsed> cut = whole.stream().flatMap(text -> cuts.in(text).stream()).toList();
-        areCutAlike = cut.size() == whole.size();
-        List<Labelled> all = (areCutAlike ? cut : whole).stream().map(DesignMerge::labelled).toList();
-        texts = side -> TextMerge.merge(all.get(0), all.get(1), all.get(2), RULES, side);
+        return cut.size() == whole.size() ? Optional.of(cut) : Optional.empty();
+    }
+
+    /// @param versions the base, ours and theirs
+    private static Function<Side, TextMerge.Merged> textMerge(List<DesignText.Parsed> versions) {
+        List<Labelled> all = versions.stream().map(DesignMerge::labelled).toList();
+        return side -> TextMerge.merge(all.get(0), all.get(1), all.get(2), RULES, side);
     }
 
     /// Fence devices and levels that nobody has written: they are not merged, but follow from the merged hosts. There are none where both

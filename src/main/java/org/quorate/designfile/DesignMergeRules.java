@@ -34,6 +34,9 @@ final class DesignMergeRules implements MergeRules {
             Map.entry("recipients", List.of("value")),
             Map.entry("elements", List.of("index")));
 
+    /// A reason or date that was written for one risk must not accept another.
+    private static final Set<String> BOUND_TO_IDENTITY = Set.of("waivers");
+
     private static final Set<String> INDEXED = Set.of("addresses", "steps", "at", "size");
     /// Mappings whose values are indexed lists.
     private static final Set<String> HOLDERS_OF_INDEXED = Set.of("lanes", "bends");
@@ -46,9 +49,10 @@ final class DesignMergeRules implements MergeRules {
     public ListRules listAt(MergePath path) {
         List<String> steps = path.steps();
         if (steps.size() > 1 && HOLDERS_OF_INDEXED.contains(steps.get(steps.size() - 2))) {
-            return new ListRules(List.of(), true);
+            return new ListRules(List.of(), true, false);
         }
-        return new ListRules(IDENTITIES.getOrDefault(steps.getLast(), List.of()), INDEXED.contains(steps.getLast()));
+        String key = steps.getLast();
+        return new ListRules(IDENTITIES.getOrDefault(key, List.of()), INDEXED.contains(key), BOUND_TO_IDENTITY.contains(key));
     }
 
     @Override

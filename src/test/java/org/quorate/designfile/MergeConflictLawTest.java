@@ -93,6 +93,12 @@ class MergeConflictLawTest {
         return item > 0 && new DesignMergeRules().listAt(new MergePath(keys.subList(0, item))).identity().contains(keys.get(item + 1));
     }
 
+    /// Whether edits of two different values may conflict. The values of an accepted finding hold only for its identity.
+    private static boolean mayConflict(ValuePlace one, ValuePlace other) {
+        boolean isOneAcceptedFinding = one.keys().contains("waivers") && sharedDepth(one, other) > one.keys().indexOf("waivers") + 1;
+        return isOneAcceptedFinding ? identifies(one) || identifies(other) : identifies(one) && identifies(other);
+    }
+
     /// Returns the smallest valid excerpt, because each merge parses its texts several times.
     private static Mapping excerpt(Mapping tree, ValuePlace place) {
         for (int keptDepth : new int[] {Integer.MAX_VALUE, place.indexes().size() - 1, 3, 2}) {
@@ -189,10 +195,10 @@ class MergeConflictLawTest {
             }
         }
 
-        /// Edits the nearest other value. Two edits of one identity conflict.
+        /// Edits the nearest other value. Two edits of one identity conflict; see [#mayConflict].
         private void mergeWithNeighbour(ValuePlace place, Edited ours) {
             Optional<ValuePlace> neighbour = places.stream()
-                    .filter(other -> isValue(other) && !other.equals(place) && !(identifies(place) && identifies(other)))
+                    .filter(other -> isValue(other) && !other.equals(place) && !mayConflict(place, other))
                     .max(Comparator.comparingInt(other -> sharedDepth(place, other)));
             Optional<Edited> theirs = neighbour.flatMap(other -> changes(other).skip(1).findFirst());
             Optional<Edited> both =

@@ -6,7 +6,9 @@ import java.util.List;
 ///
 /// @param identity  the keys whose values identify an item; an item that is plain text is the value of the first key
 /// @param isIndexed whether the position of an item is its meaning, so that two additions at one position conflict
-public record ListRules(List<String> identity, boolean isIndexed) {
+/// @param isBoundToIdentity whether the other values of an item hold only for its identity, so that an edit of them conflicts with a
+///                          new identity
+public record ListRules(List<String> identity, boolean isIndexed, boolean isBoundToIdentity) {
 
     public ListRules {
         identity = List.copyOf(identity);

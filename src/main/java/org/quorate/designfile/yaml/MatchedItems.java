@@ -50,6 +50,10 @@ final class MatchedItems {
             return IntStream.range(0, numbers.length).filter(index -> numbers[index] == NONE).boxed().toList();
         }
 
+        Optional<MergeItem> item(int number) {
+            return IntStream.range(0, numbers.length).filter(index -> numbers[index] == number).mapToObj(edit::item).findFirst();
+        }
+
         boolean lacks(int number) {
             return IntStream.of(numbers).noneMatch(each -> each == number);
         }
@@ -63,7 +67,7 @@ final class MatchedItems {
         theirs = new Edited(new ListEdit(base, theirItems, byIndex));
         for (int old = 0; old < base.size(); old++) {
             newKey(base.get(old), old);
-            if (hasTwoNewIdentities(old)) {
+            if (hasIncompatibleIdentities(old, rules)) {
                 indivisible.add(keys.get(old));
             }
         }
@@ -101,6 +105,17 @@ final class MatchedItems {
         return indivisible.contains(key);
     }
 
+    /// Whether both sides have an indivisible item, each in a different version of its own.
+    boolean isDisputed(Object key) {
+        if (!isIndivisible(key) || !(key instanceof Key(int number, _))) {
+            return false;
+        }
+        Optional<MergeItem> our = ours.item(number);
+        Optional<MergeItem> their = theirs.item(number);
+        Optional<MergeItem> old = number < base.size() ? Optional.of(base.get(number)) : Optional.empty();
+        return our.isPresent() && their.isPresent() && !our.equals(their) && !our.equals(old) && !their.equals(old);
+    }
+
     /// Whether the items of our side are plain values.
     boolean areValues() {
         return IntStream.range(0, ours.edit.size()).allMatch(index -> ours.edit.item(index).content() instanceof String);
@@ -111,11 +126,14 @@ final class MatchedItems {
         return keys.size() - 1;
     }
 
-    private boolean hasTwoNewIdentities(int old) {
+    private boolean hasIncompatibleIdentities(int old, ListRules rules) {
         int our = ours.edit.successor(old);
         int their = theirs.edit.successor(old);
-        return our != NONE && their != NONE && ours.edit.hasNewIdentity(our) && theirs.edit.hasNewIdentity(their)
-                && base.get(old).identity() instanceof Map
+        if (our == NONE || their == NONE) {
+            return false;
+        }
+        boolean areBothNew = ours.edit.hasNewIdentity(our) && theirs.edit.hasNewIdentity(their);
+        return (areBothNew || rules.isBoundToIdentity()) && base.get(old).identity() instanceof Map
                 && !ours.edit.item(our).identity().equals(theirs.edit.item(their).identity());
     }
 

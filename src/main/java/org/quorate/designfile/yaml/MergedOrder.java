@@ -3,6 +3,7 @@ package org.quorate.designfile.yaml;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,22 +20,47 @@ record MergedOrder(List<Object> keys, boolean isConflict) {
 
     /// The order of the entries of a mapping has no meaning, and never conflicts.
     static MergedOrder ofEntries(Set<Object> base, Set<Object> ours, Set<Object> theirs) {
-        return new MergedOrder(interleaved(base, ours, theirs), false);
+        return new MergedOrder(interleaved(base, ours, theirs, hasMoved(base, ours)), false);
+    }
+
+    /// Orders the items of a list. An item on which the sides disagree has the position that `side` gave it.
+    ///
+    /// @param side the side whose order applies in a conflict
+    static MergedOrder ofItems(Set<Object> base, Set<Object> ours, Set<Object> theirs, MatchedItems matched, Side side) {
+        MergedOrder agreed =
+                ofAgreed(undisputed(base, matched), undisputed(ours, matched), undisputed(theirs, matched), matched.areValues(), side);
+        List<Object> order = new ArrayList<>(agreed.keys());
+        List<Object> own = List.copyOf(side == Side.THEIRS ? theirs : ours);
+        List<Object> other = List.copyOf(side == Side.THEIRS ? ours : theirs);
+        for (int i = 0; i < own.size(); i++) {
+            Object key = own.get(i);
+            if (matched.isDisputed(key)) {
+                int latest = own.stream().skip(i + 1L).mapToInt(order::indexOf).filter(at -> at >= 0).min().orElse(order.size());
+                // within the limits of its own side, the item also follows what the other side added before it
+                int preferred = Math.min(latest, afterPredecessors(order, other, other.indexOf(key)));
+                order.add(Math.max(afterPredecessors(order, own, i), preferred), key);
+            }
+        }
+        return new MergedOrder(order, agreed.isConflict());
+    }
+
+    private static Set<Object> undisputed(Set<Object> keys, MatchedItems matched) {
+        Set<Object> undisputed = new LinkedHashSet<>(keys);
+        undisputed.removeIf(matched::isDisputed);
+        return undisputed;
     }
 
     /// @param isOfValues whether the items are plain values, for which the position of a value that both sides added also counts
-    /// @param side       the side whose order applies in a conflict
-    static MergedOrder ofItems(Set<Object> base, Set<Object> ours, Set<Object> theirs, boolean isOfValues, Side side) {
-        List<Object> order = interleaved(base, ours, theirs);
+    private static MergedOrder ofAgreed(Set<Object> base, Set<Object> ours, Set<Object> theirs, boolean isOfValues, Side side) {
         List<Object> our = common(ours, theirs);
         List<Object> their = common(theirs, ours);
         List<Object> ourOld = common(our, base);
         List<Object> theirOld = common(their, base);
         Optional<List<Object>> merged = moved(common(base, Set.copyOf(our)), ourOld, theirOld);
         if (merged.isEmpty() || isOfValues && ourOld.equals(theirOld) && !our.equals(their)) {
-            return new MergedOrder(rearranged(order, side == Side.THEIRS ? their : our), true);
+            return new MergedOrder(interleaved(base, ours, theirs, side != Side.THEIRS), true);
         }
-        return new MergedOrder(rearranged(order, merged.get()), false);
+        return new MergedOrder(rearranged(interleaved(base, ours, theirs, hasMoved(base, ours)), merged.get()), false);
     }
 
     /// Combines two permutations position by position. Empty if they conflict.
@@ -61,14 +87,23 @@ record MergedOrder(List<Object> keys, boolean isConflict) {
         return rearranged;
     }
 
-    /// Takes the order of the side that changed it, and inserts the additions of the other side after their predecessors.
-    private static List<Object> interleaved(Set<Object> base, Set<Object> ours, Set<Object> theirs) {
-        boolean isOurs = !common(base, ours).equals(common(ours, base));
+    private static boolean hasMoved(Set<Object> base, Set<Object> side) {
+        return !common(base, side).equals(common(side, base));
+    }
+
+    /// Takes the order of one side, and inserts the keys that only the other side has after their predecessors.
+    private static List<Object> interleaved(Set<Object> base, Set<Object> ours, Set<Object> theirs, boolean isOurs) {
         List<Object> order = new ArrayList<>(isOurs ? ours : theirs);
         List<Object> other = List.copyOf(isOurs ? theirs : ours);
         for (int i = 0; i < other.size(); i++) {
             if (!order.contains(other.get(i)) && !base.contains(other.get(i))) {
                 order.add(position(order, other, i), other.get(i));
+            }
+        }
+        // removed keys remain if the other side changed their values; they must not affect the position of an addition
+        for (int i = 0; i < other.size(); i++) {
+            if (!order.contains(other.get(i))) {
+                order.add(afterPredecessors(order, other, i), other.get(i));
             }
         }
         base.stream().filter(key -> !order.contains(key)).forEach(order::add);
@@ -78,9 +113,13 @@ record MergedOrder(List<Object> keys, boolean isConflict) {
     /// After all its predecessors, or before its successor if the nearest predecessor was removed.
     private static int position(List<Object> order, List<Object> other, int index) {
         if (index == 0 || order.contains(other.get(index - 1))) {
-            return other.subList(0, index).stream().mapToInt(order::indexOf).max().orElse(-1) + 1;
+            return afterPredecessors(order, other, index);
         }
         return other.stream().skip(index + 1L).filter(order::contains).findFirst().map(order::indexOf).orElse(order.size());
+    }
+
+    private static int afterPredecessors(List<Object> order, List<Object> side, int index) {
+        return side.subList(0, index).stream().mapToInt(order::indexOf).max().orElse(-1) + 1;
     }
 
     private static List<Object> common(Collection<Object> order, Set<Object> with) {

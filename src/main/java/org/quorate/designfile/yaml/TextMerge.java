@@ -161,7 +161,7 @@ public final class TextMerge {
         Map<Object, WrittenPart> before = matched.byKey(Side.BASE, base);
         Map<Object, WrittenPart> our = matched.byKey(Side.OURS, ours);
         Map<Object, WrittenPart> their = matched.byKey(Side.THEIRS, theirs);
-        MergedOrder order = MergedOrder.ofItems(before.keySet(), our.keySet(), their.keySet(), matched.areValues(), side);
+        MergedOrder order = MergedOrder.ofItems(before.keySet(), our.keySet(), their.keySet(), matched, side);
         if (order.isConflict()) {
             conflicts.add(path);
         }

@@ -121,7 +121,7 @@ public final class TreeMerge {
         Map<Object, Node> base = matched.byKey(Side.BASE, items(lists.base()));
         Map<Object, Node> ours = matched.byKey(Side.OURS, items(lists.ours()));
         Map<Object, Node> theirs = matched.byKey(Side.THEIRS, items(lists.theirs()));
-        MergedOrder order = MergedOrder.ofItems(base.keySet(), ours.keySet(), theirs.keySet(), matched.areValues(), side);
+        MergedOrder order = MergedOrder.ofItems(base.keySet(), ours.keySet(), theirs.keySet(), matched, side);
         if (order.isConflict()) {
             conflicts.add(path);
         }
