@@ -122,6 +122,7 @@ final class MachineList {
         MachineEdit edit = MachineEdit.of(present, present.equals(design) ? facts : Facts.of(present.topology()), kind,
                 listed.stream().map(ListedMachine::row).toList(), MachineEdit.Source.FILE);
         edit.refused().forEach(refused -> listed.get(refused.row()).report(refused));
+        edit.warnings().forEach(warning -> listed.get(warning.row()).name().warn(warning.message()));
         return edit.design();
     }
 

@@ -12,6 +12,10 @@ record SourcedValue(String text, Line line, int at, SheetProblems problems) {
         return new SourcedValue(changed, line, at, problems);
     }
 
+    void warn(String message) {
+        problems.row(Severity.WARNING, line, message);
+    }
+
     void refuse(Severity severity, String reason) {
         problems.cell(severity, line, at, reason);
     }

@@ -286,8 +286,9 @@ class HostTableCommandTest {
     void aFileDoesNotHideAWrongAddressInAFenceDevice() throws IOException, UnusableFileException {
         Answer.to("import", "samples/review-me", "-o", design().toString());
         Optional<String> asked = Facts.of(read().topology()).fencing().askedController("shop1");
-        imported("Name,BMC\nshop1,10.99.0.1");
+        Answer answer = imported("Name,BMC\nshop1,10.99.0.1");
 
+        assertThat(answer.err()).contains("hosts.csv:2:", "still uses " + asked.orElseThrow()).doesNotContain("skipped");
         assertThat(host("shop1").controller().orElseThrow().address()).contains("10.99.0.1");
         assertThat(Facts.of(read().topology()).fencing().askedController("shop1")).isPresent().isEqualTo(asked);
     }

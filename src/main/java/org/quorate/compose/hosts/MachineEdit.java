@@ -10,10 +10,11 @@ import org.quorate.model.ElementId;
 /// The result of writing rows of hosts or VMs to a design.
 ///
 /// @param design the same instance if nothing has changed
-public record MachineEdit(Design design, List<Refused> refused) {
+public record MachineEdit(Design design, List<Refused> refused, List<Warning> warnings) {
 
     public MachineEdit {
         refused = List.copyOf(refused);
+        warnings = List.copyOf(warnings);
     }
 
     /// The values for one row.
@@ -35,6 +36,11 @@ public record MachineEdit(Design design, List<Refused> refused) {
     /// @param row     the index among the given rows
     /// @param invalid false: the value can be right, but the row has no place for it
     public record Refused(int row, MachineColumn column, String reason, boolean invalid) {}
+
+    /// A problem with a row whose values were written.
+    ///
+    /// @param row the index among the given rows
+    public record Warning(int row, String message) {}
 
     /// Where the values come from.
     public enum Source {

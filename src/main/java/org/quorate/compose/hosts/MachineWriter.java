@@ -12,6 +12,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.compose.hosts.MachineEdit.Refused;
 import org.quorate.compose.hosts.MachineEdit.Row;
 import org.quorate.compose.hosts.MachineEdit.Source;
+import org.quorate.compose.hosts.MachineEdit.Warning;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Components;
 import org.quorate.model.Design;
@@ -19,6 +20,7 @@ import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Machine;
+import org.quorate.model.ManagementController;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Site;
 import org.quorate.model.VirtualMachine;
@@ -45,6 +47,7 @@ final class MachineWriter {
     /// The rows whose names were accepted, by index.
     private final Map<Integer, MachineRow> accepted = new TreeMap<>();
     private final List<Refused> refused = new ArrayList<>();
+    private final List<Warning> warnings = new ArrayList<>();
 
     MachineWriter(Design design, Facts facts, MachineKind kind, List<Row> rows, Source source) {
         this.kind = kind;
@@ -75,7 +78,7 @@ final class MachineWriter {
         for (Map.Entry<Integer, ElementId> link : networks.entrySet()) {
             design = LinkNetworks.assign(design, link.getKey(), link.getValue());
         }
-        return new MachineEdit(design, refused.stream().sorted(Comparator.comparingInt(Refused::row)).toList());
+        return new MachineEdit(design, refused.stream().sorted(Comparator.comparingInt(Refused::row)).toList(), warnings);
     }
 
     private void writeValues(int index, MachineRow row) {
@@ -139,6 +142,17 @@ final class MachineWriter {
             return;
         }
         lock.ifPresentOrElse(reason -> refused.add(new Refused(index, column, reason, false)), () -> set(row, column, text));
+        if (source == Source.FILE && column.field() == MachineField.BMC_ADDRESS && lock.isEmpty()) {
+            otherDeviceAddress(row).ifPresent(warning -> warnings.add(new Warning(index, warning)));
+        }
+    }
+
+    /// A file does not overrule a fence device that differs from its BMC, because that would hide a fault of the real cluster.
+    private static Optional<String> otherDeviceAddress(MachineRow row) {
+        Optional<String> bmc = row.bmc().flatMap(ManagementController::address);
+        return row.deviceAddress().filter(address -> bmc.isPresent() && !bmc.get().equals(address))
+                .map(address -> "Fence device %s still uses %s, but the BMC now has %s. Correct one of the addresses."
+                        .formatted(row.bmcDevice().orElseThrow().name(), address, bmc.orElseThrow()));
     }
 
     private void set(MachineRow row, MachineColumn column, String text) {
