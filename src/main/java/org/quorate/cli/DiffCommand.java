@@ -75,9 +75,9 @@ final class DiffCommand implements Callable<Integer> {
     }
 
     private void script(Comparison comparison, String name) throws Refusal, IOException {
-        comparison.hazards().forEach(hazard -> streams.err().println("unsafe: " + Terminal.line(hazard.told())));
+        comparison.hazards().forEach(hazard -> streams.err().println("risk: " + Terminal.line(hazard.told())));
         if (!comparison.hazards().isEmpty() && !unsafe) {
-            throw new Refusal("No script was created because the change is unsafe. Use --allow-unsafe to create it anyway.");
+            throw new Refusal("No script was created because the change is risky. Use --allow-unsafe to create it anyway.");
         }
         if (comparison.isSame()) {
             streams.notes().println(Terminal.line(comparison.sameness()));

@@ -98,7 +98,8 @@ final class FixCommand implements Callable<Integer> {
         }
         Fixer fixer = new Fixer(checker);
         AskingDecision asking = new AskingDecision(streams);
-        DesignCheck start = DesignCheck.of(checker, assumed, design.factsWithStatus(assumed));
+        Facts present = design.factsWithStatus(assumed);
+        DesignCheck start = DesignCheck.of(checker, assumed, present);
         Fixer.Fixed fixed = ask ? fixer.fix(start, only, asking) : fixer.fix(start, only);
         fixed.applied().forEach(this::tell);
         boolean asksForGoals = ask && (only.isEmpty() || only.stream().anyMatch(GoalMiss.RULE::equalsIgnoreCase));
@@ -121,6 +122,7 @@ final class FixCommand implements Callable<Integer> {
             streams.notes().println(checker.goals(result, facts).headline() + (asksForGoals ? "." : ". Use --ask to see possible changes."));
         }
         tellWhatIsLeft(left);
+        FixInterruptions.lines(assumed, result, present.observed()).forEach(streams.notes()::println);
         return ExitCode.FINE;
     }
 

@@ -69,9 +69,7 @@ public final class Comparison {
         this.after = after;
         this.checker = checker.forCluster();
         // the earlier design decides, so that both sides begin in the same state
-        this.status =
-                status.filter(_ -> StartState.of(Facts.of(checker.described(before).topology(), Status.ifHealthy(status))).isImported())
-                        .or(() -> Status.ifHealthy(status));
+        this.status = startingStatus(checker.described(before), status);
         deployed = after.withTopology(
                 RuntimeValues.withNamedStateOf(RuntimeValues.withUnchangedState(after.topology(), before.topology()), before.topology()));
         changes = Differences.between(before, deployed);
@@ -81,6 +79,11 @@ public final class Comparison {
         goals = all().isEmpty() || (!after.hasGoals() && after.scenarios().isEmpty()) ? Optional.empty() : Optional.of(compareGoals());
         consequences = Stream.concat(judged.map(Judged::consequences).stream(), goals.map(GoalComparison::consequences).stream())
                 .flatMap(List::stream).sorted(Comparator.comparingInt(Consequence::rank)).toList();
+    }
+
+    static Optional<Observed> startingStatus(Design before, Optional<Observed> status) {
+        return status.filter(_ -> StartState.of(Facts.of(before.topology(), Status.ifHealthy(status))).isImported())
+                .or(() -> Status.ifHealthy(status));
     }
 
     /// Goals, typical times and accepted risks can change a verdict although the cluster is the same.

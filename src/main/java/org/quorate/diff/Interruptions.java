@@ -3,9 +3,11 @@ package org.quorate.diff;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Observed;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
@@ -23,8 +25,15 @@ public final class Interruptions {
 
     /// Returns the sentences for two designs without a cluster status; empty if the script interrupts nothing.
     public static List<String> of(Design before, Design after, List<ObjectChange> changes, List<Hazard> hazards) {
+        return of(before, after, changes, hazards, Optional.empty());
+    }
+
+    /// Starts from the cluster status of the earlier design, if there is one.
+    public static List<String> of(Design before, Design after, List<ObjectChange> changes, List<Hazard> hazards,
+            Optional<Observed> status) {
         Alignment aligned = Alignment.of(before, after, changes);
-        ResourceMoves moves = new ResourceMoves(Facts.of(aligned.before().topology()), Facts.of(aligned.after().topology()));
+        Optional<Observed> start = Comparison.startingStatus(before, status);
+        ResourceMoves moves = new ResourceMoves(Facts.of(aligned.before().topology(), start), Facts.of(aligned.after().topology(), start));
         return sentences(moves.all(), before.topology(), hazards);
     }
 

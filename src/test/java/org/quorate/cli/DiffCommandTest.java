@@ -73,7 +73,7 @@ class DiffCommandTest {
         String unsafe = Answer.to("diff", all, two).out();
         Answer.to("diff", all, two, "-o", saved.toString());
 
-        assertThat(unsafe).startsWith("Unsafe change: 0 to add, 1 to change, 0 to remove.\n1 risk during the change. Worse afterwards: ")
+        assertThat(unsafe).startsWith("Risky change: 0 to add, 1 to change, 0 to remove.\n1 risk during the change. Worse afterwards: ")
                 .containsSubsequence("\n\nRisks during the change\n  - node3 can no longer be fenced.", "\n\nWorse after the change\n",
                         "  error Fencing of node3\n    Before: can be fenced\n", "    Cause:  resource power\n",
                         "\n\nACTION   RESOURCE  NODES\nRestart  power ", "\n\nChanges\n  ~ resource power\n");
@@ -126,7 +126,7 @@ class DiffCommandTest {
         Answer refused = Answer.to("diff", SAMPLE, without, "--format", "pcs");
         assertThat(refused.code()).isEqualTo(2);
         assertThat(refused.out()).isEmpty();
-        assertThat(refused.err()).contains("unsafe: node1", "--allow-unsafe");
+        assertThat(refused.err()).contains("risk: node1", "--allow-unsafe");
 
         assertThat(Answer.to("diff", SAMPLE, without).out()).contains("Fencing of node1\n    Before: can be fenced\n    After:  ");
 

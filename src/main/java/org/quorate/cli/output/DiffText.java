@@ -52,7 +52,7 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
     private void verdict() {
         String counts = "%d to add, %d to change, %d to remove.".formatted(count(Kind.ADDED), count(Kind.CHANGED), count(Kind.REMOVED));
         if (!comparison.hazards().isEmpty()) {
-            out.line(Style.BAD, "Unsafe change: " + counts);
+            out.line(Style.BAD, "Risky change: " + counts);
         } else if (addsErrors()) {
             out.line(Style.BAD, "This change adds errors: " + counts);
         } else if (!consequences(false).isEmpty() || comparison.interrupted() > 0 || !comparison.errors().isEmpty()) {
