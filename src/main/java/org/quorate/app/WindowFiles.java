@@ -186,6 +186,11 @@ final class WindowFiles implements FileCommands.Watcher {
     }
 
     @Override
+    public void keptCopy(String message) {
+        parts.notices().say(message);
+    }
+
+    @Override
     public void offerTimes(String text, Edit edit) {
         Map<String, Runnable> answers = new LinkedHashMap<>();
         answers.put("Use as typical times", () -> work.session().commit(edit));

@@ -338,17 +338,21 @@ final class DesignFiles {
         }
         Path turn = path.resolveSibling("." + path.getFileName() + ".lock");
         if (!Files.isWritable(path.toAbsolutePath().getParent())) {
-            DesignFile.write(path, design.design(), design.comments());
+            save(path, design);
             return;
         }
         // Of two commands at once the second waits here, and sees that the file is another one. A lock on the file itself would end with the
         // first reading of it.
         try (FileChannel file = FileChannel.open(turn, StandardOpenOption.CREATE, StandardOpenOption.WRITE); FileLock _ = file.lock()) {
             requireUnchanged(name, design);
-            DesignFile.write(path, design.design(), design.comments());
+            save(path, design);
         } finally {
             Files.deleteIfExists(turn);
         }
+    }
+
+    private void save(Path file, Named design) throws IOException {
+        Places.ofUser().outputFiles().saveDesign(file, DesignText.write(design.design(), design.comments())).ifPresent(this::warn);
     }
 
     /// Whether an existing file is one of the inputs, however it is spelled.
@@ -405,7 +409,7 @@ final class DesignFiles {
         if (name.equals(STANDARD)) {
             writeText(name, text, false);
         } else {
-            DesignFile.writeText(Path.of(name), text);
+            Places.ofUser().outputFiles().rewrite(Path.of(name), text).ifPresent(this::warn);
         }
     }
 

@@ -41,21 +41,21 @@ public final class DesignFile {
 
     /// Writes a design in one step: the file has the old content or the new one, at any moment. The content before it
     /// stays beside it as `NAME.bak`, or for good as `NAME.v0.bak` when it has an older version of the format. Links are
-    /// followed, permissions are kept. A file that says it all as it is stays untouched.
+    /// followed, permissions are kept. A file that says it all as it is stays untouched. For a user's design, use [OutputFiles].
     ///
     /// @param comments of the text that the design came from, which is changed only where the design has changed
     /// @throws IOException if it cannot be written; the message is a sentence for users, the file is as it was
     public static void write(Path file, Design design, Comments comments) throws IOException {
-        write(file, DesignText.write(design, comments));
-    }
-
-    /// The same with a design's text.
-    public static void write(Path file, String design) throws IOException {
-        byte[] present = Files.isRegularFile(file) && Files.isReadable(file) ? Files.readAllBytes(file) : new byte[0];
-        String text = (hasByteOrderMark(present) ? "\uFEFF" : "") + design;
-        if (!Arrays.equals(present, text.getBytes(StandardCharsets.UTF_8))) {
+        String text = withByteOrderMarkOf(file, DesignText.write(design, comments));
+        if (!holds(file, text.getBytes(StandardCharsets.UTF_8))) {
             writeText(file, text);
         }
+    }
+
+    /// Returns the text with a byte order mark if the file has one.
+    static String withByteOrderMarkOf(Path file, String text) throws IOException {
+        byte[] present = Files.isRegularFile(file) && Files.isReadable(file) ? Files.readAllBytes(file) : new byte[0];
+        return (hasByteOrderMark(present) ? "\uFEFF" : "") + text;
     }
 
     private static boolean hasByteOrderMark(byte[] bytes) {

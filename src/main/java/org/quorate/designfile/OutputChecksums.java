@@ -19,6 +19,7 @@ import java.util.List;
 final class OutputChecksums {
 
     private static final int KEPT_LINES = 2000;
+    private static final String BACKUP = "backup\0";
 
     private final Path file;
 
@@ -28,7 +29,15 @@ final class OutputChecksums {
 
     /// Whether Quorate wrote the present content of `candidate` to `output`.
     boolean contains(Path output, Path candidate) throws IOException {
-        MessageDigest digest = digestOf(output);
+        return contains(digestOf(output, ""), candidate);
+    }
+
+    /// Whether Quorate kept the present content of `candidate` as a backup of `output`.
+    boolean containsBackup(Path output, Path candidate) throws IOException {
+        return contains(digestOf(output, BACKUP), candidate);
+    }
+
+    private boolean contains(MessageDigest digest, Path candidate) throws IOException {
         try (InputStream in = new DigestInputStream(Files.newInputStream(candidate), digest)) {
             in.transferTo(OutputStream.nullOutputStream());
         }
@@ -36,10 +45,19 @@ final class OutputChecksums {
     }
 
     void add(Path output, byte[] content) {
+        add(output, "", content);
+    }
+
+    /// Records a backup, whose content the user may have written. Returns false if it cannot be recorded.
+    boolean addBackup(Path output, byte[] content) {
+        return add(output, BACKUP, content);
+    }
+
+    private boolean add(Path output, String role, byte[] content) {
         Path folder = file.getParent();
         // Java gives an account without a home folder the relative path "?"
         if (folder == null || !folder.isAbsolute()) {
-            return;
+            return false;
         }
         try {
             List<String> lines = lines();
@@ -47,10 +65,12 @@ final class OutputChecksums {
             if (lines.size() > 2 * KEPT_LINES) {
                 Files.write(file, lines.subList(lines.size() - KEPT_LINES, lines.size()), StandardCharsets.ISO_8859_1);
             }
-            String checksum = HexFormat.of().formatHex(digestOf(output).digest(content));
+            String checksum = HexFormat.of().formatHex(digestOf(output, role).digest(content));
             Files.writeString(file, checksum + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            return true;
         } catch (IOException unwritable) {
             // the next export to this file keeps a numbered copy
+            return false;
         }
     }
 
@@ -62,10 +82,10 @@ final class OutputChecksums {
         }
     }
 
-    private static MessageDigest digestOf(Path output) throws IOException {
+    private static MessageDigest digestOf(Path output, String role) throws IOException {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update((output.toRealPath() + "\0").getBytes(StandardCharsets.UTF_8));
+            digest.update((role + output.toRealPath() + "\0").getBytes(StandardCharsets.UTF_8));
             return digest;
         } catch (NoSuchAlgorithmException impossible) {
             throw new IllegalStateException(impossible);

@@ -11,10 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Writes exports and other results without losing the user's files.
+/// Writes exports, designs and other results without losing the user's files.
 ///
-/// Quorate's own unchanged output becomes `NAME.bak`, which the next run replaces. Any other content, also in `NAME.bak`, is kept as
-/// `NAME.1.bak`, `NAME.2.bak` and so on, which no run replaces.
+/// Quorate's own unchanged output, or the design that it edits, becomes `NAME.bak`, which the next run replaces. Any other content,
+/// also in `NAME.bak`, is kept as `NAME.1.bak`, `NAME.2.bak` and so on, which no run replaces.
 public final class OutputFiles {
 
     private final OutputChecksums checksums;
@@ -46,6 +46,27 @@ public final class OutputFiles {
         return message;
     }
 
+    /// Saves a design, and keeps the byte order mark of its file. A file that already has this text is not touched.
+    public Optional<String> saveDesign(Path file, String design) throws IOException {
+        String text = DesignFile.withByteOrderMarkOf(file, design);
+        return DesignFile.holds(file, text.getBytes(StandardCharsets.UTF_8)) ? Optional.empty() : rewrite(file, text);
+    }
+
+    /// Writes the new version of a file that the user edits. The old version becomes `NAME.bak`, whoever wrote it.
+    public Optional<String> rewrite(Path file, String text) throws IOException {
+        List<String> messages = new ArrayList<>();
+        AtomicWrite.write(file, text.getBytes(StandardCharsets.UTF_8), target -> {
+            Path backup = DesignFile.backup(target, text);
+            boolean isRecorded = checksums.addBackup(file, Files.readAllBytes(target));
+            // without records, each save would keep another copy
+            if (isRecorded || Files.notExists(numbered(target, 1))) {
+                keepForeignBackup(file, target, backup, messages);
+            }
+            return backup;
+        });
+        return messages.stream().findFirst();
+    }
+
     /// Returns the backup that `target` needs, or `target` itself if it needs none.
     ///
     /// @param target the existing file to which the name `file` leads
@@ -58,16 +79,25 @@ public final class OutputFiles {
             return target;
         }
         Path backup = DesignFile.backup(target, new String(content, StandardCharsets.UTF_8));
-        if (Files.isRegularFile(backup) && Files.size(backup) > 0 && !checksums.contains(file, backup)) {
+        keepForeignBackup(file, target, backup, messages);
+        return backup;
+    }
+
+    private void keepForeignBackup(Path file, Path target, Path backup, List<String> messages) throws IOException {
+        boolean hasContent = Files.isRegularFile(backup) && Files.size(backup) > 0;
+        if (hasContent && !checksums.contains(file, backup) && !checksums.containsBackup(file, backup)) {
             messages.add(message(file, backup, numberedCopy(backup, target)));
         }
-        return backup;
+    }
+
+    private static Path numbered(Path target, int number) {
+        return target.resolveSibling(target.getFileName() + "." + number + ".bak");
     }
 
     /// Copies `source` to the first free numbered name beside `target`, unless an earlier copy has the same content.
     private static Path numberedCopy(Path source, Path target) throws IOException {
         for (int number = 1;; number++) {
-            Path copy = target.resolveSibling(target.getFileName() + "." + number + ".bak");
+            Path copy = numbered(target, number);
             try {
                 Files.copy(source, copy, StandardCopyOption.COPY_ATTRIBUTES);
                 AtomicWrite.flush(copy);

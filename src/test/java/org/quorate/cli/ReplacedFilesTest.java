@@ -66,6 +66,17 @@ class ReplacedFilesTest {
         assertThat(folder.resolve("b.yaml.1.bak")).hasContent(other);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"rename @a.yaml shop one", "format @a.yaml --expand"})
+    void theUsersBackupOfADesignIsKept(String command) throws IOException {
+        Files.writeString(folder.resolve("a.yaml.bak"), "mine");
+
+        assertThat(run(command).err()).contains("a.yaml.1.bak");
+        assertThat(run("import @hosts.csv -o @a.yaml").err()).doesNotContain(".bak");
+
+        assertThat(folder.resolve("a.yaml.1.bak")).hasContent("mine");
+    }
+
     @Test
     void aDesignThatIsEditedInPlaceGetsOnlyTheUsualBackup() {
         run("rename @a.yaml shop one -o @./a.yaml");

@@ -72,6 +72,24 @@ class OutputFilesTest {
     }
 
     @Test
+    void savingKeepsTheUsersBackupOnceWithOrWithoutRecords() throws IOException {
+        Path unwritable = Files.createFile(state.resolve("file")).resolve("checksums");
+        for (OutputFiles outputs : new OutputFiles[] {outputs(), new OutputFiles(unwritable)}) {
+            Files.deleteIfExists(folder.resolve("out.1.bak"));
+            Files.writeString(file(), "design");
+            Files.writeString(folder.resolve("out.bak"), "mine");
+
+            assertThat(outputs.saveDesign(file(), "one").orElseThrow()).contains("out.bak", "out.1.bak");
+            Files.writeString(file(), "edited");
+            for (String text : new String[] {"two", "three", "four", "four"}) {
+                assertThat(outputs.saveDesign(file(), text)).isEmpty();
+            }
+
+            assertThat(contents()).isEqualTo(Map.of("out", "four", "out.bak", "three", "out.1.bak", "mine"));
+        }
+    }
+
+    @Test
     void withoutRecordsEveryFileIsKept() throws IOException {
         Files.createFile(state.resolve("quorate"));
         outputs().writeText(file(), "one");

@@ -11,13 +11,13 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import javafx.util.Subscription;
 import org.quorate.app.document.DesignSession;
-import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.FollowingDevices;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.edit.Edit;
+import org.quorate.profile.Places;
 
 /// Where the design of a session is kept: its file, the comments of that file, and what the file looked like when it was
 /// last read or written. Belongs to the JavaFX thread.
@@ -140,12 +140,12 @@ public final class DesignStore {
         merges.replaceAll(merge -> new Merge(amended.apply(merge.before()), amended.apply(merge.after()), merge.without(), merge.with()));
     }
 
-    /// Writes the present design and makes the file its own.
+    /// Writes the present design and makes the file its own. Returns a message for the user if a numbered copy was kept.
     ///
     /// @throws IOException with a sentence for users; file and session are as they were
-    public void save(Path file) throws IOException {
+    public Optional<String> save(Path file) throws IOException {
         savingListeners.forEach(Runnable::run);
-        saveCopy(file);
+        Optional<String> kept = saveCopy(file);
         if (!isKeptIn(file)) {
             merges.clear();
         }
@@ -153,6 +153,7 @@ public final class DesignStore {
         state = FileState.of(file);
         session.markSaved();
         listeners.forEach(Runnable::run);
+        return kept;
     }
 
     /// Whether this is the design's file, however it is spelled.
@@ -165,7 +166,7 @@ public final class DesignStore {
     }
 
     /// Writes the present design to another file and stays with its own.
-    public void saveCopy(Path file) throws IOException {
+    public Optional<String> saveCopy(Path file) throws IOException {
         String text = text();
         try {
             DesignText.parse(file.toString(), text);
@@ -173,7 +174,7 @@ public final class DesignStore {
             throw new IOException("%s was not saved because Quorate could not open it again: %s This is a bug in Quorate. Undo the edit that caused it and save again."
                     .formatted(file.getFileName(), broken.problems().getFirst().message()), broken);
         }
-        DesignFile.write(file, text);
+        return Places.ofUser().outputFiles().saveDesign(file, text);
     }
 
     /// The present design as a file of its own would hold it.

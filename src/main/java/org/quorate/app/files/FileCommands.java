@@ -75,6 +75,9 @@ public final class FileCommands {
         /// A design file was opened or saved.
         void used(Path file);
 
+        /// Saving kept a numbered copy of a file.
+        void keptCopy(String message);
+
         /// A design file was opened.
         void opened();
 
@@ -364,7 +367,7 @@ public final class FileCommands {
         target("Save a copy").ifPresent(file -> {
             try {
                 store.storePositions();
-                store.saveCopy(file);
+                store.saveCopy(file).ifPresent(watcher::keptCopy);
             } catch (IOException failed) {
                 dialogs.tell(file.getFileName() + " could not be saved.", String.valueOf(failed.getMessage()));
             }
@@ -410,7 +413,7 @@ public final class FileCommands {
     private boolean replace(Path file) {
         try {
             store.storePositions();
-            store.save(file);
+            store.save(file).ifPresent(watcher::keptCopy);
             watcher.used(file);
             return true;
         } catch (IOException failed) {

@@ -51,6 +51,16 @@ class SavingTest {
     }
 
     @Test
+    void savingKeepsTheUsersBackup(TestWindow window) throws Exception {
+        Path file = window.open(TestWindow.threeNodes());
+        Files.writeString(file.resolveSibling("three-node.yaml.bak"), "mine");
+        window.commit(Edit.put("Add", Host.named(SPARE, "spare")));
+        window.run(Command.SAVE);
+        assertThat(file.resolveSibling("three-node.yaml.1.bak")).hasContent("mine");
+        assertThat(window.labels(".note .label")).anyMatch(text -> text.contains("three-node.yaml.1.bak"));
+    }
+
+    @Test
     void aDesignWhoseFileIsGoneIsNotSaved(TestWindow window) throws Exception {
         Path file = window.open(TestWindow.threeNodes());
         Files.delete(file);
