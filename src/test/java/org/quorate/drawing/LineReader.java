@@ -55,10 +55,16 @@ final class LineReader {
         } else if (one.width() == 0 && other.width() == 0 && one.x() == other.x()) {
             double top = Math.min(one.bottom(), other.bottom());
             Rect gap = new Rect(one.x(), top, 0, Math.max(one.y(), other.y()) - top);
-            if (gap.height() <= largestGap && lines.stream().anyMatch(line -> line.height() == 0 && line.overlaps(gap))) {
+            if (gap.height() <= largestGap && lines.stream().anyMatch(line -> line.height() == 0 && line.overlaps(gap))
+                    && ends(gap).stream().noneMatch(this::isCorner)) {
                 joined.union(i, j);
             }
         }
+    }
+
+    private boolean isCorner(Rect end) {
+        return lines.stream().anyMatch(line -> line.height() == 0 && line.width() > 0 && line.overlaps(end.grown(ROUNDING)))
+                && dots.stream().noneMatch(end::overlaps);
     }
 
     static List<Rect> ends(Rect line) {

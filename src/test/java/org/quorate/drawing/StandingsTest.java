@@ -183,8 +183,8 @@ class StandingsTest {
         Standings standings = new Standings(Map.of(box("host:node3").id(), new Standing(Standing.State.DEAD, "failed")), Map.of(), List.of(), Set.of());
         Group dead = drawn(standings, "host:node3", zoom);
         assertThat(dead.name()).isEqualTo("cluster node node3, failed");
-        assertThat(dead.shapes()).contains(new Shape.Fill(box("host:node3").bounds(), Token.FAILED, zoom == 1 ? 6 : 0),
-                new Shape.Frame(box("host:node3").bounds(), Token.ERROR, 2, zoom == 1 ? 6 : 0));
+        assertThat(dead.shapes()).contains(new Shape.Fill(box("host:node3").bounds(), Token.FAILED, zoom >= 0.5 ? 6 : 0),
+                new Shape.Frame(box("host:node3").bounds(), Token.ERROR, 2, zoom >= 0.5 ? 6 : 0));
         assertThat(dead.shapes().stream().filter(shape -> shape.ink() == Token.MEMBER)).isEmpty();
         assertThat(dead.shapes().stream().filter(shape -> shape.ink() instanceof Ink.Blend)).hasSizeGreaterThan(3);
     }
