@@ -20,8 +20,10 @@ public final class Uplinks {
         if (from.uplinks().contains(to.id()) || to.uplinks().contains(from.id())) {
             return Verdict.refused(from.name() + " and " + to.name() + " are already connected");
         }
+        // Switches without uplinks count as connected to each other.
+        String price = from.uplinks().isEmpty() ? ", and then reaches other switches only through it" : "";
         return Verdict.of(Offer.changing("Add uplink from " + from.name() + " to " + to.name(),
-                from.name() + " gets an uplink to " + to.name(),
+                from.name() + " gets an uplink to " + to.name() + price,
                 withUplinks(from, Stream.concat(from.uplinks().stream(), Stream.of(to.id())))));
     }
 

@@ -11,6 +11,7 @@ import org.quorate.layout.BoxId;
 import org.quorate.layout.Cable;
 import org.quorate.layout.cables.CableLine;
 import org.quorate.layout.cables.LineGaps;
+import org.quorate.model.Diagram.Point;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.SiteLink;
@@ -54,19 +55,24 @@ final class CableLinks {
         return links;
     }
 
-    /// Returns the whole route to its switch of each cable that belongs to one of some boxes.
+    /// Returns the whole route to its switch of each cable that belongs to one of some boxes. Only the part up to the trunk has the
+    /// colour of its network, because other networks share the trunk.
     List<Link> traces(Set<BoxId> selected) {
         List<Link> traces = new ArrayList<>();
         for (int i = 0; i < lines.size() && !selected.isEmpty(); i++) {
             CableLine line = lines.get(i);
             Link link = links.get(i);
             if (line.kind() == CableLine.Kind.CABLE && !link.state().isOut() && link.ends().stream().anyMatch(selected::contains)) {
-                Link trace = new Link(link.id().part(link.id().part() + " route"), LinkKind.CABLE_ROUTE, link.caption(), link.ends(),
-                        NO_STATEMENT, line.wholeRoute(), Link.End.NONE, Link.End.NONE, "");
-                traces.add(trace.asCable(link.ink(), gaps.in(trace.route())));
+                traces.add(trace(link, " route", line.wholeRoute(), Token.INK));
+                traces.add(trace(link, " end", line.points(), link.ink()));
             }
         }
         return traces;
+    }
+
+    private Link trace(Link cable, String suffix, List<Point> route, Token colour) {
+        return new Link(cable.id().part(cable.id().part() + suffix), LinkKind.CABLE_ROUTE, cable.caption(), cable.ends(), NO_STATEMENT, route,
+                Link.End.NONE, colour == Token.INK ? Link.End.NONE : Link.End.JOINT, "").asCable(colour, gaps.in(route));
     }
 
     private Link link(CableLine line) {
@@ -104,7 +110,8 @@ final class CableLinks {
     }
 
     private static Link.End end(CableLine line, Link.End atBox) {
-        return line.joined().isPresent() ? Link.End.JOINT : atBox;
+        // A line that continues a riser ends at the dot of a cable.
+        return line.joined().map(joined -> joined.points().getFirst().equals(line.points().getLast()) ? Link.End.NONE : Link.End.JOINT).orElse(atBox);
     }
 
     private Link ofPort(CableLine line, Set<BoxId> ends, boolean isRing) {

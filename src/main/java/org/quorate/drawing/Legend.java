@@ -14,6 +14,7 @@ import org.quorate.layout.Rect;
 import org.quorate.model.Diagram.Point;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.Primitive;
+import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 
 /// What the signs of a drawing mean.
@@ -52,6 +53,7 @@ public record Legend(String title, String remark, List<Entry> entries) {
             case GUEST_NODE -> scene.facts().nodes().of(Node.Kind.GUEST).findAny().isPresent();
             case CABLE -> hasPort(scene, lead -> lead.to().isPresent());
             case OPEN_PORT -> hasPort(scene, lead -> lead.to().isEmpty());
+            case UPLINK -> topology.all(Switch.class).anyMatch(device -> !device.uplinks().isEmpty());
             case SERVICE -> topology.all(Primitive.class).anyMatch(Drift::isService);
             case PROMOTED -> scene.arrangement().boxes().stream().anyMatch(placed -> scene.arrangement().isPromoted(placed.id()));
             case SHIELD -> scene.facts().nodes().all().stream().anyMatch(node -> node.kind() != Node.Kind.GUEST);
@@ -64,7 +66,7 @@ public record Legend(String title, String remark, List<Entry> entries) {
         return scene.arrangement().boxes().stream().flatMap(placed -> placed.box().cabling().ports().stream()).anyMatch(wanted);
     }
 
-    private enum Kind { CLUSTER_NODE, REMOTE_NODE, GUEST_NODE, CABLE, OPEN_PORT, SERVICE, PROMOTED, SHIELD, FEED, ERROR }
+    private enum Kind { CLUSTER_NODE, REMOTE_NODE, GUEST_NODE, CABLE, OPEN_PORT, UPLINK, SERVICE, PROMOTED, SHIELD, FEED, ERROR }
 
     private static Legend general(Predicate<Kind> isThere) {
         return new Legend("Legend", "", Stream.of(
@@ -75,6 +77,7 @@ public record Legend(String title, String remark, List<Entry> entries) {
                 Map.entry(Kind.PROMOTED, promoted()),
                 Map.entry(Kind.CABLE, trunk()),
                 Map.entry(Kind.OPEN_PORT, arrow(LinkKind.OPEN_PORT, Link.End.QUESTION, "switch not stated")),
+                Map.entry(Kind.UPLINK, arrow(LinkKind.UPLINK, Link.End.TRIANGLE, "uplink")),
                 Map.entry(Kind.SHIELD, shield(Shield.State.WORKS, "fencing levels")),
                 Map.entry(Kind.SHIELD, shield(Shield.State.LIMITED, "fencing is limited")),
                 Map.entry(Kind.FEED, block(Token.POWER_A, "A", "power feed")), Map.entry(Kind.ERROR, finding(Severity.ERROR, "error")))

@@ -37,9 +37,9 @@ public final class NetworkColours {
     private static List<Token> usual(Network.Purpose purpose) {
         return switch (purpose) {
             case CLUSTER -> List.of(Token.NET_BLUE, Token.NET_VIOLET);
-            case SERVICE -> List.of(Token.NET_TEAL, Token.NET_OLIVE);
+            case SERVICE -> List.of(Token.NET_TEAL, Token.NET_CYAN);
             case MANAGEMENT -> List.of(Token.NET_ORANGE);
-            case STORAGE -> List.of(Token.NET_BROWN, Token.NET_CYAN);
+            case STORAGE -> List.of(Token.NET_OLIVE, Token.NET_BROWN);
         };
     }
 

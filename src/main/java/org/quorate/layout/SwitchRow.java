@@ -24,7 +24,7 @@ final class SwitchRow {
     private static final double ABOVE_RACKS = 126;
     /// One track fits between two switches.
     private static final double GAP = 26;
-    /// The lowest stored position that still belongs to the row.
+    /// The lowest stored position that still belongs to a row without uplinks.
     private static final double LOWEST = 48;
 
     private final Box place;
@@ -39,9 +39,10 @@ final class SwitchRow {
                     .flatMap(Diagram.Spot::at);
             if (stored.isEmpty()) {
                 automatic.add(device);
-            } else if (place.kind() != Kind.ROOT && stored.get().y() <= LOWEST) {
+            } else if (place.kind() != Kind.ROOT && stored.get().y() <= lowest(place)) {
                 double x = Math.max(Sizes.PADDING, stored.get().x());
-                pinned.add(new Child(laid(device), x, Math.max(x < Sizes.TITLE ? Sizes.HEADER : Sizes.PADDING, stored.get().y())));
+                Laid laid = Laid.leaf(device, width(device), NetworkBoxes.switchHeight(device));
+                pinned.add(new Child(laid, x, Math.max(x < Sizes.TITLE ? Sizes.HEADER : Sizes.PADDING, stored.get().y())));
             } else {
                 elsewhere.add(device);
             }
@@ -65,13 +66,27 @@ final class SwitchRow {
         return Laid.leaf(device, device.cabling().width(), NetworkBoxes.switchHeight(device));
     }
 
-    /// Returns where a dropped switch lands: in the row if it is near the top of a site or rack, else among the other contents.
+    private static double lowest(Box place) {
+        return LOWEST + headroom(place.children(Kind.SWITCH).toList());
+    }
+
+    /// Returns where a dropped switch lands. Above the other contents of a site or rack, it joins the row, beside the switches there.
     static Rect landing(Rect wanted, Placed place, Room contents, List<Rect> taken) {
         Rect border = place.bounds();
-        if (place.kind() != Kind.ROOT && wanted.y() - border.y() <= LOWEST) {
-            double top = wanted.x() - border.x() < Sizes.TITLE ? Sizes.HEADER : Sizes.PADDING;
-            Rect inRow = new Room(border.x() + Sizes.PADDING, border.y() + top, GAP, GAP).near(wanted, taken);
-            if (inRow.y() - border.y() <= LOWEST) {
+        double lowest = border.y() + lowest(place.box());
+        if (place.kind() == Kind.ROOT || wanted.y() > Math.max(lowest, contents.top() - 1)) {
+            return contents.near(wanted, taken);
+        }
+        List<Double> choices = new ArrayList<>(List.of(Math.max(wanted.x(), border.x() + Sizes.PADDING)));
+        for (Rect other : taken) {
+            choices.addAll(List.of(other.right() + GAP, other.x() - GAP - wanted.width()));
+        }
+        choices.sort(Comparator.comparingDouble(x -> Math.abs(x - wanted.x())));
+        for (double x : choices) {
+            double highest = border.y() + (x - border.x() < Sizes.TITLE ? Sizes.HEADER : Sizes.PADDING);
+            Rect inRow = new Rect(x, Math.clamp(wanted.y(), highest, lowest), wanted.width(), wanted.height());
+            // The other contents move down for the row.
+            if (x >= border.x() + Sizes.PADDING && taken.stream().noneMatch(other -> other.y() < contents.top() && other.overlaps(inRow))) {
                 return inRow;
             }
         }
@@ -165,14 +180,18 @@ final class SwitchRow {
         return edge + (passing.isEmpty() ? Sizes.PADDING : Cabling.STUB + (passing.size() + 1) * Cabling.TRACK);
     }
 
-    /// Uplinks between the switches of the row pass above it.
     private double rowTop(double top, boolean isStraight) {
+        boolean isBesideTitle = isStraight && place.kind() != Kind.ROOT;
+        return (isBesideTitle ? Sizes.PADDING : top) + headroom(automatic);
+    }
+
+    /// Uplinks between the switches of the row pass above it.
+    private static double headroom(List<Box> switches) {
         Set<BoxId> targets = new HashSet<>();
-        for (Box device : automatic) {
+        for (Box device : switches) {
             device.cabling().links().forEach(lead -> lead.to().ifPresent(targets::add));
         }
-        boolean isBesideTitle = isStraight && place.kind() != Kind.ROOT;
-        return (isBesideTitle ? Sizes.PADDING : top) + (targets.isEmpty() ? 0 : (targets.size() + 1) * Cabling.TRACK);
+        return targets.isEmpty() ? 0 : (targets.size() + 1) * Cabling.TRACK;
     }
 
     private List<Child> arranged(double left, double top, boolean avoidsPinned) {

@@ -71,8 +71,15 @@ class ZoomedOutTest {
     @Test
     void aSelectedHostHighlightsTheBundlesOfItsCables() {
         assertThat(new Drawing(SCENE, FONTS).lines(FAR, LinkSet.of(Set.of(id("r2n7")))))
-                .filteredOn(link -> link.kind() == LinkKind.CABLE_ROUTE)
+                .filteredOn(link -> link.kind() == LinkKind.CABLE_ROUTE && link.ink() == Token.INK)
                 .extracting(Link::caption).containsExactly("20 cables of rack2 to sw2", "20 cables of rack2 to swm2");
+    }
+
+    @Test
+    void aHighlightedCableHasTheColourOfItsNetworkOnlyUpToTheTrunk() {
+        assertThat(new Drawing(SCENE, FONTS).lines(View.at(1), LinkSet.of(Set.of(id("r2n7")))))
+                .filteredOn(link -> link.kind() == LinkKind.CABLE_ROUTE && NetworkColours.isOfNetwork(link.ink())).hasSize(2)
+                .allSatisfy(link -> assertThat(link.route()).hasSize(2));
     }
 
     @Test

@@ -85,6 +85,20 @@ class CabledLayoutTest {
     }
 
     @Test
+    void aSwitchThatIsDroppedAboveTheCardsStaysInTheRow() throws Exception {
+        Arrangement arrangement = Layouts.pack(design(RACK));
+        Placed top = box(arrangement, "top");
+        Rect neighbour = box(arrangement, "clients").bounds();
+        for (Point by : List.of(new Point(-200, 55), new Point(neighbour.x() - top.bounds().x() + 20, 10))) {
+            Landing landing = Landing.of(arrangement, top.parent(), List.of(top), by.x(), by.y(), _ -> false);
+            assertThat(landing.places().get(top.id())).satisfies(place -> {
+                assertThat(place.y()).isLessThan(box(arrangement, "ash").bounds().y() - 30);
+                assertThat(place.overlaps(neighbour)).isFalse();
+            });
+        }
+    }
+
+    @Test
     void aQuorumDeviceIsInsideItsHostWhateverPositionItHadInTheRack() throws Exception {
         Arrangement arrangement = Layouts.pack(design(RACK + """
                 cluster:

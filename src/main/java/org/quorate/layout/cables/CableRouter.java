@@ -83,7 +83,8 @@ public final class CableRouter {
 
     private static List<CableLine> route(CableRouter router) {
         router.planRisers();
-        // In the nearest row of racks, the farthest riser lays one long line, which the others join. Lower rows continue the risers above them.
+        // In the nearest row of racks, the farthest riser lays one long line, which the others join.
+        // Lower rows continue the risers above them.
         router.risers.sort(Comparator.comparingDouble((Riser riser) -> riser.target.bounds().x()).thenComparing(riser -> riser.target.id())
                 .thenComparingDouble(router::rowFromTarget).thenComparingDouble(riser -> -router.distanceToTarget(riser)));
         router.risers.stream().filter(router::isStraight).forEach(router::connect);
