@@ -31,7 +31,8 @@ final class BoxNames {
     static String of(Box box, Topology topology, Directory directory) {
         boolean isMachine = box.kind() == Kind.HOST || box.kind() == Kind.VM;
         return box.id().element().filter(_ -> isMachine).flatMap(directory::node).map(Node::name)
-                .or(() -> box.id().element().flatMap(topology::find).map(element -> element instanceof Bundle ? box.id().part() : element.name()))
+                .or(() -> box.id().element().flatMap(topology::find)
+                        .map(element -> element instanceof Bundle ? box.id().part() : element.name()))
                 .orElse("");
     }
 

@@ -71,7 +71,8 @@ final class CableLinks {
     }
 
     private Link trace(Link cable, String suffix, List<Point> route, Token colour) {
-        return new Link(cable.id().part(cable.id().part() + suffix), LinkKind.CABLE_ROUTE, cable.caption(), cable.ends(), NO_STATEMENT, route,
+        return new Link(cable.id().part(cable.id().part() + suffix), LinkKind.CABLE_ROUTE, cable.caption(), cable.ends(), NO_STATEMENT,
+                route,
                 Link.End.NONE, colour == Token.INK ? Link.End.NONE : Link.End.JOINT, "").asCable(colour, gaps.in(route));
     }
 
@@ -111,7 +112,8 @@ final class CableLinks {
 
     private static Link.End end(CableLine line, Link.End atBox) {
         // A line that continues a riser ends at the dot of a cable.
-        return line.joined().map(joined -> joined.points().getFirst().equals(line.points().getLast()) ? Link.End.NONE : Link.End.JOINT).orElse(atBox);
+        return line.joined().map(joined -> joined.points().getFirst().equals(line.points().getLast()) ? Link.End.NONE : Link.End.JOINT)
+                .orElse(atBox);
     }
 
     private Link ofPort(CableLine line, Set<BoxId> ends, boolean isRing) {
@@ -119,7 +121,8 @@ final class CableLinks {
         Cable first = cables.getFirst();
         boolean isOpen = line.kind() == CableLine.Kind.OPEN;
         boolean isBundle = cables.size() > 1 || !line.from().equals(BoxId.of(first.from().element()));
-        String source = isBundle ? Count.of(cables.size(), "cable") + line.from().element().map(place -> " of " + name(Optional.of(place))).orElse("")
+        String source = isBundle
+                ? Count.of(cables.size(), "cable") + line.from().element().map(place -> " of " + name(Optional.of(place))).orElse("")
                 : name(first.from()) + first.from().suffix()
                         + first.network().map(network -> " on " + name(Optional.of(network))).orElse("");
         String caption = source + (isOpen ? ": switch not stated" : " to " + name(first.to()));

@@ -98,7 +98,8 @@ final class HostTile {
         }
         double x = pen.width() - CardPorts.smallLabels(placed, pen.view()) - VOTE - 5;
         if (hasShield(placed, node, pen.view())) {
-            NodeShield.of(placed, node.orElseThrow(), scene.facts(), directory::fencing).ifPresent(shield -> shield.sign(x - SHIELD - 1, 4, 14, pen));
+            NodeShield.of(placed, node.orElseThrow(), scene.facts(), directory::fencing)
+                    .ifPresent(shield -> shield.sign(x - SHIELD - 1, 4, 14, pen));
         }
         if (node.orElseThrow().isClusterNode()) {
             pen.block(x, 4, VOTE, 15, kind, Integer.toString(directory.votes(node.get())), 10.5, Token.HOST);

@@ -138,7 +138,8 @@ record Inside(Placed parent, List<Placed> children, View view) {
     private List<Placed> services() {
         Rect box = parent.bounds();
         double edge = px(view.level() == Level.OVERVIEW ? 5 : 2);
-        boolean isTight = parent.kind() == Kind.VM && view.level() == Level.NAMES && box.height() < px(Pixels.GUEST_HEADER + children.size() * (Pixels.LINE - 1)) + edge;
+        boolean isTight = parent.kind() == Kind.VM && view.level() == Level.NAMES
+                && box.height() < px(Pixels.GUEST_HEADER + children.size() * (Pixels.LINE - 1)) + edge;
         double header = px(isTight ? Pixels.TIGHT_HEADER : Pixels.GUEST_HEADER);
         double pitch = Math.min((box.height() - header - edge) / children.size(), px(20));
         double top = Math.min(px(Pixels.GUEST_HEADER + 4), box.height() - edge - pitch * children.size());

@@ -92,7 +92,8 @@ public record Legend(String title, String remark, List<Entry> entries) {
     }
 
     public static Legend network() {
-        return new Legend("Network", "network connections", List.of(arrow(LinkKind.CABLE, Link.End.JOINT, "cable, joined to the trunk of its switch"),
+        return new Legend("Network", "network connections", List.of(
+                arrow(LinkKind.CABLE, Link.End.JOINT, "cable, joined to the trunk of its switch"),
                 arrow(LinkKind.OPEN_PORT, Link.End.QUESTION, "switch not stated"), arrow(LinkKind.UPLINK, Link.End.TRIANGLE, "uplink"),
                 line(LinkKind.STORAGE, false, "use of storage"), line(LinkKind.QUORUM_DEVICE, false, "quorum device"),
                 line(LinkKind.CABLE, true, "not selected")));
@@ -172,7 +173,9 @@ public record Legend(String title, String remark, List<Entry> entries) {
         return entry(pen -> {
             double right = WIDTH - (end == Link.End.QUESTION ? 16 : 4);
             pen.shapes().add(new Shape.Line(0, HEIGHT / 2, right, HEIGHT / 2, kind.token(), kind.px(), kind.dash(), 0));
-            LinkLook.end(end, new Point(0, HEIGHT / 2), new Point(end == Link.End.QUESTION ? WIDTH - 16 : end == Link.End.JOINT ? WIDTH - 4 : WIDTH, HEIGHT / 2), kind.token(), 1, pen.shapes());
+            LinkLook.end(end, new Point(0, HEIGHT / 2),
+                    new Point(end == Link.End.QUESTION ? WIDTH - 16 : end == Link.End.JOINT ? WIDTH - 4 : WIDTH, HEIGHT / 2), kind.token(),
+                    1, pen.shapes());
         }, text);
     }
 

@@ -60,7 +60,8 @@ final class MapLook {
             case SITE -> Optional.of(Token.SITE_LINE);
             case RACK -> Optional.of(Token.RACK_LINE);
             case HOST -> placed.id().element().map(directory::role).map(HostLook::color);
-            case ROOT, VM, GROUP, SERVICE, SWITCH, SITE_LINK, NETWORK, STORAGE, QUORUM_DEVICE, PDU, FENCE_STRIP, FENCE_DEVICE, TRAY, NOTE -> Optional.empty();
+            case ROOT, VM, GROUP, SERVICE, SWITCH, SITE_LINK, NETWORK, STORAGE, QUORUM_DEVICE, PDU, FENCE_STRIP, FENCE_DEVICE, TRAY, NOTE ->
+                    Optional.empty();
         };
     }
 }

@@ -117,7 +117,8 @@ record NetworkLook(Scene scene, NetworkColours colours, BoxNames names) implemen
         for (int i = 0; i < shown; i++) {
             Token colour = i < networks.size() ? colours.of(Optional.of(networks.get(i))) : Token.MUTED;
             double middle = top + (i + 0.5) * pitch;
-            boolean isChip = i < networks.size() && pitch == CHIP_ROW && pen.textWidth(rows.get(i), NameSizes.DETAIL) + 2 * FRAMED <= pen.width();
+            boolean isChip =
+                    i < networks.size() && pitch == CHIP_ROW && pen.textWidth(rows.get(i), NameSizes.DETAIL) + 2 * FRAMED <= pen.width();
             if (isChip) {
                 pen.pill(4, middle - 6, pen.width() - 8, 12.5, 3, colour);
             }

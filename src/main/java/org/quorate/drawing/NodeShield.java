@@ -42,7 +42,8 @@ public record NodeShield(Placed card, Shield shield, List<ElementId> devices) {
         }
         return facts.nodes().all().stream()
                 .filter(node -> card.id().element().equals(node.machine()) || card.id().element().equals(Optional.of(node.element())))
-                .filter(_ -> card.id().isElement()).findFirst().flatMap(node -> of(card, node, facts, own -> FencingMatrix.rowOf(own, facts.fencing(), facts.fencePaths())))
+                .filter(_ -> card.id().isElement()).findFirst()
+                .flatMap(node -> of(card, node, facts, own -> FencingMatrix.rowOf(own, facts.fencing(), facts.fencePaths())))
                 .filter(found -> found.area(view).contains(x, y));
     }
 

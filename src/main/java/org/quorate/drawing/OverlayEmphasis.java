@@ -31,7 +31,8 @@ record OverlayEmphasis(Optional<Set<BoxId>> boxes) {
             return link;
         }
         boolean isLit = switch (link.kind()) {
-            case RING, CABLE, OPEN_PORT, TRUNK, UPLINK, SITES -> link.id().element().map(BoxId::of).filter(boxes.get()::contains).isPresent();
+            case RING, CABLE, OPEN_PORT, TRUNK, UPLINK, SITES ->
+                    link.id().element().map(BoxId::of).filter(boxes.get()::contains).isPresent();
             default -> true;
         };
         return isLit ? link : link.withFaint(true);

@@ -35,7 +35,8 @@ final class RoutedCables {
         if (known == null) {
             List<Placed> boxes = CableRouter.obstacles(List.copyOf(arrangement.boxes()));
             List<List<Object>> input = boxes.stream()
-                    .map(box -> List.<Object>of(box.id(), box.kind(), box.parent(), box.bounds(), box.isClosed(), box.box().cabling())).toList();
+                    .map(box -> List.<Object>of(box.id(), box.kind(), box.parent(), box.bounds(), box.isClosed(), box.box().cabling()))
+                    .toList();
             Routing before = earlier;
             known = before != null && before.input.equals(input) ? before : new Routing(input, CableRouter.route(boxes, Cabling.TRACK));
             routing = known;

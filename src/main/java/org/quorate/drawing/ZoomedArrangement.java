@@ -95,7 +95,8 @@ public final class ZoomedArrangement {
             double top = box.kind() == Kind.PDU ? at.y() - growth : at.y();
             return Inside.at(box, new Rect(at.x(), top, at.width(), at.height() + 2 * growth));
         }
-        return box.kind() == Kind.SWITCH || box.kind() == Kind.SITE_LINK ? Inside.at(box, zooms.enlarged().getOrDefault(box.id(), at)) : box;
+        return box.kind() == Kind.SWITCH || box.kind() == Kind.SITE_LINK ? Inside.at(box, zooms.enlarged().getOrDefault(box.id(), at))
+                : box;
     }
 
     /// What is inside goes with a box that stands elsewhere than at 100 %.

@@ -19,8 +19,9 @@ import org.quorate.layout.Box.Kind;
 public record Landing(Map<BoxId, Rect> places) {
 
     private static final Set<Kind> CONTAINERS = EnumSet.of(Kind.SITE, Kind.RACK);
-    private static final Set<Kind> SOLID = EnumSet.of(Kind.SWITCH, Kind.SITE, Kind.RACK, Kind.HOST, Kind.VM, Kind.GROUP, Kind.SERVICE, Kind.STORAGE,
-            Kind.QUORUM_DEVICE, Kind.FENCE_DEVICE);
+    private static final Set<Kind> SOLID =
+            EnumSet.of(Kind.SWITCH, Kind.SITE, Kind.RACK, Kind.HOST, Kind.VM, Kind.GROUP, Kind.SERVICE, Kind.STORAGE,
+                    Kind.QUORUM_DEVICE, Kind.FENCE_DEVICE);
 
     /// Puts boxes down at a distance from where they are.
     ///
@@ -31,7 +32,7 @@ public record Landing(Map<BoxId, Rect> places) {
         boolean movesSwitch = moved.stream().anyMatch(placed -> placed.kind() == Kind.SWITCH);
         List<Placed> others =
                 arrangement.children(container).stream().filter(placed -> isSolid(arrangement, placed) && !own.contains(placed.id()))
-                .filter(placed -> movesSwitch || !arrangement.isInSwitchRow(placed))
+                        .filter(placed -> movesSwitch || !arrangement.isInSwitchRow(placed))
                         .sorted(Comparator.comparingDouble(placed -> placed.footprint().y())).toList();
         Map<BoxId, Rect> places = new LinkedHashMap<>();
         others.stream().filter(placed -> CONTAINERS.contains(placed.kind()) || placed.kind() == Kind.SWITCH || firm.test(placed))
@@ -47,7 +48,8 @@ public record Landing(Map<BoxId, Rect> places) {
             } else if (CONTAINERS.contains(placed.kind()) || placed.kind() == Kind.SWITCH) {
                 List<Rect> taken = new ArrayList<>(places.values());
                 taken.addAll(loose);
-                places.put(placed.id(), placed.kind() == Kind.SWITCH ? SwitchRow.landing(wanted, around, room, taken) : room.near(wanted, taken));
+                places.put(placed.id(),
+                        placed.kind() == Kind.SWITCH ? SwitchRow.landing(wanted, around, room, taken) : room.near(wanted, taken));
             } else {
                 places.put(placed.id(), room.near(moved.size() == 1 ? inLine(wanted, loose) : wanted, List.copyOf(places.values())));
             }

@@ -78,7 +78,8 @@ public final class StoredPositions {
     }
 
     private void storeDifferences(Placed place, Arrangement wanted, Arrangement packed) {
-        List<Placed> boxes = wanted.children(place.id()).stream().filter(box -> hasPosition(box, place) && !wanted.isInSwitchRow(box)).toList();
+        List<Placed> boxes =
+                wanted.children(place.id()).stream().filter(box -> hasPosition(box, place) && !wanted.isInSwitchRow(box)).toList();
         if (boxes.stream().anyMatch(box -> !wanted.relative(box).equals(packed.relative(packed.find(box.id()).orElseThrow())))) {
             boxes.forEach(box -> change(box, spot -> spot.withAt(Optional.of(wanted.relative(box)))));
         }

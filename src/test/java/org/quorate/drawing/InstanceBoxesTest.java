@@ -69,7 +69,8 @@ class InstanceBoxesTest {
     }
 
     private static List<Placed> fenceDevices(Scene scene) {
-        return scene.showing(FencingOverlay.LINKS).seen(View.at(0.38)).boxes().stream().filter(placed -> placed.kind() == Kind.FENCE_DEVICE).toList();
+        return scene.showing(FencingOverlay.LINKS).seen(View.at(0.38)).boxes().stream().filter(placed -> placed.kind() == Kind.FENCE_DEVICE)
+                .toList();
     }
 
     @Test

@@ -138,7 +138,8 @@ class PathDrawingTest {
         List<PathTrace.Stop> stops = List.of(new PathTrace.Stop(ElementId.of("array-a"), Optional.empty()), port("n1", 1),
                 new PathTrace.Stop(ElementId.of("sw-a"), Optional.empty()));
 
-        assertThat(pieces(SCENE, new PathTrace(stops, Route.Status.WORKS, "")).stated()).contains(route(SCENE, "n1", CableLine.Kind.CABLE, 0));
+        assertThat(pieces(SCENE, new PathTrace(stops, Route.Status.WORKS, "")).stated())
+                .contains(route(SCENE, "n1", CableLine.Kind.CABLE, 0));
     }
 
     @Test

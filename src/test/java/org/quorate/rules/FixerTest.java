@@ -72,8 +72,9 @@ class FixerTest {
     }
 
     private static Design imported(String nodesAndResources) throws UnusableFileException {
-        String cib = "<cib validate-with=\"pacemaker-3.0\"><configuration><crm_config/>%s<constraints/></configuration></cib>";
-        return Importer.read(List.of(new NamedText("cib.xml", cib.formatted(nodesAndResources))), false).design();
+        String cib = "<cib validate-with=\"pacemaker-3.0\"><configuration><crm_config/>%s<constraints/></configuration></cib>"
+                .formatted(nodesAndResources);
+        return Importer.read(List.of(new NamedText("cib.xml", cib)), false).design();
     }
 
     /// With the name spelled right, the device would switch off one machine for two nodes.

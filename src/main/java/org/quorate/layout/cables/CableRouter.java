@@ -147,7 +147,8 @@ public final class CableRouter {
         List<Rect> strips = new ArrayList<>();
         for (Placed place : grid.contentsOf(target.parent())) {
             for (Placed card : grid.contentsOf(place.id())) {
-                if (!card.box().cabling().ports().isEmpty() && card.footprint().right() >= box.x() && card.bounds().right() <= box.right()) {
+                if (!card.box().cabling().ports().isEmpty() && card.footprint().right() >= box.x()
+                        && card.bounds().right() <= box.right()) {
                     strips.add(new Rect(card.bounds().right() + Cabling.STUB, 0, card.box().cabling().margin() - Cabling.STUB, 1));
                 }
             }
@@ -251,7 +252,8 @@ public final class CableRouter {
         Door up = new Door(top, grid.at(riser.column, grid.atOrBefore(top.y() - 1)), TrackGrid.VERTICAL, 0);
         boolean isTargetBelow = riser.target.bounds().y() > bottom.y();
         Door down =
-                new Door(bottom, grid.at(riser.column, grid.atOrAfter(bottom.y() + 1)), TrackGrid.VERTICAL, isTargetBelow ? 0 : WRONG_SIDE + (isTight ? 0 : up.porch().row - riser.firstRow));
+                new Door(bottom, grid.at(riser.column, grid.atOrAfter(bottom.y() + 1)), TrackGrid.VERTICAL,
+                        isTargetBelow ? 0 : WRONG_SIDE + (isTight ? 0 : up.porch().row - riser.firstRow));
         for (int row = up.porch().row + 1; row < down.porch().row; row++) {
             grid.at(riser.column, row).users[TrackGrid.VERTICAL] = TrackGrid.CLOSED;
         }

@@ -51,7 +51,8 @@ class CablePatternLawTest {
                     before.topology().all(Host.class).filter(_ -> !isForAll && random.nextBoolean()).map(Host::id).toList();
             CablingSetup setup = setup(before, selection);
             List<CableRow> rows = setup.proposal().stream()
-                    .map(row -> row.withWanted(random.nextInt(4) > 0).withPattern(CablePattern.values()[random.nextInt(3)])).toList();
+                    .map(row -> row.withWanted(random.nextInt(4) > 0).withPattern(List.of(CablePattern.values()).get(random.nextInt(3))))
+                    .toList();
             CablingResult result = setup.result(rows);
             Design after = result.design();
 

@@ -44,7 +44,7 @@ class AttributeStagesTest {
 
     /// @param present the attribute that the nodes have before the change, or nothing
     /// @param awaited the attribute that the script waits for, or nothing
-    private record Change(String name, Designs before, Designs after, String present, String awaited, boolean interrupts) {
+    record Change(String name, Designs before, Designs after, String present, String awaited, boolean interrupts) {
 
         @Override
         public String toString() {
