@@ -6,6 +6,7 @@ import org.quorate.analysis.Node;
 import org.quorate.drawing.Font.Weight;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.Placed;
+import org.quorate.layout.Rect;
 import org.quorate.model.Host;
 import org.quorate.model.PowerSupply;
 
@@ -15,7 +16,7 @@ final class HostTile {
     private static final double VOTE = 16;
     private static final double SHIELD = 15;
     /// the narrowest heading that has a shield beside the vote
-    private static final double WITH_SHIELD = 116;
+    private static final double WITH_SHIELD = 100;
 
     private final Scene scene;
     private final Directory directory;
@@ -82,8 +83,19 @@ final class HostTile {
     }
 
     private boolean hasShield(Placed placed, Optional<Node> node, View view) {
-        return hasShields && vote(placed, node, view) > 0 && !placed.compact()
+        return hasShields && hasRoomForShield(placed, node, view);
+    }
+
+    static boolean hasRoomForShield(Placed placed, Optional<Node> node, View view) {
+        return placed.kind() == Kind.HOST && vote(placed, node, view) > 0 && !placed.compact()
                 && placed.bounds().width() > (WITH_SHIELD + CardPorts.smallLabels(placed, view)) * view.unit();
+    }
+
+    /// Where the shield is, in world units.
+    static Rect shieldArea(Placed placed, View view) {
+        double unit = view.unit();
+        double left = placed.bounds().right() - (CardPorts.smallLabels(placed, view) + VOTE + 6 + SHIELD) * unit;
+        return new Rect(left, placed.bounds().y() + 4 * unit, SHIELD * unit, SHIELD * unit);
     }
 
     private static double vote(Placed placed, Optional<Node> node, View view) {
@@ -99,7 +111,7 @@ final class HostTile {
         double x = pen.width() - CardPorts.smallLabels(placed, pen.view()) - VOTE - 5;
         if (hasShield(placed, node, pen.view())) {
             NodeShield.of(placed, node.orElseThrow(), scene.facts(), directory::fencing)
-                    .ifPresent(shield -> shield.sign(x - SHIELD - 1, 4, 14, pen));
+                    .ifPresent(shield -> shield.sign(x - SHIELD - 1, 4, SHIELD - 1, pen));
         }
         if (node.orElseThrow().isClusterNode()) {
             pen.block(x, 4, VOTE, 15, kind, Integer.toString(directory.votes(node.get())), 10.5, Token.HOST);

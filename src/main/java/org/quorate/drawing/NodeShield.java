@@ -37,12 +37,13 @@ public record NodeShield(Placed card, Shield shield, List<ElementId> devices) {
 
     /// Returns the shield at a point of a card.
     public static Optional<NodeShield> at(double x, double y, Placed card, View view, Facts facts) {
-        if (!view.isFull() || y > top(card) + SIGN) {
+        if (y > top(card) + (SIGN + 4) * view.unit()) {
             return Optional.empty();
         }
         return facts.nodes().all().stream()
                 .filter(node -> card.id().element().equals(node.machine()) || card.id().element().equals(Optional.of(node.element())))
                 .filter(_ -> card.id().isElement()).findFirst()
+                .filter(node -> view.isFull() || HostTile.hasRoomForShield(card, Optional.of(node), view))
                 .flatMap(node -> of(card, node, facts, own -> FencingMatrix.rowOf(own, facts.fencing(), facts.fencePaths())))
                 .filter(found -> found.area(view).contains(x, y));
     }
@@ -57,6 +58,9 @@ public record NodeShield(Placed card, Shield shield, List<ElementId> devices) {
     }
 
     private Rect area(View view) {
+        if (!view.isFull()) {
+            return HostTile.shieldArea(card, view);
+        }
         double text = hasLevels() ? Math.min(shield.levels().size(), MOST_LEVELS) * LEVEL
                 : FONTS.width(words(), FONT.withSize(view.text(FONT.size()))) + 3;
         double right = card.bounds().right() - card.box().cabling().width() - 10;

@@ -162,10 +162,9 @@ class ListingsTest {
                 .containsSubsequence("RES-23", "FEN-01", "OPS-01");
         String shared = file("shared.txt", text.replace("10.0.0.2", "10.0.0.1"));
         String off = "stonith-enabled: \"false\"";
-        assertThat(Answer.to("fix", shared, "--dry-run").err().lines())
-                .anyMatch(line -> line.contains("FEN-01") && line.contains("FEN-10"));
+        assertThat(Answer.to("fix", shared, "--dry-run").err()).containsSubsequence("FEN-01 was not applied", "Unsafe: FEN-10");
         assertThat(Answer.to("fix", shared, "-o", "-").out()).contains(off);
-        assertThat(Answer.to("fix", shared, "FEN-01", "-o", "-").out()).contains("pgsql").doesNotContain(off);
+        assertThat(Answer.to("fix", shared, "FEN-01", "-o", "-").out()).contains("pgsql", off);
     }
 
     private String corosync(String totem, String... nodes) throws IOException {

@@ -28,6 +28,7 @@ import org.quorate.text.Markdown;
 /// The remedies of a finding, each with what it changes and what goes and comes with it. One that brings something new is offered last.
 final class RemedyPart extends VBox {
 
+    private static final double APPLY_ANYWAY_WIDTH = 130;
     private static final int LINES = 8;
     private static final List<Trait> FENCING =
             List.of(Trait.NO_FENCE_DEVICE, Trait.UNCOVERED_NODE, Trait.FENCING_METHOD, Trait.INEFFECTIVE_DEVICE, Trait.WRONG_TARGET);
@@ -97,6 +98,8 @@ final class RemedyPart extends VBox {
         dialog.ifPresent(buttons.getChildren()::add);
         buttons.getStyleClass().add("card-buttons");
         effects.getChildren().setAll(Labels.wrapped("Select a fix to preview its changes.", "muted"));
+        // The button keeps its size when its text changes.
+        button.setMinWidth(trials.stream().anyMatch(trial -> !trial.prices().isEmpty()) ? APPLY_ANYWAY_WIDTH : USE_COMPUTED_SIZE);
         trials.forEach(trial -> effects.getChildren().add(effectsOf(trial)));
         // below the longest of several remedies the button would often be out of view
         getChildren().addAll(trials.size() == 1 ? List.of(effects, buttons) : List.of(buttons, effects));

@@ -69,7 +69,7 @@ final class CausedFindings {
         List<Finding> added = new ArrayList<>(changes.added());
         for (Finding removed : changes.removed()) {
             added.removeIf(finding -> finding.rule().equals(removed.rule()) && finding.severity().compareTo(removed.severity()) >= 0
-                    && !Collections.disjoint(finding.subjects(), removed.subjects()));
+                    && (finding.subjects().equals(removed.subjects()) || !Collections.disjoint(finding.subjects(), removed.subjects())));
         }
         return added;
     }

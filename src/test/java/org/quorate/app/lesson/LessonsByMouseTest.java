@@ -15,6 +15,7 @@ import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.canvas.CanvasView;
 import org.quorate.model.Element;
+import org.quorate.model.Host;
 
 /// Whole lessons with the mouse; only values are typed.
 @ExtendWith(WindowExtension.class)
@@ -41,6 +42,19 @@ class LessonsByMouseTest {
         Bounds bounds = canvas.boundsOf(element.id()).orElseThrow();
         Point2D place = canvas.localToScreen(bounds.getCenterX(), bounds.getMinY() + Math.min(8, bounds.getHeight() / 2));
         window.clickOn(place);
+        window.settle();
+    }
+
+    private void clickOnShield(String name) throws Exception {
+        CanvasView canvas = window.lookup("#canvas").queryAs(CanvasView.class);
+        Element host = window.design().topology().all(Host.class).filter(each -> each.name().equals(name)).findFirst().orElseThrow();
+        Bounds card = canvas.boundsOf(host.id()).orElseThrow();
+        double y = card.getMinY() + 13 * Math.max(1, canvas.zoomProperty().get());
+        double x = card.getMinX();
+        while (x < card.getMaxX() && canvas.model().shieldAt(x, y).isEmpty()) {
+            x++;
+        }
+        window.clickOn(canvas.localToScreen(x + 7, y));
         window.settle();
     }
 
@@ -111,7 +125,7 @@ class LessonsByMouseTest {
         click("#lesson-answer");
         assertThat(room.points()).isEqualTo("5 of 45");
         click("#lesson-next");
-        clickOnCanvas("fence-node2");
+        clickOnShield("node2");
         add("parameter", "pcmk_delay_base", "15s");
         click("#lesson-check");
         room.isSolved();

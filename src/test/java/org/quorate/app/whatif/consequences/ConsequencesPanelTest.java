@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
+import javafx.scene.control.skin.VirtualFlow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.Frames;
@@ -36,6 +37,7 @@ class ConsequencesPanelTest {
         window.settle();
         // A list only estimates the height of rows that it has not shown, so one jump can end early.
         IntStream.range(0, list.getItems().size()).forEach(row -> Frames.after(() -> list.scrollTo(row)));
+        Frames.after(() -> ((VirtualFlow<?>) list.lookup(".virtual-flow")).scrollPixels(list.getHeight()));
         assertThat(consequences(window)).anyMatch(text -> text.matches("\\d+ unaffected resources"));
         Frames.after(() -> list.scrollTo(0));
         Frames.after(() -> {
