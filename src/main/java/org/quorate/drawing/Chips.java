@@ -55,7 +55,7 @@ final class Chips {
 
     /// Whether they have room. Those of a VM, or of a host seen from afar, would run into the chips of the next one.
     boolean areShown(Placed machine, int count) {
-        return machine.kind() == Kind.HOST && view.level().compareTo(Level.NAMES) >= 0
+        return machine.kind() == Kind.HOST && view.zoom() >= Pixels.LEAST_ZOOM_FOR_CHIPS
                 || count * SMALL.step * view.unit() <= machine.bounds().height() + view.unit();
     }
 

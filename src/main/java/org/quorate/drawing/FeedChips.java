@@ -27,9 +27,10 @@ record FeedChips(Scene scene, Directory directory, TextMeasure measure) {
     Stream<Group> draw(View view, List<Link> drawn) {
         Set<BoxId> wired = drawn.stream().map(Link::id).collect(Collectors.toSet());
         boolean hostsShowSupplies = view.level() != Level.NAMES;
+        boolean hasRoom = view.zoom() >= Pixels.LEAST_ZOOM_FOR_CHIPS;
         List<Group> chips = new ArrayList<>();
         for (Placed box : scene.seen(view).boxes()) {
-            if (box.kind() == Kind.STORAGE || box.kind() == Kind.SWITCH || (box.kind() == Kind.HOST && !hostsShowSupplies)) {
+            if ((hasRoom && (box.kind() == Kind.STORAGE || box.kind() == Kind.SWITCH)) || (box.kind() == Kind.HOST && !hostsShowSupplies)) {
                 List<PowerSupply> supplies =
                         scene.topology().find(box.id().element(), Equipment.class).map(Equipment::supplies).orElse(List.of());
                 IntStream.range(0, supplies.size()).filter(number -> !wired.contains(PowerLinks.id(box, number)))

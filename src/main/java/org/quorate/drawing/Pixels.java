@@ -28,6 +28,9 @@ final class Pixels {
     /// from a host's edge to what is inside, behind its bar
     static final double INSET = 8;
 
+    /// below this zoom, a chip that overhangs its box would cover the next one
+    static final double LEAST_ZOOM_FOR_CHIPS = 0.33;
+
     private Pixels() {
     }
 }

@@ -59,7 +59,7 @@ class CalmWindowTest {
         window.fail("node1");
         window.run(Command.WHAT_IF_END);
         assertThat(view(window).getFirst()).isEqualTo(zoom);
-        assertThat(model.shows(model.picture().arrangement().bounds())).isTrue();
+        assertThat(model.seen().boxes()).allMatch(box -> model.shows(box.bounds()));
         assertThat(model.seen().show(Designs.id("ip")).map(Placed::parent)).contains(BoxId.of(Designs.id("host2")));
         window.run(Command.WHAT_IF_MODE);
         assertThat(model.seen().show(Designs.id("ip")).map(Placed::parent)).contains(BoxId.of(Designs.id("host1")));

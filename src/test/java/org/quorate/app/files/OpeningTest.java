@@ -49,9 +49,8 @@ class OpeningTest {
                 .matches("three-node.yaml has changed on disk in \\d+ objects, its title, .*");
         assertThat(window.session().isUnsaved()).as("the window has the only copy").isTrue();
         window.fire("#changed-on-disk .button");
-        window.settle();
-        assertThat(window.labels(".difference-object .label")).as("compared first").isNotEmpty();
-        assertThat(window.design()).isNotEqualTo(TestWindow.read(file));
+        Frames.until(() -> window.lookup(".difference-object .label").tryQuery().isPresent());
+        assertThat(window.design()).as("compared first").isNotEqualTo(TestWindow.read(file));
         Frames.after(window.lookup("#changed-on-disk .button").match(button -> ((Button) button).getText().equals("Reload"))
                 .queryButton()::fire);
         Frames.until(() -> window.design().equals(TestWindow.read(file)));

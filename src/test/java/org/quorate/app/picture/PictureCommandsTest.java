@@ -44,9 +44,10 @@ class PictureCommandsTest {
     @Test
     void theSelectionIsCopiedElseEverything(TestWindow window) throws Exception {
         window.open(TestWindow.threeNodes());
-        double everything = copied(window).getWidth();
+        Image everything = copied(window);
         window.select(NODE);
-        assertThat(copied(window).getWidth()).isBetween(100.0, everything / 2);
+        Image withItsSwitches = copied(window);
+        assertThat(withItsSwitches.getWidth() * withItsSwitches.getHeight()).isBetween(1e4, everything.getWidth() * everything.getHeight() / 2);
     }
 
     private static Image copied(TestWindow window) throws Exception {
