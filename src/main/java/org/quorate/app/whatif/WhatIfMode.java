@@ -49,6 +49,7 @@ import org.quorate.app.whatif.timeline.TimelineBar;
 import org.quorate.drawing.StandingsReading;
 import org.quorate.finding.Finding;
 import org.quorate.lab.LabPlan;
+import org.quorate.drawing.ShownDevices;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Rect;
 import org.quorate.model.Design;
@@ -310,7 +311,8 @@ public final class WhatIfMode implements Mode {
     /// If the whole design is in view, the timeline leaves it room. The zoom stays.
     private void lend() {
         CanvasModel model = canvas.model();
-        Rect design = model.shown().bounds();
+        // What-if hides the fence devices that findings have brought out.
+        Rect design = ShownDevices.NONE.filter(model.picture().arrangement()).bounds();
         boolean wasInView = views.shown() == canvas && model.shows(design);
         timeline.giveWay(0);
         open = frame.lend(bar, timeline, List.of(consequences, scenarios, status, why, combinations));
