@@ -47,7 +47,8 @@ class PictureCommandsTest {
         Image everything = copied(window);
         window.select(NODE);
         Image withItsSwitches = copied(window);
-        assertThat(withItsSwitches.getWidth() * withItsSwitches.getHeight()).isBetween(1e4, everything.getWidth() * everything.getHeight() / 2);
+        assertThat(withItsSwitches.getWidth() * withItsSwitches.getHeight()).isBetween(1e4,
+                everything.getWidth() * everything.getHeight() / 2);
     }
 
     private static Image copied(TestWindow window) throws Exception {
