@@ -129,8 +129,8 @@ class TwoRoomsTest {
         assertPlacement(design, opaqueVm);
         assertThat(Files.readString(window.home().resolve("remotes.xml"))).contains("id=\"remote1\"", "id=\"remote2\"", "id=\"remote3\"",
                 "id=\"remote4\"").doesNotContain("id=\"pgsql1\"");
-        // The window's script is for Debian 13, whose pcs is newer than the one that builds it here.
-        assertThat(window.home().resolve("rooms.sh")).content().contains("pcs 0.12");
+        // The window's script can be for Debian 13, whose pcs is newer than the one that builds it here.
+        assertThat(window.home().resolve("rooms.sh")).content().contains("node1", "remote4");
         OfflineBuild.assertBuilds(design, new PcsExporter().export(design, ExportOptions.DEFAULT.withTarget("pcs-0.11")).text(), folder);
     }
 

@@ -14,6 +14,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Correction;
+import org.quorate.rules.DesignCheck;
 import org.quorate.rules.Fixer;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
@@ -65,7 +66,8 @@ class FindingIdTest {
         Checker checker = new Checker(Rules.standard().with(List.of(new NoTestResources())));
         Design design = Designs.cluster().nodes(3).resource("test1").resource("test2").design();
 
-        List<Correction> applied = new Fixer(checker).fix(design, List.of("ABC-01")).applied();
+        List<Correction> applied = new Fixer(checker)
+                .fix(DesignCheck.of(checker, design), List.of("ABC-01"), (finding, _) -> Optional.of(finding.fixes().getFirst())).applied();
 
         assertThat(applied).extracting(each -> each.finding().id()).hasSize(2).doesNotHaveDuplicates();
         assertThat(applied).flatMap(Correction::shown).extracting(Finding::rule).doesNotContain("ABC-01");
