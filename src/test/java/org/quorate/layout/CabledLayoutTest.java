@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.quorate.FixedDesigns;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.layout.Box.Kind;
@@ -44,6 +45,12 @@ class CabledLayoutTest {
     void theTrunkOfARackSwitchIsOneStraightLine() throws Exception {
         Arrangement arrangement = Layouts.pack(design(RACK));
         assertThat(lines(arrangement, CableLine.Kind.TRUNK)).hasSize(2).allSatisfy(trunk -> assertThat(trunk.points()).hasSize(2));
+    }
+
+    @Test
+    void inARowOfRacksEveryTrunkRunsUpwardsToItsSwitch() {
+        assertThat(lines(Layouts.pack(FixedDesigns.named("scale-out-16-64-64")), CableLine.Kind.TRUNK)).hasSize(16)
+                .allSatisfy(trunk -> assertThat(trunk.points()).map(point -> -point.y()).isSorted());
     }
 
     @Test

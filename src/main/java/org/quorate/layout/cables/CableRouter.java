@@ -258,7 +258,14 @@ public final class CableRouter {
             grid.at(riser.column, row).users[TrackGrid.VERTICAL] = TrackGrid.CLOSED;
         }
         Map<Door, List<Point>> approach = new LinkedHashMap<>();
-        approach.put(up, List.of(bottom));
+        int belowTop = up.porch().row - riser.firstRow;
+        if (!isTight && belowTop > 0 && riser.target.bounds().bottom() < riser.firstRow * grid.pitch()) {
+            // The risers of a rack all leave it at the top, however low their ports are.
+            approach.put(new Door(top, grid.at(riser.column, riser.firstRow), TrackGrid.VERTICAL, 0), List.of(bottom));
+            approach.put(new Door(top, up.porch(), TrackGrid.VERTICAL, WRONG_SIDE + belowTop), List.of(bottom));
+        } else {
+            approach.put(up, List.of(bottom));
+        }
         approach.put(down, List.of(top));
         CableLine branch = add(trunk, CableLine.Kind.TRUNK, first.card.id(), first.lead, approach).orElse(null);
         if (branch == null) {

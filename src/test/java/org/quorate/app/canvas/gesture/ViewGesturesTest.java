@@ -102,7 +102,7 @@ class ViewGesturesTest {
         large.model.resize(790, 583);
         large.model.cover(68);
         large.model.fit();
-        Rect all = large.model.picture().arrangement().bounds();
+        Rect all = large.model.shown().bounds();
         assertThat(large.model.viewport().screenY(all.bottom())).isLessThanOrEqualTo(583 - 68);
         large.model.look(Viewport.of(790, 583));
         Rect under = new Rect(100, 530, 40, 20);
