@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentCatalogue;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Actions;
 import org.quorate.analysis.AgentNeeds;
@@ -139,9 +140,18 @@ final class Res29PromotedRoleExists implements Rule {
         Problem problem = Problem.of("%s is not promotable, but %s %s to its promoted role.".formatted(resource.name(),
                 Names.listed(speaking, 3), Count.form(speaking.size(), "refers", "refer")), resource.id()).withCase("not-promotable");
         boolean mayBe = facts.resources().primitives(resource).allMatch(each -> Actions.mayPromote(each.agent()));
+        if (mayBe && resource instanceof Clone clone && facts.resources().primitives(resource).noneMatch(each -> promotes(facts, each))) {
+            return problem.choice(Remedy.setMeta(clone, "promotable", "true"));
+        }
         return resource instanceof Clone clone ? mayBe ? problem.fix(Remedy.setMeta(clone, "promotable", "true"))
                 : problem.because("The agent does not support promotion.")
                 : following(facts, problem, resource, speaking.size());
+    }
+
+    /// An unknown agent may never promote, and the dependents of its promoted role would then stop.
+    private static boolean promotes(Facts facts, Primitive primitive) {
+        return AgentCatalogue.bundled().find(primitive.agent()).isPresent() || facts.agent(primitive).is(AgentTrait.NEEDS_PROMOTION)
+                || Actions.monitors(primitive).anyMatch(Actions::isOfPromoted);
     }
 
     /// A colocation that waits for the resource's own promotion never places it.

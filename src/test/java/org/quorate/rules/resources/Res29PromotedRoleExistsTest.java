@@ -1,5 +1,6 @@
 package org.quorate.rules.resources;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.rules.ExpectedProblem.on;
 
 import java.util.List;
@@ -14,7 +15,9 @@ import org.quorate.model.Foreign;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
 import org.quorate.model.OrderConstraint;
+import org.quorate.rules.Checker;
 import org.quorate.rules.RuleVerdict;
+import org.quorate.rules.Rules;
 
 class Res29PromotedRoleExistsTest {
 
@@ -31,6 +34,15 @@ class Res29PromotedRoleExistsTest {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("web").resource("fs").colocation("fs", "web", "INFINITY")
                 .change(ColocationConstraint.class, "col-fs-web", each -> Components.with(each, "withRole", Optional.of("Promoted"))))
                 .finds(on("web").ofCase("not-promotable").stating("col-fs-web")).offersNothing();
+    }
+
+    @Test
+    void anUnknownAgentIsNotMadePromotableAutomatically() {
+        Designs design = Designs.cluster().nodes(2).resource("sweep", "ocf:shop:sweep").clone("sweeps", "sweep").resource("fs")
+                .colocation("fs", "sweeps", "INFINITY")
+                .change(ColocationConstraint.class, "col-fs-sweeps", each -> Components.with(each, "withRole", Optional.of("Promoted")));
+        assertThat(new Checker(Rules.standard()).check(design.design()).findings()).filteredOn(finding -> finding.rule().equals("RES-29"))
+                .singleElement().satisfies(finding -> assertThat(finding.fixes()).singleElement().matches(fix -> fix.choice()));
     }
 
     @Test
