@@ -120,7 +120,7 @@ final class CableLinks {
         List<Cable> cables = line.lead().cables();
         Cable first = cables.getFirst();
         boolean isOpen = line.kind() == CableLine.Kind.OPEN;
-        boolean isBundle = cables.size() > 1 || !line.from().equals(BoxId.of(first.from().element()));
+        boolean isBundle = line.lead().isBundle(line.from());
         String source = isBundle
                 ? Count.of(cables.size(), "cable") + line.from().element().map(place -> " of " + name(Optional.of(place))).orElse("")
                 : name(first.from()) + first.from().suffix()

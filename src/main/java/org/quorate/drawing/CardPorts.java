@@ -29,8 +29,7 @@ record CardPorts(NetworkColours colours, CableStates states) {
             double y = (card.port(i).y() - card.bounds().y()) / unit;
             pen.fill(pen.width() - side / 2, y - side / 2, side, side, colour);
             if (pen.view().isFull() || smallLabels > 0) {
-                boolean isBundle = cables.size() > 1 || !card.id().element().orElseThrow().equals(cables.getFirst().from().element());
-                String text = isBundle ? cables.size() + " ×" : cables.getFirst().label();
+                String text = leads.get(i).isBundle(card.id()) ? cables.size() + " ×" : cables.getFirst().label();
                 if (pen.view().isFull()) {
                     label(text, y, room(card), colour, pen);
                 } else {

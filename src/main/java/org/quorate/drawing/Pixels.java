@@ -5,8 +5,6 @@ final class Pixels {
 
     /// of a host: name, finding, vote
     static final double HOST_HEADER = 22;
-    /// the least that a site or rack keeps free for its name
-    static final double PLACE_HEADER = 15;
     /// the lowest part of a host that shows its supplies
     static final double SUPPLIES = 17;
     /// The space below the badges of a host, which keeps them clear of the thick border of a state.

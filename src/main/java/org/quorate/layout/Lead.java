@@ -11,4 +11,9 @@ public record Lead(Optional<BoxId> to, List<Cable> cables) {
     public Lead {
         cables = List.copyOf(cables);
     }
+
+    /// Whether this line stands for anything but a single cable of the box that it leaves.
+    public boolean isBundle(BoxId from) {
+        return cables.size() > 1 || !from.equals(BoxId.of(cables.getFirst().from().element()));
+    }
 }

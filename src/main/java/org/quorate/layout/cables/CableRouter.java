@@ -250,15 +250,15 @@ public final class CableRouter {
         Point top = new Point(x, first.at.y());
         Point bottom = new Point(x, riser.ports.getLast().at.y());
         Door up = new Door(top, grid.at(riser.column, grid.atOrBefore(top.y() - 1)), TrackGrid.VERTICAL, 0);
+        int belowTop = up.porch().row - riser.firstRow;
         boolean isTargetBelow = riser.target.bounds().y() > bottom.y();
         Door down =
                 new Door(bottom, grid.at(riser.column, grid.atOrAfter(bottom.y() + 1)), TrackGrid.VERTICAL,
-                        isTargetBelow ? 0 : WRONG_SIDE + (isTight ? 0 : up.porch().row - riser.firstRow));
+                        isTargetBelow ? 0 : WRONG_SIDE + (isTight ? 0 : belowTop));
         for (int row = up.porch().row + 1; row < down.porch().row; row++) {
             grid.at(riser.column, row).users[TrackGrid.VERTICAL] = TrackGrid.CLOSED;
         }
         Map<Door, List<Point>> approach = new LinkedHashMap<>();
-        int belowTop = up.porch().row - riser.firstRow;
         if (!isTight && belowTop > 0 && riser.target.bounds().bottom() < riser.firstRow * grid.pitch()) {
             // The risers of a rack all leave it at the top, however low their ports are.
             approach.put(new Door(top, grid.at(riser.column, riser.firstRow), TrackGrid.VERTICAL, 0), List.of(bottom));
