@@ -1,5 +1,6 @@
 package org.quorate.simulate.schedule;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -14,11 +15,14 @@ final class NodeChoice {
     private final Work work;
     private final Utilization utilization;
     private final int[] nameOrder;
+    /// working space of [#leaders]
+    private final int[] found;
 
     NodeChoice(Work work, Utilization utilization) {
         this.work = work;
         this.utilization = utilization;
         nameOrder = work.problem.nameOrder;
+        found = new int[work.nodes];
     }
 
     /// Negative: the first is better. Never 0 for two nodes.
@@ -66,13 +70,27 @@ final class NodeChoice {
         return sorted(Table.of(scores), -1);
     }
 
+    /// Returns the nodes with the highest score, in ascending order. Only these need to be compared further.
+    private int[] leaders(Table table) {
+        int[] open = table.open();
+        int highest = -Scores.INFINITY;
+        int count = 0;
+        for (int place = 0; place < open.length; place++) {
+            int score = table.atPlace(place);
+            if (score >= highest && work.standing.isAvailable(open[place])) {
+                count = score > highest ? 0 : count;
+                highest = score;
+                found[count++] = open[place];
+            }
+        }
+        // with nothing to choose from, what is ruled out is as good as what is down
+        return highest > -Scores.INFINITY ? Arrays.copyOf(found, count) : IntStream.range(0, work.nodes).toArray();
+    }
+
     /// Where free capacity is compared nodes may beat each other in a circle. Then the scheduler's choice depends on the order in
     /// which its tables hold the nodes, and everything from here on is uncertain.
-    private int best(Table table, int current) {
-        int best = best(table, table.open(), current);
-        // with nothing to choose from, what is ruled out is as good as what is down
-        int[] nodes = best >= 0 && effective(table, best) > -Scores.INFINITY ? table.open() : IntStream.range(0, work.nodes).toArray();
-        best = nodes == table.open() ? best : best(table, nodes, current);
+    private int choose(Table table, int[] nodes, int current) {
+        int best = best(table, nodes, current);
         for (int i = 0; i < nodes.length && nodes[i] < best && work.options.strategy() == ClusterOptions.Strategy.BALANCED; i++) {
             if (table.at(nodes[i]) != Scores.ABSENT && compare(table, nodes[i], best, current) < 0) {
                 work.uncertain = true;
@@ -101,12 +119,13 @@ final class NodeChoice {
         int mostFree = utilization.ban(rsc);
         int preferred = prefer >= 0 ? prefer : mostFree;
         int current = work.current(rsc);
-        int best = isUnbeaten(rsc.table, preferred) ? preferred : best(rsc.table, current);
+        int[] leaders = isUnbeaten(rsc.table, preferred) ? new int[] {preferred} : leaders(rsc.table);
+        int best = choose(rsc.table, leaders, current);
         int chosen = best >= 0 && preferred >= 0 && rsc.table.at(preferred) != Scores.ABSENT && rsc.table.at(preferred) >= rsc.table.at(best)
                 && work.available(rsc.table, preferred) ? preferred : -1;
         if (chosen < 0 && best >= 0) {
             chosen = unlessAtHome(rsc, best, current);
-            rsc.tie = isTie(rsc.table, chosen, current);
+            rsc.tie = isTie(rsc.table, leaders, chosen, current);
         }
         rsc.uncertain = work.uncertain;
         boolean usable = chosen >= 0 && rsc.table.at(chosen) >= 0 && (work.standing.isAvailable(chosen) || work.standing.isGuest(chosen));
@@ -158,8 +177,8 @@ final class NodeChoice {
         return Optional.of(stays ? TieBreak.CURRENT_NODE : TieBreak.NODE_NAME);
     }
 
-    private boolean isTie(Table table, int chosen, int current) {
-        for (int node : table.open()) {
+    private boolean isTie(Table table, int[] leaders, int chosen, int current) {
+        for (int node : leaders) {
             if (node != chosen && work.available(table, node) && compareButForNames(table, node, chosen, current) == 0) {
                 return true;
             }

@@ -1,7 +1,7 @@
 package org.quorate.simulate.schedule;
 
+import java.util.Arrays;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// In which order resources are assigned where capacity counts.
 ///
@@ -10,42 +10,48 @@ final class ResourceOrder {
 
     private final Work work;
     private final ScoreMerge merge;
-    private final List<Integer> nodes;
+    /// the position of each node in the order in which scores are compared
+    private final int[] positions;
+    private final int[] excluded;
 
     ResourceOrder(Work work, ScoreMerge merge, List<Integer> nodes) {
         this.work = work;
         this.merge = merge;
-        this.nodes = nodes;
+        excluded = Work.filled(work.nodes, -Scores.INFINITY);
+        positions = new int[nodes.size()];
+        for (int position = 0; position < positions.length; position++) {
+            positions[nodes.get(position)] = position;
+        }
+    }
+
+    /// The scores of a resource, merged with those of its primaries.
+    ///
+    /// @param here   on its current node
+    /// @param scores on all nodes, by position
+    private record Rank(Rsc rsc, int here, int[] scores) {
     }
 
     List<Rsc> sorted(List<Rsc> resources) {
-        return MergeSort.sorted(resources, this::compare);
+        List<Rank> ranks = resources.stream().map(this::rank).toList();
+        return MergeSort.sorted(ranks, ResourceOrder::compare).stream().map(Rank::rsc).toList();
     }
 
-    private int compare(Rsc first, Rsc second) {
-        if (first.priority != second.priority) {
-            return first.priority > second.priority ? -1 : 1;
+    private static int compare(Rank first, Rank second) {
+        if (first.rsc.priority != second.rsc.priority) {
+            return first.rsc.priority > second.rsc.priority ? -1 : 1;
         }
-        Table scores1 = merge.merge(first, null, null, 1, ScoreMerge.THIS_WITH);
-        Table scores2 = merge.merge(second, null, null, 1, ScoreMerge.THIS_WITH);
-        int here = Integer.compare(score(scores2, current(second)), score(scores1, current(first)));
-        if (here != 0) {
-            return here;
-        }
-        for (int node : nodes) {
-            int order = Integer.compare(score(scores2, node), score(scores1, node));
-            if (order != 0) {
-                return order;
+        return first.here != second.here ? Integer.compare(second.here, first.here) : Arrays.compare(second.scores, first.scores);
+    }
+
+    private Rank rank(Rsc rsc) {
+        int[] scores = excluded.clone();
+        Table merged = merge.merge(rsc, null, null, 1, ScoreMerge.THIS_WITH);
+        int[] open = merged == null ? new int[0] : merged.open();
+        for (int place = 0; place < open.length; place++) {
+            if (merged.atPlace(place) != Scores.ABSENT) {
+                scores[positions[open[place]]] = merged.atPlace(place);
             }
         }
-        return 0;
-    }
-
-    private int current(Rsc rsc) {
-        return rsc.isActive() ? work.current(rsc) : -1;
-    }
-
-    private static int score(@Nullable Table table, int node) {
-        return table == null || node < 0 || table.at(node) == Scores.ABSENT ? -Scores.INFINITY : table.at(node);
+        return new Rank(rsc, rsc.isActive() ? scores[positions[work.current(rsc)]] : -Scores.INFINITY, scores);
     }
 }

@@ -70,6 +70,11 @@ final class Table {
         return place < 0 ? -Scores.INFINITY : scores[place];
     }
 
+    /// Returns the score of the node with this index in [#open].
+    int atPlace(int place) {
+        return scores[place];
+    }
+
     /// Changes the score of an open node; the others keep theirs.
     void set(int node, int score) {
         int place = place(node);

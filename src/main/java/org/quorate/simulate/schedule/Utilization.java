@@ -2,7 +2,6 @@ package org.quorate.simulate.schedule;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Whether a resource, and what has to be with it, fits on nodes.
@@ -31,17 +30,13 @@ final class Utilization {
         }
         int[] needs = new int[work.standing.free[0].length];
         together.forEach(each -> add(each, together, needs));
-        boolean any = false;
-        for (int node : rsc.table.open()) {
-            any |= work.available(rsc.table, node) && Capacity.fits(work.standing.free[node], needs);
-        }
-        boolean hasChoice = !any && IntStream.of(rsc.table.open())
-                .anyMatch(node -> work.available(rsc.table, node) && Capacity.fits(work.standing.free[node], rsc.item.needs));
+        boolean any = fitsAnywhere(rsc.table, needs);
+        boolean hasChoice = !any && fitsAnywhere(rsc.table, rsc.item.needs);
         int most = !hasChoice ? -1 : HashOrder.of(work.problem, rsc.table).stream().filter(node -> work.available(rsc.table, node))
                 .reduce((best, node) -> Capacity.compare(work.standing.free[node], work.standing.free[best]) < 0 ? node : best).orElse(-1);
         int[] wanted = any ? needs : rsc.item.needs;
         for (int node : rsc.table.open()) {
-            if (work.available(rsc.table, node) && !Capacity.fits(work.standing.free[node], wanted)) {
+            if (!Capacity.fits(work.standing.free[node], wanted) && work.available(rsc.table, node)) {
                 rsc.table.set(node, -Scores.INFINITY);
             }
         }
@@ -52,6 +47,15 @@ final class Utilization {
             work.uncertain |= node != most && work.available(rsc.table, node) && Capacity.compare(work.standing.free[node], work.standing.free[most]) <= 0;
         }
         return most;
+    }
+
+    private boolean fitsAnywhere(Table table, int[] needs) {
+        for (int node : table.open()) {
+            if (work.available(table, node) && Capacity.fits(work.standing.free[node], needs)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void collect(Rsc rsc, Rsc origin, List<Rsc> list) {
