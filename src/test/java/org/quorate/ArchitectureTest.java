@@ -238,6 +238,11 @@ class ArchitectureTest {
 
     /// The empty name is the package that runs the stages.
     @ArchTest
+    static final ArchRule NO_STAGE_USES_THE_PIPELINE = noClasses().that().resideInAPackage("org.quorate.simulate.whatif.*..")
+            .should().dependOnClassesThat().haveFullyQualifiedName("org.quorate.simulate.whatif.WhatIf")
+            .because("a stage reads the Baseline and the results of earlier stages");
+
+    @ArchTest
     static void aPredictionStageUsesOnlyEarlierStages(JavaClasses classes) {
         List<String> stages = Stream.of(".event", ".state", ".outage", ".membership", ".reach", ".fencing", ".placement", ".timeline", "", ".impact", ".playback")
                 .map("org.quorate.simulate.whatif"::concat).toList();

@@ -56,6 +56,7 @@ import org.quorate.simulate.whatif.reach.Availability;
 import org.quorate.simulate.whatif.reach.PathCaveats;
 import org.quorate.simulate.whatif.reach.ReachStage;
 import org.quorate.simulate.whatif.reach.RunningPaths;
+import org.quorate.simulate.whatif.state.Baseline;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.simulate.whatif.state.PathEffects;
 import org.quorate.simulate.whatif.state.Replication;
@@ -68,7 +69,7 @@ import org.quorate.simulate.whatif.timeline.When;
 /// What happens to a cluster, event after event, beginning with all of it up and everything running, or with how it stands now. Safe for several threads.
 ///
 /// A fenced node stays down until an event brings it back.
-public final class WhatIf {
+public final class WhatIf implements Baseline {
 
     private final Facts facts;
     private final VersionCaveats versions;
@@ -181,6 +182,7 @@ public final class WhatIf {
     }
 
     /// The whole cluster is up and has settled.
+    @Override
     public ClusterCondition running() {
         return running;
     }
@@ -190,6 +192,7 @@ public final class WhatIf {
         return VoteRules.of(facts).refusal();
     }
 
+    @Override
     public Facts facts() {
         return facts;
     }
@@ -206,6 +209,7 @@ public final class WhatIf {
         return facts.resources();
     }
 
+    @Override
     public EventWords words() {
         return words;
     }

@@ -13,12 +13,12 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.ReplicaCaveats;
-import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.impact.ServiceResult.State;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.reach.Reach;
 import org.quorate.simulate.whatif.reach.Unavailable;
+import org.quorate.simulate.whatif.state.Baseline;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.simulate.whatif.timeline.Downtime;
 
@@ -36,12 +36,12 @@ public final class ImpactStage {
     private final ActiveMembers serving;
     private final Map<String, Unavailable> unavailable;
 
-    private ImpactStage(WhatIf whatIf, Outcome outcome) {
+    private ImpactStage(Baseline baseline, Outcome outcome) {
         this.outcome = outcome;
-        reach = Reach.of(whatIf.facts());
-        expected = ActiveMembers.in(whatIf.running());
-        active = new ActiveMembers(whatIf.running().running().problem());
-        serving = new ActiveMembers(whatIf.running().running().problem());
+        reach = Reach.of(baseline.facts());
+        expected = ActiveMembers.in(baseline.running());
+        active = new ActiveMembers(baseline.running().running().problem());
+        serving = new ActiveMembers(baseline.running().running().problem());
         unavailable = outcome.unavailable().stream().collect(Collectors.toMap(Unavailable::instance, each -> each));
         for (Fate fate : outcome.fates()) {
             fate.to().filter(_ -> !unavailable.containsKey(fate.instance()))
@@ -50,12 +50,12 @@ public final class ImpactStage {
             fate.to().ifPresent(_ -> active.add(fate.instance(), fate.role().after()));
         }
         byMember = outcome.fates().stream().collect(Collectors.groupingBy(fate -> active.memberOf(fate.instance())));
-        hanging = Set.copyOf(hanging(whatIf.facts(), outcome));
+        hanging = Set.copyOf(hanging(baseline.facts(), outcome));
     }
 
     /// A service that an earlier event has stopped is still down.
-    public static List<ServiceResult> after(WhatIf whatIf, Outcome outcome) {
-        return Services.of(whatIf.facts()).units().stream().map(new ImpactStage(whatIf, outcome)::result).toList();
+    public static List<ServiceResult> after(Baseline baseline, Outcome outcome) {
+        return Services.of(baseline.facts()).units().stream().map(new ImpactStage(baseline, outcome)::result).toList();
     }
 
     private ServiceResult result(Services.Unit unit) {

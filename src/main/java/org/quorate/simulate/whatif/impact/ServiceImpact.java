@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.PredictionCaveats;
-import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Prose;
 import org.quorate.simulate.whatif.impact.ServiceResult.State;
 import org.quorate.simulate.whatif.reach.Unavailable;
+import org.quorate.simulate.whatif.state.Baseline;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
@@ -41,7 +41,7 @@ public final class ServiceImpact {
         }
     }
 
-    private final WhatIf whatIf;
+    private final Baseline baseline;
     private final Facts facts;
     private final Outcome outcome;
     private final List<ServiceResult> results;
@@ -49,18 +49,18 @@ public final class ServiceImpact {
     private final List<ServiceResult> down;
     private final Optional<Downtime> longest;
 
-    private ServiceImpact(WhatIf whatIf, Outcome outcome) {
-        this.whatIf = whatIf;
+    private ServiceImpact(Baseline baseline, Outcome outcome) {
+        this.baseline = baseline;
         this.outcome = outcome;
-        facts = whatIf.facts();
-        results = ImpactStage.after(whatIf, outcome);
+        facts = baseline.facts();
+        results = ImpactStage.after(baseline, outcome);
         stopsServices = results.stream().anyMatch(each -> each.isDown() && each.unit().isService());
         down = results.stream().filter(each -> each.isDown() && each.unit().isService() == stopsServices).toList();
         longest = services(State.INTERRUPTED).stream().flatMap(entry -> entry.downtime().stream()).reduce(Downtime::max);
     }
 
-    public static ServiceImpact of(WhatIf whatIf, Outcome outcome) {
-        return new ServiceImpact(whatIf, outcome);
+    public static ServiceImpact of(Baseline baseline, Outcome outcome) {
+        return new ServiceImpact(baseline, outcome);
     }
 
     /// Returns the services that are down in the end, or else the other resources that are.
@@ -110,7 +110,7 @@ public final class ServiceImpact {
 
     /// See [Services#neverRunning].
     public Optional<String> neverRunning() {
-        return Services.of(facts).neverRunning(whatIf.running(), outcome.after());
+        return Services.of(facts).neverRunning(baseline.running(), outcome.after());
     }
 
     private boolean isUnknown() {
@@ -128,15 +128,15 @@ public final class ServiceImpact {
 
     /// Returns a sentence for each kind of redundancy that the cluster had before any event, and no longer has.
     public List<String> lostRedundancy() {
-        return new LostRedundancy(facts, whatIf.running(), outcome).sentences();
+        return new LostRedundancy(facts, baseline.running(), outcome).sentences();
     }
 
     /// Returns the answer in one sentence: `If rack-a fails, backup-1 stays stopped and web-2 is down for about 171 s.`
     ///
     /// @param past the outcomes of the earlier steps; their events are named as a condition, and their downtime is not included
     public String verdict(List<Outcome> past) {
-        List<String> events = outcome.events().stream().map(whatIf.words()::phrase).toList();
-        List<String> earlier = past.stream().flatMap(step -> step.events().stream()).map(whatIf.words()::phrase).toList();
+        List<String> events = outcome.events().stream().map(baseline.words()::phrase).toList();
+        List<String> earlier = past.stream().flatMap(step -> step.events().stream()).map(baseline.words()::phrase).toList();
         String condition = earlier.isEmpty() ? ""
                 : " after " + (earlier.size() > NAMED ? Count.of(earlier.size(), "earlier event") : Names.listed(earlier));
         return "If %s%s, %s.".formatted(events.isEmpty() ? "nothing fails" : Names.listed(events, Prose.MOST), condition, result());

@@ -11,9 +11,8 @@ import org.quorate.analysis.Part;
 import org.quorate.analysis.Unreachable;
 import org.quorate.simulate.quorum.VoteState;
 import org.quorate.simulate.schedule.ClusterState;
-import org.quorate.simulate.whatif.WhatIf;
 
-/// How the cluster stands between two events. Immutable; made by [WhatIf].
+/// How the cluster stands between two events. Immutable.
 ///
 /// @param failed      what has failed by itself and has not returned
 /// @param down        cluster nodes that were shut down or fenced, and have not returned
