@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.quorate.model.AgentName;
 
 /// The agents whose metadata are known.
@@ -17,6 +18,7 @@ public final class AgentCatalogue {
     private final BundledAgents bundled;
     private final Map<AgentName, AgentMetadata> live;
     private final List<AgentName> listed;
+    private volatile @Nullable List<Entry> entries;
 
     private AgentCatalogue(BundledAgents bundled, Map<AgentName, AgentMetadata> live, List<AgentName> listed) {
         this.bundled = bundled;
@@ -73,6 +75,15 @@ public final class AgentCatalogue {
 
     /// All agents, by name.
     public List<Entry> entries() {
+        List<Entry> known = entries;
+        if (known == null) {
+            known = sortedEntries();
+            entries = known;
+        }
+        return known;
+    }
+
+    private List<Entry> sortedEntries() {
         Map<AgentName, String> all = new TreeMap<>(Comparator.comparing(AgentName::toString));
         listed.forEach(name -> all.put(name, ""));
         live.forEach((name, metadata) -> all.put(name, metadata.text()));

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.FenceFailure.Kind;
 import org.quorate.model.ElementId;
@@ -186,10 +187,21 @@ public final class FenceAvailability {
 
     /// The devices that an outage has left of no use for any of their targets.
     public List<FenceDevice> broken(Outage outage) {
-        Map<String, Boolean> broken = new java.util.HashMap<>();
-        facts.nodes().all().stream().flatMap(node -> tries(node).stream()).flatMap(each -> each.uses().stream())
-                .forEach(use -> broken.merge(use.device(), lacksHardware(use, outage) || isCutOff(use, outage), Boolean::logicalAnd));
-        return fencing.devices().stream().filter(device -> broken.getOrDefault(device.name(), false)).toList();
+        return fencing.devices().stream().filter(device -> isBroken(device, outage)).toList();
+    }
+
+    /// Whether a device is [broken][#broken(Outage)].
+    public boolean isBroken(FenceDevice device, Outage outage) {
+        List<Use> uses = facts.keep(UsesByDevice.class, this::usesByDevice).uses().getOrDefault(device.name(), List.of());
+        return !uses.isEmpty() && uses.stream().allMatch(use -> lacksHardware(use, outage) || isCutOff(use, outage));
+    }
+
+    private record UsesByDevice(Map<String, List<Use>> uses) {
+    }
+
+    private UsesByDevice usesByDevice() {
+        return new UsesByDevice(facts.nodes().all().stream().flatMap(node -> tries(node).stream()).flatMap(each -> each.uses().stream())
+                .collect(Collectors.groupingBy(Use::device)));
     }
 
     /// How a node would be fenced by some others during an outage.

@@ -31,6 +31,9 @@ public final class CloneNumbers {
         places.keySet().stream().filter(CloneNumbers::isNumbered).forEach(instance -> clones.computeIfAbsent(resource(instance), _ -> new ArrayList<>()).add(instance));
         CloneNumbers numbers = new CloneNumbers(before);
         clones.values().forEach(instances -> numbers.match(instances, places));
+        if (numbers.names.isEmpty()) {
+            return places;
+        }
         Map<String, Placed> named = new LinkedHashMap<>();
         places.forEach((instance, placed) -> named.put(numbers.names.getOrDefault(instance, instance), placed));
         Map<String, Placed> kept = new LinkedHashMap<>();

@@ -94,13 +94,18 @@ public final class ClusterState {
             return new ClusterState(problem, quorum, nodes, activities, granted, standbyTickets, true, Set.of(), true, limits);
         }
         Consequences consequences = new Consequences(problem, changedNodes, changedActivities);
-        boolean complete = consequences.nodes().equals(changedNodes) && consequences.activities().equals(changedActivities);
-        return new ClusterState(problem, quorum, consequences.nodes(), consequences.activities(), granted, standbyTickets, true, Set.of(), complete, limits);
+        List<NodeState> newNodes = consequences.nodes();
+        List<Activity> newActivities = consequences.activities();
+        boolean complete = newNodes.equals(changedNodes) && newActivities.equals(changedActivities);
+        return new ClusterState(problem, quorum, newNodes, newActivities, granted, standbyTickets, true, Set.of(), complete, limits);
     }
 
     /// The state with some nodes changed; names that are none are ignored. What ran on a cluster node that is now down and need not
     /// be fenced does not run any more, and guests go with their VMs.
     public ClusterState with(Map<String, UnaryOperator<NodeState>> changes) {
+        if (changes.isEmpty() && hasRun) {
+            return consistent(nodes, activities);
+        }
         List<NodeState> changed = new ArrayList<>(nodes);
         changes.forEach((name, change) -> problem.node(name).ifPresent(node -> changed.set(node.index(), change.apply(changed.get(node.index())))));
         return hasRun ? consistent(changed, activities) : new ClusterState(problem, quorum, changed, activities, granted, standbyTickets, false, Set.of(), false, limits);
@@ -158,6 +163,9 @@ public final class ClusterState {
 
     /// Resources that failed where they run: they are recovered.
     public ClusterState failing(Collection<String> resources) {
+        if (resources.isEmpty()) {
+            return consistent(nodes, activities);
+        }
         List<Activity> changed = new ArrayList<>(activities);
         resources.forEach(id -> problem.item(id).filter(item -> !changed.get(item.index).nodes().isEmpty()).ifPresent(item -> changed.set(item.index,
                 changed.get(item.index).marked(Activity.Mark.FAILED).marked(Activity.Mark.STOP))));
@@ -327,7 +335,7 @@ public final class ClusterState {
 
     /// Whether an instance has failures that count no more [#later()].
     public boolean forgets(String instance) {
-        return problem.item(instance).filter(item -> problem.nodes.stream()
+        return problem.item(instance).filter(item -> nodesWithFailures().stream()
                 .flatMap(node -> node(node.index()).attributes().keySet().stream()).anyMatch(attribute -> expires(item, attribute))).isPresent();
     }
 
@@ -421,9 +429,11 @@ public final class ClusterState {
 
     /// Whether an instance of a resource's clone or bundle, whatever its number, is promoted on a node.
     public boolean isPromoted(String instance, String node) {
+        if (!problem.isPromotable(instance)) {
+            return false;
+        }
         Optional<SchedulerNode> found = problem.node(node);
-        Optional<Item> promotable = problem.item(instance).filter(item -> item.top().promotable);
-        return found.isPresent() && promotable.isPresent() && promotable.stream()
+        return found.isPresent() && problem.item(instance).stream()
                 .flatMap(item -> problem.instances(item.base).stream()).flatMap(other -> problem.item(other).stream()).map(this::activity)
                 .anyMatch(activity -> activity.role() == Role.PROMOTED && activity.nodes().contains(found.get().index()));
     }

@@ -39,16 +39,16 @@ final class FailCounts {
 
     /// @param effective whether failures that have expired do not count
     static int count(Item item, Map<String, String> attributes, java.time.Instant now, boolean effective) {
+        String id = item.unique ? item.id : item.base;
         Pattern name = null;
         int count = 0;
         long last = 0;
         for (Map.Entry<String, String> attribute : attributes.entrySet()) {
             boolean fails = attribute.getKey().startsWith("fail-count-");
-            if (!fails && !attribute.getKey().startsWith("last-failure-")) {
+            if ((!fails && !attribute.getKey().startsWith("last-failure-")) || !attribute.getKey().contains(id)) {
                 continue;
             }
             if (name == null) {
-                String id = item.unique ? item.id : item.base;
                 name = Pattern.compile("(?:fail-count|last-failure)-" + Pattern.quote(id) + (item.unique ? "" : "(:\\d+)?") + "(#.+_\\d+)?");
             }
             if (name.matcher(attribute.getKey()).matches()) {

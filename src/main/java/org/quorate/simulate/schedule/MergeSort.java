@@ -1,6 +1,6 @@
 package org.quorate.simulate.schedule;
 
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
@@ -11,20 +11,25 @@ final class MergeSort {
     }
 
     static <T> List<T> sorted(List<T> list, Comparator<? super T> order) {
-        if (list.size() < 2) {
-            return new ArrayList<>(list);
+        @SuppressWarnings("unchecked")
+        T[] items = (T[]) list.toArray(new Object[0]);
+        sort(items, items.clone(), 0, items.length, order);
+        return Arrays.asList(items);
+    }
+
+    private static <T> void sort(T[] items, T[] spare, int from, int to, Comparator<? super T> order) {
+        if (to - from < 2) {
+            return;
         }
-        int half = list.size() / 2;
-        List<T> left = sorted(list.subList(0, half), order);
-        List<T> right = sorted(list.subList(half, list.size()), order);
-        List<T> merged = new ArrayList<>(list.size());
-        int l = 0;
-        int r = 0;
-        while (l < left.size() && r < right.size()) {
-            merged.add(order.compare(left.get(l), right.get(r)) <= 0 ? left.get(l++) : right.get(r++));
+        int middle = from + (to - from) / 2;
+        sort(items, spare, from, middle, order);
+        sort(items, spare, middle, to, order);
+        System.arraycopy(items, from, spare, from, middle - from);
+        int left = from;
+        int right = middle;
+        for (int next = from; left < middle; next++) {
+            boolean takesLeft = right == to || order.compare(spare[left], items[right]) <= 0;
+            items[next] = takesLeft ? spare[left++] : items[right++];
         }
-        merged.addAll(left.subList(l, left.size()));
-        merged.addAll(right.subList(r, right.size()));
-        return merged;
     }
 }

@@ -1,6 +1,8 @@
 package org.quorate.simulate.schedule;
 
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// How a node stands at the moment.
 ///
@@ -38,6 +40,19 @@ public record NodeState(boolean online, boolean unclean, boolean pending, boolea
 
     public NodeState with(Map<String, String> changed) {
         return new NodeState(online, unclean, pending, standby, maintenance, shutdown, unseen, known, fenced, reset, changed);
+    }
+
+    /// Each change of a state compares all nodes, and the quick compiler does not inline a record's generated `equals`.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof NodeState node && online == node.online && unclean == node.unclean && pending == node.pending
+                && standby == node.standby && maintenance == node.maintenance && shutdown == node.shutdown && unseen == node.unseen
+                && known == node.known && fenced == node.fenced && reset == node.reset && attributes.equals(node.attributes);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(online, unclean, pending, standby, maintenance, shutdown, unseen, known, fenced, reset, attributes);
     }
 
     public NodeState resting(boolean standbyNow, boolean maintenanceNow) {

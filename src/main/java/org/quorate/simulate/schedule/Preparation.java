@@ -1,7 +1,7 @@
 package org.quorate.simulate.schedule;
 
-import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -34,7 +34,7 @@ final class Preparation {
                 .forEach(use -> ticket(work.rsc(use.item()), use));
         new ShutdownLocks(work).apply();
         work.top.forEach(this::stick);
-        if (hasFailures()) {
+        if (!state.nodesWithFailures().isEmpty()) {
             work.top.forEach(this::countFailures);
         }
         state.limits().refused().forEach(this::refuse);
@@ -110,18 +110,16 @@ final class Preparation {
         if (rsc.children.isEmpty()) {
             return;
         }
-        List<Integer> nodes = new ArrayList<>();
+        Set<Integer> nodes = new LinkedHashSet<>();
         Set<Integer> known = new HashSet<>();
         for (Rsc child : rsc.children) {
             collect(child);
             for (int node : child.runningOn) {
-                if (!nodes.contains(node)) {
-                    nodes.add(node);
-                }
+                nodes.add(node);
             }
             known.addAll(child.knownOn);
         }
-        rsc.runningOn = numbers(nodes);
+        rsc.runningOn = numbers(List.copyOf(nodes));
         rsc.knownOn = known;
     }
 
@@ -198,25 +196,15 @@ final class Preparation {
         }
     }
 
-    private boolean hasFailures() {
-        for (int node = 0; node < work.nodes; node++) {
-            Set<String> names = state.node(node).attributes().keySet();
-            if (!names.isEmpty() && names.stream().anyMatch(name -> name.startsWith("fail-count-"))) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     private void countFailures(Rsc rsc) {
         if (!rsc.children.isEmpty()) {
             rsc.children.forEach(this::countFailures);
             return;
         }
         Set<Integer> cleared = state.activity(rsc.item).cleared();
-        for (int node = 0; node < work.nodes; node++) {
-            if (!cleared.contains(node) && FailCounts.reached(work, rsc, node)) {
-                work.score(rsc.item.unique ? rsc : rsc.top(), node, -Scores.INFINITY, ScoreOrigin.FAILURE);
+        for (SchedulerNode node : state.nodesWithFailures()) {
+            if (!cleared.contains(node.index()) && FailCounts.reached(work, rsc, node.index())) {
+                work.score(rsc.item.unique ? rsc : rsc.top(), node.index(), -Scores.INFINITY, ScoreOrigin.FAILURE);
             }
         }
     }

@@ -101,7 +101,8 @@ final class Settling {
                 Role role = placed.role() == Role.PROMOTED ? Role.PROMOTED : item.top().promotable ? Role.UNPROMOTED : Role.STARTED;
                 Activity was = before.activity(item);
                 boolean isBlocked = was.marks().contains(Activity.Mark.BLOCKED) && was.nodes().contains(node);
-                running[item.index] = isBlocked ? Activity.running(node, role).marked(Activity.Mark.BLOCKED) : Activity.running(node, role);
+                Activity now = Activity.running(node, role);
+                running[item.index] = isBlocked ? now.marked(Activity.Mark.BLOCKED) : now;
                 String name = problem.nodes.get(node).name();
                 ReplicaMeta.attributes(item, name).forEach((attribute, usual) -> set(told, item, node, node, attribute,
                         before.limits().attributes(name).getOrDefault(attribute, usual)));
@@ -117,6 +118,10 @@ final class Settling {
         List<NodeState> seen = new ArrayList<>();
         for (SchedulerNode node : problem.nodes) {
             NodeState state = before.node(node.index());
+            if (state.attributes().isEmpty() && !told.containsKey(node.index())) {
+                seen.add(state);
+                continue;
+            }
             Map<String, String> attributes = new HashMap<>(state.attributes());
             attributes.keySet().removeAll(problem.toldByAgents);
             scoring.stream().filter(item -> before.activity(item).nodes().contains(node.index()))

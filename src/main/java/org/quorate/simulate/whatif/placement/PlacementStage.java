@@ -117,12 +117,15 @@ public final class PlacementStage {
     /// Marks the lost parts of each bundle replica whose container is lost.
     private List<Fate> withLostReplicas(List<Fate> fates) {
         Set<String> lost = fates.stream().filter(fate -> fate.turn() == Turn.LOST).map(Fate::instance).collect(Collectors.toSet());
-        return fates.stream().map(fate -> Optional.of(fate.instance()).filter(lost::contains).flatMap(problem::replicaOf)
+        return lost.isEmpty() ? fates : fates.stream().map(fate -> Optional.of(fate.instance()).filter(lost::contains).flatMap(problem::replicaOf)
                 .filter(replica -> lost.contains(replica.container())).map(fate::partOf).orElse(fate)).toList();
     }
 
     /// The same fate, with the refusal as its reason where an instance is lost for it.
     private static Fate withRefusal(Set<FormerPrimary> all, Fate fate) {
+        if (all.isEmpty()) {
+            return fate;
+        }
         boolean isRefused = fate.turn() == Turn.LOST && fate.reason().filter(reason -> reason instanceof FateReason.Unplaced(Reason why)
                 && (why == Reason.FAILED
                         || why == Reason.NO_NODE && all.stream().anyMatch(each -> fate.from().equals(Optional.of(each.node())))))

@@ -8,6 +8,7 @@ import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FencingTimes;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.OperationTimes;
+import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.placement.Course;
@@ -26,20 +27,21 @@ record FailingStarts(List<Start> starts) {
     static FailingStarts of(Facts facts, Course course) {
         List<FenceDevice> moved = course.fates().stream().filter(fate -> fate.turn() == Turn.MOVED)
                 .flatMap(fate -> facts.fencing().device(fate.resource()).stream()).toList();
-        List<FenceDevice> broken = moved.isEmpty() ? List.of() : newlyBroken(facts, course);
-        return new FailingStarts(moved.stream().filter(broken::contains).map(device -> new Start(device.name(),
+        return new FailingStarts(newlyBroken(moved, facts, course).stream().map(device -> new Start(device.name(),
                 Math.min(FencingTimes.TRIES * OperationTimes.NO_RESPONSE,
                         facts.actions().timeout(device.primitive(), "start").orElse(Long.MAX_VALUE)),
                 facts.fencePaths().executors(device).stream().map(Node::name).filter(node -> isAvailable(node, course)).count())).toList());
     }
 
     /// A device whose hardware failed in an earlier step has been tried on all nodes.
-    private static List<FenceDevice> newlyBroken(Facts facts, Course course) {
-        List<FenceDevice> broken = new ArrayList<>(facts.fenceAvailability().broken(course.plan().failures().outage()));
+    private static List<FenceDevice> newlyBroken(List<FenceDevice> devices, Facts facts, Course course) {
+        List<FenceDevice> broken = new ArrayList<>(devices);
+        broken.removeIf(device -> !facts.fenceAvailability().isBroken(device, course.plan().failures().outage()));
         List<Part> earlier = course.before().failed().stream().filter(part -> !course.events().contains(new Event.Fail(part))
                 && !course.events().contains(new Event.Crash(part, Optional.empty()))).toList();
         if (!earlier.isEmpty()) {
-            broken.removeAll(facts.fenceAvailability().broken(facts.faultTree().outage(earlier)));
+            Outage before = facts.faultTree().outage(earlier);
+            broken.removeIf(device -> facts.fenceAvailability().isBroken(device, before));
         }
         return broken;
     }

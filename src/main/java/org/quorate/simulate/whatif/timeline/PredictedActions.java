@@ -42,6 +42,9 @@ final class PredictedActions {
     }
 
     private void addFate(Fate fate) {
+        if (fate.turn() == Turn.KEPT && !fate.isPromotedAnew()) {
+            return;
+        }
         Optional<String> source = fate.from().filter(course::isAlive);
         if (fate.role().before() && fate.turn() != Turn.KEPT && fate.turn() != Turn.BLOCKED) {
             add(Task.DEMOTE, fate, source);

@@ -49,8 +49,12 @@ final class RecoverySteps {
     /// Returns the actions with their order, before they are scheduled.
     RecoveryOrder actions(Course course) {
         List<String> fenced = course.decision().problem().nodeNames().stream().filter(node -> isFenced(node, course)).toList();
-        return new RecoveryOrder(facts, course.fates().stream()
+        return new RecoveryOrder(facts, course.fates().stream().filter(RecoverySteps::needsActions)
                 .flatMap(fate -> primitive(fate).stream().flatMap(primitive -> actions(primitive, fate, course, fenced))).toList());
+    }
+
+    private static boolean needsActions(Fate fate) {
+        return fate.turn() != Turn.KEPT || fate.role().before() != fate.role().after();
     }
 
     List<TimelineStep> steps(RecoveryOrder order, Course course) {
