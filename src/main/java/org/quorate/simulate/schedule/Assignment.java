@@ -30,6 +30,17 @@ public record Assignment(String engine, Map<String, Placed> places, List<String>
         return places.get(instance);
     }
 
+    /// Returns the node of each instance that runs once the plan has been carried out.
+    public Map<String, String> nodes() {
+        Map<String, String> nodes = LinkedHashMap.newLinkedHashMap(places.size());
+        places.forEach((instance, placed) -> {
+            if (placed.runs()) {
+                nodes.put(instance, placed.node().orElseThrow());
+            }
+        });
+        return nodes;
+    }
+
     /// With the reasons of another engine for what neither of them starts: crm_simulate gives none. What cannot stop stays as that one has it, since
     /// crm_simulate plans such stops all the same.
     public Assignment explainedBy(Assignment other) {
@@ -60,9 +71,7 @@ public record Assignment(String engine, Map<String, Placed> places, List<String>
 
     /// What a later plan makes of it, which began where this one ends.
     public Assignment followedBy(Assignment later) {
-        Map<String, String> nodes = new LinkedHashMap<>();
-        places.forEach((instance, placed) -> placed.runsOn().ifPresent(node -> nodes.put(instance, node)));
-        Map<String, Placed> settled = new LinkedHashMap<>(CloneNumbers.kept(later.places, nodes));
+        Map<String, Placed> settled = new LinkedHashMap<>(CloneNumbers.kept(later.places, nodes()));
         settled.replaceAll((instance, placed) -> placed.after(places.getOrDefault(instance, placed)));
         return new Assignment(engine, settled, fenced, loopsEstimated || later.loopsEstimated);
     }

@@ -412,7 +412,8 @@ public final class ClusterState {
 
     /// How a node stands; one that does not exist is down.
     public NodeState node(String name) {
-        return problem.node(name).map(node -> nodes.get(node.index())).orElse(NodeState.DOWN);
+        Optional<SchedulerNode> found = problem.node(name);
+        return found.isPresent() ? nodes.get(found.get().index()) : NodeState.DOWN;
     }
 
     boolean hasRun() {

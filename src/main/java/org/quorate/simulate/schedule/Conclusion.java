@@ -26,7 +26,7 @@ final class Conclusion {
     }
 
     Assignment assignment() {
-        Map<String, Placed> places = new LinkedHashMap<>();
+        Map<String, Placed> places = LinkedHashMap.newLinkedHashMap(work.rscs.length);
         for (Rsc rsc : work.rscs) {
             boolean unused = rsc.item.orphan && !rsc.isActive();
             if (rsc.item.isPrimitive() && !unused) {

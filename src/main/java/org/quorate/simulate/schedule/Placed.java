@@ -64,7 +64,7 @@ public record Placed(Optional<String> node, Role role, List<String> before, Opti
     }
 
     public boolean isUndone() {
-        return reason.equals(Optional.of(Reason.FENCING));
+        return reason.orElse(null) == Reason.FENCING;
     }
 
     Placed unpromotedOn(String other) {

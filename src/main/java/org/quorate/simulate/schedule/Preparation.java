@@ -71,7 +71,9 @@ final class Preparation {
         rsc.managed &= !rsc.blocked && !marks.contains(Activity.Mark.UNMANAGED);
         rsc.knownOn = activity.knownOn();
         rsc.migration = activity.migration().orElse(null);
-        activity.bans().forEach((node, score) -> work.score(rsc, node, score, ScoreOrigin.FAILURE));
+        if (!activity.bans().isEmpty()) {
+            activity.bans().forEach((node, score) -> work.score(rsc, node, score, ScoreOrigin.FAILURE));
+        }
         if (marks.contains(Activity.Mark.NOWHERE)) {
             // A member's fail count bans the whole instance of a cloned group.
             work.ban(rsc.item.isInAnonymousClone() && rsc.parent.isGroup() ? rsc.parent : rsc, ScoreOrigin.FAILURE);

@@ -12,12 +12,13 @@ final class ResourceOrder {
     private final ScoreMerge merge;
     /// the position of each node in the order in which scores are compared
     private final int[] positions;
-    private final int[] excluded;
+    /// working space of [#rank]; -INFINITY between two calls
+    private final int[] byPosition;
 
     ResourceOrder(Work work, ScoreMerge merge, List<Integer> nodes) {
         this.work = work;
         this.merge = merge;
-        excluded = Work.filled(work.nodes, -Scores.INFINITY);
+        byPosition = Work.filled(work.nodes, -Scores.INFINITY);
         positions = new int[nodes.size()];
         for (int position = 0; position < positions.length; position++) {
             positions[nodes.get(position)] = position;
@@ -27,8 +28,9 @@ final class ResourceOrder {
     /// The scores of a resource, merged with those of its primaries.
     ///
     /// @param here   on its current node
-    /// @param scores on all nodes, by position
-    private record Rank(Rsc rsc, int here, int[] scores) {
+    /// @param from   the position of the first node that is not ruled out
+    /// @param scores by position, from that node to the last one that is not ruled out
+    private record Rank(Rsc rsc, int here, int from, int[] scores) {
     }
 
     List<Rsc> sorted(List<Rsc> resources) {
@@ -40,18 +42,29 @@ final class ResourceOrder {
         if (first.rsc.priority != second.rsc.priority) {
             return first.rsc.priority > second.rsc.priority ? -1 : 1;
         }
-        return first.here != second.here ? Integer.compare(second.here, first.here) : Arrays.compare(second.scores, first.scores);
+        if (first.here != second.here) {
+            return Integer.compare(second.here, first.here);
+        }
+        return first.from != second.from ? Integer.compare(first.from, second.from) : Arrays.compare(second.scores, first.scores);
     }
 
     private Rank rank(Rsc rsc) {
-        int[] scores = excluded.clone();
         Table merged = merge.merge(rsc, null, null, 1, ScoreMerge.THIS_WITH);
         int[] open = merged == null ? new int[0] : merged.open();
+        int from = work.nodes;
+        int last = -1;
         for (int place = 0; place < open.length; place++) {
-            if (merged.atPlace(place) != Scores.ABSENT) {
-                scores[positions[open[place]]] = merged.atPlace(place);
+            if (merged.atPlace(place) > -Scores.INFINITY) {
+                int position = positions[open[place]];
+                byPosition[position] = merged.atPlace(place);
+                from = Math.min(from, position);
+                last = Math.max(last, position);
             }
         }
-        return new Rank(rsc, rsc.isActive() ? scores[positions[work.current(rsc)]] : -Scores.INFINITY, scores);
+        int to = Math.max(from, last + 1);
+        int here = rsc.isActive() ? byPosition[positions[work.current(rsc)]] : -Scores.INFINITY;
+        Rank rank = new Rank(rsc, here, from, Arrays.copyOfRange(byPosition, from, to));
+        Arrays.fill(byPosition, from, to, -Scores.INFINITY);
+        return rank;
     }
 }

@@ -1,6 +1,7 @@
 package org.quorate.simulate.schedule;
 
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -19,10 +20,11 @@ final class Restarts {
         this.work = work;
         this.feasibility = feasibility;
         causes = new Item[work.rscs.length];
+        BiConsumer<Rsc, Rsc> followStart = (first, then) -> follow(first, then, Ordering.Action.START);
         do {
             changed = false;
             for (Rsc rsc : work.rscs) {
-                Orders.implied(work, rsc, (first, then) -> follow(first, then, Ordering.Action.START));
+                Orders.implied(work, rsc, followStart);
             }
             work.problem.orderings.stream()
                     .filter(ordering -> ordering.symmetrical() && ordering.firsts().size() == 1 && ordering.minimum() == 0

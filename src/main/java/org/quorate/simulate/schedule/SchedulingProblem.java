@@ -261,11 +261,14 @@ public final class SchedulingProblem {
 
     /// Returns the bundle replica that an instance is a part of.
     public Optional<BundleReplica> replicaOf(String instance) {
-        return item(instance).filter(part -> part.top().parent != null)
-                .flatMap(part -> Stream.iterate(part, Objects::nonNull, each -> each.parent)
+        Item part = byId.get(instance);
+        if (part == null || !part.isBundled()) {
+            return Optional.empty();
+        }
+        return Stream.iterate(part, Objects::nonNull, each -> each.parent)
                 .flatMap(bundle -> IntStream.range(0, bundle.replicas.size()).filter(number -> bundle.replicas.get(number).has(part))
                         .mapToObj(number -> bundle.replicas.get(number).described(bundle, number)))
-                .findFirst());
+                .findFirst();
     }
 
     /// The configured resource that an instance is of: the bundle for what Pacemaker makes of one.
@@ -358,7 +361,8 @@ public final class SchedulingProblem {
 
     /// Whether an instance belongs to a promotable clone.
     public boolean isPromotable(String instance) {
-        return item(instance).filter(item -> item.top().promotable).isPresent();
+        Item item = byId.get(instance);
+        return item != null && item.top().promotable;
     }
 
     /// Whether a resource moves between living nodes without being stopped: `allow-migrate`.

@@ -93,19 +93,21 @@ final class Settling {
         Map<Integer, Map<String, String>> told = new HashMap<>();
         for (Item item : problem.items) {
             Placed placed = assignment.place(item.id);
-            int node = item.isPrimitive() && placed != null ? placed.runsOn().flatMap(problem::node).map(SchedulerNode::index).orElse(-1) : -1;
-            Optional<ShutdownLock> lock = before.activity(item).lock().or(() -> ShutdownLocks.created(before, item));
-            if (node < 0 && lock.isPresent()) {
-                running[item.index] = Activity.locked(lock.get());
-            } else if (node >= 0) {
+            int node = item.isPrimitive() && placed != null && placed.runs() ? index(placed.node().orElseThrow()) : -1;
+            if (node < 0) {
+                before.activity(item).lock().or(() -> ShutdownLocks.created(before, item))
+                        .ifPresent(lock -> running[item.index] = Activity.locked(lock));
+            } else {
                 Role role = placed.role() == Role.PROMOTED ? Role.PROMOTED : item.top().promotable ? Role.UNPROMOTED : Role.STARTED;
                 Activity was = before.activity(item);
                 boolean isBlocked = was.marks().contains(Activity.Mark.BLOCKED) && was.nodes().contains(node);
                 Activity now = Activity.running(node, role);
                 running[item.index] = isBlocked ? now.marked(Activity.Mark.BLOCKED) : now;
                 String name = problem.nodes.get(node).name();
-                ReplicaMeta.attributes(item, name).forEach((attribute, usual) -> set(told, item, node, node, attribute,
-                        before.limits().attributes(name).getOrDefault(attribute, usual)));
+                if (!item.sets.isEmpty()) {
+                    ReplicaMeta.attributes(item, name).forEach((attribute, usual) -> set(told, item, node, node, attribute,
+                            before.limits().attributes(name).getOrDefault(attribute, usual)));
+                }
                 if (item.top().promotable && !item.withoutRoles) {
                     set(told, item, node, scored(item, node, assignment), item.scoreAttribute(),
                             role == Role.PROMOTED ? item.scores.promoted() : ReplicaMeta.score(item, name));
@@ -130,6 +132,10 @@ final class Settling {
             seen.add(state.with(attributes));
         }
         return before.consistent(seen, List.of(running));
+    }
+
+    private int index(String node) {
+        return problem.node(node).map(SchedulerNode::index).orElse(-1);
     }
 
     /// Sets a transient attribute, unless the agent keeps the value in the configuration.

@@ -29,14 +29,17 @@ final class Utilization {
             together.add(rsc);
         }
         int[] needs = new int[work.standing.free[0].length];
-        together.forEach(each -> add(each, together, needs));
+        for (Rsc each : together) {
+            add(each, together, needs);
+        }
         boolean any = fitsAnywhere(rsc.table, needs);
         boolean hasChoice = !any && fitsAnywhere(rsc.table, rsc.item.needs);
         int most = !hasChoice ? -1 : HashOrder.of(work.problem, rsc.table).stream().filter(node -> work.available(rsc.table, node))
                 .reduce((best, node) -> Capacity.compare(work.standing.free[node], work.standing.free[best]) < 0 ? node : best).orElse(-1);
         int[] wanted = any ? needs : rsc.item.needs;
+        int[][] free = work.standing.free;
         for (int node : rsc.table.open()) {
-            if (!Capacity.fits(work.standing.free[node], wanted) && work.available(rsc.table, node)) {
+            if (!Capacity.fits(free[node], wanted) && work.available(rsc.table, node)) {
                 rsc.table.set(node, -Scores.INFINITY);
             }
         }

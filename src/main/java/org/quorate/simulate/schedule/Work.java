@@ -40,7 +40,9 @@ final class Work {
     private Rsc make(Item item, @Nullable Rsc parent, Table[] initial) {
         Rsc rsc = new Rsc(item, parent, initial[item.index].copy());
         rscs[item.index] = rsc;
-        item.children.forEach(child -> rsc.children.add(make(child, rsc, initial)));
+        for (Item child : item.children) {
+            rsc.children.add(make(child, rsc, initial));
+        }
         if (item.variant == Variant.CLONE || item.variant == Variant.BUNDLE) {
             rsc.counts = new int[nodes];
         }
@@ -104,7 +106,9 @@ final class Work {
     ///
     /// Source: lib/pengine/utils.c (`resource_node_score`)
     void score(Rsc rsc, int node, int score, ScoreOrigin origin) {
-        rsc.children.forEach(child -> score(child, node, score, origin));
+        for (Rsc child : rsc.children) {
+            score(child, node, score, origin);
+        }
         if (rsc.table.at(node) == Scores.ABSENT) {
             rsc.table.replace(node, problem.nodes.get(node).score(), ScoreOrigin.NODE_SCORE);
         }

@@ -1,5 +1,6 @@
 package org.quorate.simulate.whatif.impact;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -37,8 +38,8 @@ public final class ActiveMembers {
     }
 
     public String memberOf(String instance) {
-        return problem.replicaOf(instance).filter(replica -> replica.container().equals(instance)).map(BundleReplica::bundle)
-                .orElseGet(() -> Assignment.resource(instance));
+        BundleReplica replica = problem.replicaOf(instance).orElse(null);
+        return replica != null && replica.container().equals(instance) ? replica.bundle() : Assignment.resource(instance);
     }
 
     public boolean runs(String member) {
@@ -47,8 +48,12 @@ public final class ActiveMembers {
 
     /// Returns the members that do not run, or are not promoted, although that is expected. The unit is up if there is none.
     public List<String> missing(Services.Unit unit, ActiveMembers expected) {
-        return unit.members().stream()
-                .filter(member -> expected.promoted.contains(member) ? !promoted.contains(member) : expected.runs(member) && !runs(member))
-                .toList();
+        List<String> missing = new ArrayList<>();
+        for (String member : unit.members()) {
+            if (expected.promoted.contains(member) ? !promoted.contains(member) : expected.runs(member) && !runs(member)) {
+                missing.add(member);
+            }
+        }
+        return List.copyOf(missing);
     }
 }

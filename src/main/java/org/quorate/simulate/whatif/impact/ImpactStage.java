@@ -44,10 +44,15 @@ public final class ImpactStage {
         serving = new ActiveMembers(baseline.running().running().problem());
         unavailable = outcome.unavailable().stream().collect(Collectors.toMap(Unavailable::instance, each -> each));
         for (Fate fate : outcome.fates()) {
-            fate.to().filter(_ -> !unavailable.containsKey(fate.instance()))
-                    .ifPresent(_ -> serving.add(fate.instance(), fate.role().after()));
-            fate.from().ifPresent(_ -> expected.add(fate.instance(), fate.role().before()));
-            fate.to().ifPresent(_ -> active.add(fate.instance(), fate.role().after()));
+            if (fate.from().isPresent()) {
+                expected.add(fate.instance(), fate.role().before());
+            }
+            if (fate.to().isPresent()) {
+                active.add(fate.instance(), fate.role().after());
+            }
+            if (fate.to().isPresent() && !unavailable.containsKey(fate.instance())) {
+                serving.add(fate.instance(), fate.role().after());
+            }
         }
         byMember = outcome.fates().stream().collect(Collectors.groupingBy(fate -> active.memberOf(fate.instance())));
         hanging = Set.copyOf(hanging(baseline.facts(), outcome));
@@ -63,6 +68,9 @@ public final class ImpactStage {
         if (!missing.isEmpty()) {
             return new ServiceResult(unit, stateOfMissing(missing), missing, Optional.empty());
         }
+        if (isUntouched(unit)) {
+            return new ServiceResult(unit, State.UNAFFECTED, List.of(), Optional.empty());
+        }
         List<String> waiting = unit.members().stream().filter(hanging::contains).toList();
         if (!waiting.isEmpty()) {
             return new ServiceResult(unit, State.HANGING, waiting, Optional.empty());
@@ -73,9 +81,24 @@ public final class ImpactStage {
                     fates(cutOff.getFirst()).map(Fate::instance).filter(unavailable::containsKey).findFirst().map(unavailable::get));
         }
         Optional<Downtime> downtime = unit.members().stream().filter(active::runs)
-                .flatMap(member -> Stream.concat(Stream.of(member), reach.storageServers(member)))
+                .flatMap(member -> Stream.concat(Stream.of(member), reach.storageServers(member).stream()))
                 .flatMap(member -> downtime(member).stream()).reduce(Downtime::max);
         return new ServiceResult(unit, downtime.isPresent() ? State.INTERRUPTED : stateWithoutDowntime(unit), List.of(), downtime);
+    }
+
+    /// Saves the other questions for most services of a large cluster.
+    private boolean isUntouched(Services.Unit unit) {
+        for (String member : unit.members()) {
+            if (!active.runs(member) || hanging.contains(member) || !reach.storageServers(member).isEmpty()) {
+                return false;
+            }
+            for (Fate fate : byMember.getOrDefault(member, List.of())) {
+                if (fate.turn() != Turn.KEPT || fate.role().before() != fate.role().after() || unavailable.containsKey(fate.instance())) {
+                    return false;
+                }
+            }
+        }
+        return !unit.members().isEmpty();
     }
 
     private State stateOfMissing(List<String> members) {

@@ -35,7 +35,7 @@ final class Fates {
     private final FencingPlan plan;
     private final Assignment assignment;
     private final QuorumLoss policy;
-    private final Map<String, Placed> places = new LinkedHashMap<>();
+    private final Map<String, Placed> places;
     private final Map<String, String> interrupted;
 
     Fates(Facts facts, SchedulingProblem problem, Map<String, String> before, Predicate<String> isBlocked, FencingPlan plan, Assignment assignment,
@@ -48,6 +48,7 @@ final class Fates {
         this.assignment = assignment;
         this.policy = policy;
         interrupted = interrupted();
+        places = LinkedHashMap.newLinkedHashMap(assignment.places().size());
         CloneNumbers.kept(assignment.places(), before).forEach((instance, placed) -> {
             if (!problem.isImplied(instance) && (placed.runs() || before.containsKey(instance) || !problem.isSpare(instance, assignment))) {
                 places.put(instance, placed);
@@ -94,6 +95,9 @@ final class Fates {
             Optional<String> remote = Stream.of(instance, from.orElseThrow()).filter(name -> plan.situation().silent().contains(name)
                     && facts.nodes().find(name).isPresent()).findFirst();
             return new Fate(instance, from, Optional.empty(), Turn.LOST, Optional.of(isBlocked.test(instance) ? new FateReason.LeftBlocked() : new FateReason.Unnoticed(remote)));
+        }
+        if (turn == Turn.KEPT && placed.restartsAfter().isEmpty() && !held) {
+            return new Fate(instance, from, to, turn, Optional.empty());
         }
         if (to.isPresent() && !held) {
             return new Fate(instance, from, to, turn, placed.restartsAfter().filter(cause -> isOnlyCause(cause, instance, to.get()))

@@ -102,7 +102,7 @@ public final class PlacementStage {
         return problem.needsAnotherPlan(state, plan)
                 || situation.gone().stream().filter(problem::isConnection).map(plan::place).anyMatch(each -> each != null && each.runs())
                 || plan.places().values().stream()
-                        .anyMatch(placed -> placed.isUndone() || placed.node().filter(situation.gone()::contains).isPresent());
+                        .anyMatch(placed -> placed.isUndone() || situation.gone().contains(placed.node().orElse("")));
     }
 
     public Course course(List<Event> events, FencingPlan plan, List<FencingOutcome> fenced, Decision decision) {

@@ -37,7 +37,7 @@ final class Promotions {
     }
 
     private Promotion promotion(Fate fate) {
-        boolean was = fate.from().filter(node -> before.isPromoted(fate.instance(), node)).isPresent();
+        boolean was = fate.from().isPresent() && before.isPromoted(fate.instance(), fate.from().get());
         boolean planned = fate.to().isPresent() && places.get(fate.instance()).role() == Role.PROMOTED;
         return new Promotion(was, planned && (was || !isHeldUp(fate)));
     }

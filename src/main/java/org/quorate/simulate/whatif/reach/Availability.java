@@ -6,9 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Flow.Purpose;
+import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
+import org.quorate.analysis.Route;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.SchedulingProblem;
@@ -50,7 +53,8 @@ public final class Availability {
     }
 
     private List<Unavailable> find(Outage outage) {
-        placement.forEach((instance, node) -> own(instance, node, outage).ifPresent(each -> found.putIfAbsent(instance, each)));
+        Consumer<Unavailable> add = each -> found.putIfAbsent(each.instance(), each);
+        placement.forEach((instance, node) -> own(instance, node, outage).ifPresent(add));
         if (found.isEmpty()) {
             return List.of();
         }
@@ -69,12 +73,21 @@ public final class Availability {
     }
 
     private Optional<Unavailable> own(String instance, String node, Outage outage) {
-        return reach.user(instance).filter(user -> user.has(Purpose.STORAGE) || user.has(Purpose.CLIENTS))
-                .filter(_ -> facts.nodes().find(node).filter(outage::works).isPresent())
-                .flatMap(user -> reach.routes(instance, node, placement).stream().filter(route -> !route.isOpen(outage)).findFirst()
-                        .map(cut -> new Unavailable(instance, node,
-                                cut.flow().purpose() == Purpose.STORAGE ? Kind.STORAGE : Kind.UNREACHABLE,
-                                user.name(), CutText.of(facts).chain(user.primitive(), cut, outage))));
+        Reach.User user = reach.user(instance).orElse(null);
+        if (user == null || !(user.has(Purpose.STORAGE) || user.has(Purpose.CLIENTS))) {
+            return Optional.empty();
+        }
+        Node present = facts.nodes().find(node).orElse(null);
+        if (present == null || !outage.works(present)) {
+            return Optional.empty();
+        }
+        for (Route route : reach.routes(user, present, Optional.of(placement))) {
+            if (!route.isOpen(outage)) {
+                Kind kind = route.flow().purpose() == Purpose.STORAGE ? Kind.STORAGE : Kind.UNREACHABLE;
+                return Optional.of(new Unavailable(instance, node, kind, user.name(), CutText.of(facts).chain(user.primitive(), route, outage)));
+            }
+        }
+        return Optional.empty();
     }
 
     private Optional<Unavailable> inherited(String instance, String node) {

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.quorate.analysis.CachedRoute;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Flow;
@@ -30,6 +29,7 @@ public final class Reach {
         private final Primitive primitive;
         private final Optional<Remote> remote;
         private final List<Flow> example;
+        private final List<String> storageServers;
         private final Set<Purpose> purposes = EnumSet.noneOf(Purpose.class);
         private final Map<String, List<CachedRoute>> routes = new ConcurrentHashMap<>();
         private final Map<String, Boolean> moves = new ConcurrentHashMap<>();
@@ -38,6 +38,8 @@ public final class Reach {
             this.primitive = primitive;
             this.remote = remote;
             this.example = example;
+            storageServers = example.stream().filter(flow -> flow.purpose() == Purpose.STORAGE && flow.destinations().size() == 1)
+                    .flatMap(flow -> flow.destinations().getFirst().resource().stream()).map(Primitive::name).toList();
             example.forEach(flow -> purposes.add(flow.purpose()));
             remote.ifPresent(_ -> purposes.add(Purpose.REMOTE_CONNECTION));
         }
@@ -86,8 +88,9 @@ public final class Reach {
 
     /// @param placement the node of each running resource; empty: VMs and floating IP addresses are on a connected host
     List<Route> routes(User user, Node node, Optional<Map<String, String>> placement) {
+        List<CachedRoute> known = user.routes.get(node.name());
         List<Route> routes = new ArrayList<>();
-        for (CachedRoute route : user.routes.computeIfAbsent(node.name(), _ -> build(user, node))) {
+        for (CachedRoute route : known != null ? known : user.routes.computeIfAbsent(node.name(), _ -> build(user, node))) {
             routes.add(route.get(placement));
         }
         return routes;
@@ -100,7 +103,8 @@ public final class Reach {
     }
 
     boolean dependsOnPlacement(User user, Node node) {
-        return user.moves.computeIfAbsent(node.name(),
+        Boolean known = user.moves.get(node.name());
+        return known != null ? known : user.moves.computeIfAbsent(node.name(),
                 _ -> routes(user, node, Optional.empty()).stream().anyMatch(route -> route.flow().movesWithResources()));
     }
 
@@ -114,9 +118,7 @@ public final class Reach {
     }
 
     /// Returns the resources of this cluster that alone serve a volume or share of a primitive.
-    public Stream<String> storageServers(String primitive) {
-        return user(primitive).stream().flatMap(user -> user.example.stream())
-                .filter(flow -> flow.purpose() == Purpose.STORAGE && flow.destinations().size() == 1)
-                .flatMap(flow -> flow.destinations().getFirst().resource().stream()).map(Primitive::name);
+    public List<String> storageServers(String primitive) {
+        return user(primitive).map(user -> user.storageServers).orElse(List.of());
     }
 }

@@ -11,11 +11,13 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Flow.Purpose;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Route;
+import org.quorate.model.ElementId;
 import org.quorate.model.Operation;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.quorum.PartitionVotes;
@@ -85,18 +87,18 @@ public final class ReachStage {
     /// Checks the paths of a plan, and returns whether the scheduler must plan again with the new effects.
     public boolean rejects(Assignment plan) {
         List<?> known = schedulerInput();
-        Map<String, String> nodes = new HashMap<>();
-        plan.places().forEach((instance, placed) -> placed.runsOn().ifPresent(node -> nodes.put(instance, node)));
+        Map<String, String> nodes = plan.nodes();
         placement = Optional.of(nodes);
         // A server that moves can restore the paths of its clients, so these are checked last.
         List<Runnable> later = new ArrayList<>();
-        plan.places().forEach((instance, placed) -> placed.runsOn().flatMap(facts.nodes()::find).filter(this::isUp).ifPresent(node -> {
-            if (usesClusterService(instance, node)) {
+        plan.places().forEach((instance, placed) -> {
+            Node node = runningNode(nodes.get(instance));
+            if (node != null && usesClusterService(instance, node)) {
                 later.add(() -> checkPlanned(instance, placed, node));
-            } else if (placed.starts() || !placed.before().contains(node.name())) {
+            } else if (node != null && (placed.starts() || !placed.before().contains(node.name()))) {
                 checkPlanned(instance, placed, node);
             }
-        }));
+        });
         if (known.equals(schedulerInput())) {
             later.forEach(Runnable::run);
         }
@@ -117,19 +119,28 @@ public final class ReachStage {
     }
 
     private boolean usesClusterService(String instance, Node node) {
-        return reach.user(instance).filter(user -> reach.dependsOnPlacement(user, node)).isPresent();
+        Optional<User> user = reach.user(instance);
+        return user.isPresent() && reach.dependsOnPlacement(user.get(), node);
+    }
+
+    private @Nullable Node runningNode(@Nullable String name) {
+        Node node = name == null ? null : facts.nodes().find(name).orElse(null);
+        return node != null && isUp(node) ? node : null;
     }
 
     private void checkRunning(User user) {
-        if (user.primitive().machine().filter(machine -> !outage.works(machine)).isPresent()) {
+        Optional<ElementId> machine = user.primitive().machine();
+        if (machine.isPresent() && !outage.works(machine.get())) {
             stranded.add(user.name());
             return;
         }
         boolean runs = false;
         for (String instance : before.running().problem().instances(user.name())) {
-            Optional<Node> node = Optional.ofNullable(before.placement().get(instance)).flatMap(facts.nodes()::find).filter(this::isUp);
-            node.ifPresent(own -> check(user, own, false));
-            runs |= node.isPresent();
+            Node node = runningNode(before.placement().get(instance));
+            if (node != null) {
+                check(user, node, false);
+                runs = true;
+            }
         }
         if (!runs) {
             eligible(user).findFirst().flatMap(node -> obstacle(user, node)).filter(_ -> hasNoPath(user))
@@ -155,18 +166,17 @@ public final class ReachStage {
         if (user.has(Purpose.CONNECTIVITY_TEST)) {
             tests.run(user.primitive(), node, reach.routes(user, node, placement));
         }
-        if (refused.getOrDefault(user.name(), Set.of()).contains(node.name())) {
+        Route cut = refused.getOrDefault(user.name(), Set.of()).contains(node.name()) ? null : obstacle(user, node).orElse(null);
+        if (cut == null) {
             return;
         }
-        obstacle(user, node).ifPresent(cut -> {
-            boolean isDetected = !starts && detect(user, node, cut);
-            if (stranded.contains(user.name()) || hasNoPath(user)) {
-                strand(user, cut);
-            } else if (starts || isDetected) {
-                refuse(user, node);
-                explain(user.primitive(), cut);
-            }
-        });
+        boolean isDetected = !starts && detect(user, node, cut);
+        if (stranded.contains(user.name()) || hasNoPath(user)) {
+            strand(user, cut);
+        } else if (starts || isDetected) {
+            refuse(user, node);
+            explain(user.primitive(), cut);
+        }
     }
 
     /// Returns a cut route without which a resource cannot start on a node.
