@@ -31,9 +31,9 @@ public final class UnitAddresses {
     private UnitAddresses() {
     }
 
-    /// The edit, and in the same step the new address for those that agreed with the old one.
+    /// The edit, and in the same step the new address for those that agreed with the old one, including [NodeAddresses].
     public static Edit keptTogether(Edit edit) {
-        return edit.completed(UnitAddresses::carried);
+        return edit.completed(UnitAddresses::carried).completed(NodeAddresses::followPorts);
     }
 
     private static Design carried(Design before, Design after) {

@@ -26,6 +26,8 @@ import org.quorate.model.ElementId;
 /// @param same    the labels of elements that have not changed
 record ListShape(List<Member> members, Set<String> same) {
 
+    private static final Mapping NOTHING = Mapping.of(List.of(), Style.FLOW);
+
     boolean isUnchanged() {
         return members.stream().flatMap(member -> member.elements().stream()).allMatch(id -> same.contains(id.value()));
     }
@@ -77,12 +79,53 @@ record ListShape(List<Member> members, Set<String> same) {
     List<Node> ended(List<Node> items, List<Node> present, Map<Integer, Mapping> ranges) {
         Set<String> known = present.stream().map(ShortForms::label).collect(Collectors.toSet());
         int end = items.size() - (int) items.reversed().stream().takeWhile(item -> !known.contains(ShortForms.label(item))).count();
-        List<Node> shaped = new ArrayList<>(of(items.subList(0, end), present, false, ranges));
+        List<Node> shaped = new ArrayList<>();
+        for (Node item : of(items.subList(0, end), present, false, ranges)) {
+            shaped.addAll(outsideDefaults(item, present));
+        }
         if (end < items.size() && members.stream().anyMatch(member -> member.elements().isEmpty())) {
-            shaped.add(Mapping.of(List.of(Entry.of(ElementList.DEFAULTS, Mapping.of(List.of(), Style.FLOW))), Style.BLOCK));
+            shaped.add(defaults(NOTHING));
         }
         shaped.addAll(items.subList(end, items.size()));
         return shaped;
+    }
+
+    /// Ends the defaults before an item that has lost one of their values, and repeats them for the items after it.
+    private List<Node> outsideDefaults(Node item, List<Node> present) {
+        String label = ShortForms.label(item);
+        int place = IntStream.range(0, members.size())
+                .filter(i -> members.get(i).isSingle() && members.get(i).elements().getFirst().value().equals(label)).findFirst().orElse(0);
+        Node common = defaultsAbove(place).orElse(NOTHING);
+        boolean hasLostDefault = present.stream().anyMatch(old -> ShortForms.label(old).equals(label) && hasLost(common, old, item));
+        if (!hasLostDefault) {
+            return List.of(item);
+        }
+        boolean isLast = place + 1 == members.size() || members.get(place + 1).elements().isEmpty();
+        return isLast ? List.of(defaults(NOTHING), item) : List.of(defaults(NOTHING), item, defaults(common));
+    }
+
+    private static boolean hasLost(Node common, Node old, Node next) {
+        if (common instanceof Mapping keys && old instanceof Mapping before && next instanceof Mapping after) {
+            for (Entry entry : keys.entries()) {
+                Optional<Node> was = before.value(entry.name());
+                Optional<Node> now = after.value(entry.name());
+                if (was.isPresent() && (now.isEmpty() || hasLost(entry.value(), was.get(), now.get()))) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private static Mapping defaults(Node values) {
+        return Mapping.of(List.of(Entry.of(ElementList.DEFAULTS, values)), Style.BLOCK);
+    }
+
+    private Optional<Node> defaultsAbove(int place) {
+        return members.subList(0, place).stream()
+                .filter(member -> member.elements().isEmpty())
+                .reduce((_, last) -> last)
+                .flatMap(member -> member.written().value(ElementList.DEFAULTS));
     }
 
     /// @param present what the text says
@@ -137,10 +180,7 @@ record ListShape(List<Member> members, Set<String> same) {
 
     /// What is new says nothing that the defaults above it say.
     private Mapping withoutDefaults(Mapping item, int place) {
-        return members.subList(0, place).stream()
-                .filter(member -> member.elements().isEmpty())
-                .reduce((_, last) -> last)
-                .flatMap(member -> member.written().value(ElementList.DEFAULTS))
+        return defaultsAbove(place)
                 .map(defaults -> item.withEntries(item.entries().stream().filter(entry -> !says(defaults, entry)).toList()))
                 .orElse(item);
     }

@@ -109,7 +109,7 @@ record ShortForms(Map<String, List<Member>> lists, Set<ElementId> following, Set
     enum Keep {
         /// a range also says what all that it stands for have got alike
         ALIKE,
-        /// the same, but the defaults end before what is new
+        /// the same, but the defaults end before what is new or has lost one of them
         ENDED,
         ALL,
         /// what is said in lists in which nothing has changed

@@ -1,5 +1,7 @@
 package org.quorate.designfile;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -7,7 +9,11 @@ import java.util.stream.Stream;
 import org.quorate.designfile.yaml.InPlace;
 import org.quorate.designfile.yaml.Node.Mapping;
 import org.quorate.finding.UnusableFileException;
+import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
+import org.quorate.model.Machine;
+import org.quorate.model.Port;
+import org.quorate.model.edit.Edit;
 
 /// Changes the text of a design until it says another one, in as few places as can be.
 ///
@@ -52,10 +58,14 @@ final class TextChange {
 
     private Optional<String> rounds(DesignText.Parsed first, int version, ShortForms.Keep keep) {
         DesignText.Parsed old = first;
-        Mapping after = DesignText.tree(next, version);
+        Mapping last = DesignText.tree(next, version);
+        List<ClusterNode> followingPorts = nodesWithChangedPorts(first);
         boolean isSettled = false;
         for (int round = 0; round < MOST_ROUNDS; round++) {
             Mapping present = DesignText.tree(old.design(), old.version());
+            // a node's addresses may follow from its ports, so they are written only if they still differ afterwards
+            Mapping after =
+                    round > 0 || followingPorts.isEmpty() ? last : DesignText.tree(Edit.put("", followingPorts).apply(next), version);
             ShortForms forms = old.shortForms();
             Set<String> devices = Stream.of(forms.devices(), first.shortForms().devices(), forms.devicesOf(next, old.design()))
                     .flatMap(Set::stream).collect(Collectors.toSet());
@@ -80,6 +90,24 @@ final class TextChange {
             old = isStuck ? old : changed.get();
         }
         return Optional.empty();
+    }
+
+    /// Returns the nodes in short form whose addresses change together with their ports, each with its old addresses.
+    private List<ClusterNode> nodesWithChangedPorts(DesignText.Parsed old) {
+        List<ClusterNode> nodes = new ArrayList<>();
+        for (ClusterNode node : next.topology().all(ClusterNode.class).toList()) {
+            List<String> addresses =
+                    old.design().topology().find(node.id(), ClusterNode.class).map(ClusterNode::addresses).orElse(node.addresses());
+            if (old.shortForms().following().contains(node.id()) && !addresses.equals(node.addresses())
+                    && !ports(old.design(), node).equals(ports(next, node))) {
+                nodes.add(node.withAddresses(addresses));
+            }
+        }
+        return nodes;
+    }
+
+    private static Optional<List<Port>> ports(Design design, ClusterNode node) {
+        return design.topology().find(node.machine(), Machine.class).map(Machine::ports);
     }
 
     private boolean isSame(Mapping present, Mapping after, Set<String> devices) {

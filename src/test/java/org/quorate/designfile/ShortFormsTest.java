@@ -266,9 +266,11 @@ class ShortFormsTest {
     }
 
     @Test
-    void whatHasNoMoreADefaultWritesTheListOut() throws UnusableFileException {
-        assertThat(after(Edit.put("", host("spare").withWatchdog(Optional.empty())))).doesNotContain("defaults").contains("fencing: {by",
-                "# bought together");
+    void theDefaultsEndBeforeWhatHasLostOne() throws UnusableFileException {
+        assertThat(after(Edit.put("", host("spare").withWatchdog(Optional.empty()))))
+                .containsSubsequence("- defaults: {cores: 16", "node1..node3 # bought together", "- defaults: {}", "spare", "fencing: {by");
+        assertThat(after(Edit.put("", host("node2").withWatchdog(Optional.empty()))))
+                .containsSubsequence("- defaults: {cores: 16", "node1", "- defaults: {}", "node2", "- defaults: {cores: 16", "node3", "spare");
     }
 
     @Test

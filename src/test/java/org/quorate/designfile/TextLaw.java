@@ -58,13 +58,14 @@ public final class TextLaw {
     private static boolean isUntouched(Member item, DesignText.Parsed old, Design next) {
         return !item.elements().isEmpty()
                 && item.elements().stream().allMatch(id -> old.design().topology().find(id).equals(next.topology().find(id))
-                        && nodePorts(old.design(), id).equals(nodePorts(next, id)));
+                        && addressedNetworks(old.design(), id).equals(addressedNetworks(next, id)));
     }
 
-    /// The short form of a cluster node takes its addresses from these ports.
-    private static List<Port> nodePorts(Design design, ElementId id) {
+    /// The short form of a cluster node takes its addresses from ports on these networks. Without such a port, it must state them.
+    private static List<ElementId> addressedNetworks(Design design, ElementId id) {
         Optional<ElementId> machine = design.topology().find(id, ClusterNode.class).flatMap(ClusterNode::machine);
-        return design.topology().find(machine, Machine.class).map(Machine::ports).orElse(List.of());
+        List<Port> ports = design.topology().find(machine, Machine.class).map(Machine::ports).orElse(List.of());
+        return ports.stream().filter(port -> port.fixedAddress().isPresent()).map(Port::network).toList();
     }
 
     /// The characters of each mapping, up to its last value.

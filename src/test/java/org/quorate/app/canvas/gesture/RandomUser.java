@@ -14,6 +14,7 @@ import org.quorate.compose.Contents;
 import org.quorate.compose.Copying;
 import org.quorate.compose.FenceAll;
 import org.quorate.compose.Naming;
+import org.quorate.compose.NodeAddresses;
 import org.quorate.compose.Numbering;
 import org.quorate.compose.Offer;
 import org.quorate.compose.PaletteItem;
@@ -193,7 +194,7 @@ final class RandomUser {
         String field = one(fields);
         Record changed = Components.with((Record) element, field, Components.get((Record) one(alike), field));
         touched.add(element.id());
-        bench.model.session().commit(Edit.put("Change", (Element) changed));
+        bench.model.session().commit(Edit.put("Change", (Element) changed).completed(NodeAddresses::followPorts));
         return "change " + field + " of " + element.id();
     }
 

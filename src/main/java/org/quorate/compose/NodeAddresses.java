@@ -1,0 +1,56 @@
+package org.quorate.compose;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.model.ClusterNode;
+import org.quorate.model.Design;
+import org.quorate.model.Machine;
+import org.quorate.model.Port;
+import org.quorate.model.edit.Edit;
+
+/// Keeps the Corosync address of a cluster node equal to the address of the port that it uses.
+public final class NodeAddresses {
+
+    private NodeAddresses() {
+    }
+
+    /// Gives each node the new addresses of its ports. A node that the edit has changed itself stays as it is.
+    public static Design followPorts(Design before, Design after) {
+        List<ClusterNode> changed = new ArrayList<>();
+        for (ClusterNode node : before.topology().all(ClusterNode.class).toList()) {
+            List<Port> oldPorts = ports(before, node);
+            List<Port> newPorts = ports(after, node);
+            if (!oldPorts.equals(newPorts) && after.topology().find(node.id()).equals(Optional.of(node))) {
+                changed.add(node.withAddresses(node.addresses().stream().map(each -> followed(each, oldPorts, newPorts)).toList()));
+            }
+        }
+        return changed.isEmpty() ? after : Edit.put("", changed).apply(after);
+    }
+
+    private static List<Port> ports(Design design, ClusterNode node) {
+        return design.topology().find(node.machine(), Machine.class).map(Machine::ports).orElse(List.of());
+    }
+
+    /// The node keeps its address if a port still has it, or if its port is removed, has no fixed address or joins another network.
+    private static String followed(String address, List<Port> oldPorts, List<Port> newPorts) {
+        Optional<Port> used = withAddress(oldPorts, address);
+        if (used.isEmpty() || withAddress(newPorts, address).isPresent()) {
+            return address;
+        }
+        List<Port> oldOnNetwork = onNetworkOf(used.get(), oldPorts);
+        List<Port> newOnNetwork = onNetworkOf(used.get(), newPorts);
+        if (oldOnNetwork.size() != newOnNetwork.size()) {
+            return address;
+        }
+        return newOnNetwork.get(oldOnNetwork.indexOf(used.get())).fixedAddress().orElse(address);
+    }
+
+    private static Optional<Port> withAddress(List<Port> ports, String address) {
+        return ports.stream().filter(port -> port.fixedAddress().equals(Optional.of(address))).findFirst();
+    }
+
+    private static List<Port> onNetworkOf(Port port, List<Port> ports) {
+        return ports.stream().filter(each -> each.network().equals(port.network())).toList();
+    }
+}
