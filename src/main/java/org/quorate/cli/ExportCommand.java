@@ -177,11 +177,11 @@ final class ExportCommand implements Callable<Integer> {
         Design design = checker.described(targeted(named.design()));
         Facts facts = Facts.of(design.topology());
         CheckResult ofRules = checker.check(design, facts);
-        // only scripts and playbooks have a header for the verdict
-        GoalMatrix goals = List.of(PCS, "ansible").contains(format) ? checker.goals(design, facts, ofRules) : GoalMatrix.EMPTY;
+        ExportOptions chosen = options(design, checker);
+        GoalMatrix goals = exporter.printsVerdict(chosen) ? checker.goals(design, facts, ofRules) : GoalMatrix.EMPTY;
         CheckResult checked = checker.withGoals(ofRules, design, facts, goals);
         List<String> errors = UnknownParts.before(checked.errors(), design);
-        ExportOptions options = options(design, checker, errors).withGoals(GoalSummary.lines(goals, checked));
+        ExportOptions options = chosen.withFindings(errors).withGoals(GoalSummary.lines(goals, checked));
         RunnerFile runnerFile = runner == null ? null : new RunnerFile(runner);
         ExportResult result = export(exporter, design, runnerFile == null ? options : options.withRunner(runnerFile.fileName()));
         errors.forEach(error -> streams.err().println("error: " + Terminal.line(error)));
@@ -250,7 +250,7 @@ final class ExportCommand implements Callable<Integer> {
         Checker checker = checker(named);
         Design design = checker.described(named.design());
         try {
-            ExportOptions options = options(design, checker, List.of());
+            ExportOptions options = options(design, checker);
             write(format.equals(PNG) ? Picture.png(design, options) : Picture.pdf(design, options));
         } catch (IllegalArgumentException impossible) {
             throw new Refusal(impossible.getMessage());
@@ -301,8 +301,8 @@ final class ExportCommand implements Callable<Integer> {
         }
     }
 
-    private ExportOptions options(Design design, Checker checker, List<String> errors) throws Refusal {
-        ExportOptions options = ExportOptions.DEFAULT.withFindings(errors).withSelect(selected(design)).withLook(look(design, checker));
+    private ExportOptions options(Design design, Checker checker) throws Refusal {
+        ExportOptions options = ExportOptions.DEFAULT.withSelect(selected(design)).withLook(look(design, checker));
         options = target == null ? options : options.withTarget(target);
         options = style == null ? options : options.withStyle(style);
         options = build == null ? options : options.withBuild(build);

@@ -23,4 +23,9 @@ public interface Exporter {
     default Optional<String> caution(Design design, ExportOptions options) {
         return caution(options);
     }
+
+    /// Whether the text states the verdict on the design's goals. Only then may an export wait for their search.
+    default boolean printsVerdict(ExportOptions options) {
+        return false;
+    }
 }

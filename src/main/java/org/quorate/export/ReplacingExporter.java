@@ -20,6 +20,11 @@ public record ReplacingExporter(Exporter exporter, UnaryOperator<String> comment
     }
 
     @Override
+    public boolean printsVerdict(ExportOptions options) {
+        return exporter.printsVerdict(options);
+    }
+
+    @Override
     public ExportResult export(Design design, ExportOptions options) {
         ExportResult result = exporter.export(design.withTopology(RuntimeValues.initial(design.topology())), options);
         List<LeftOut> leftOut = Stream.concat(result.leftOut().stream(), RuntimeNotes.leftOut(design.topology()).stream()).toList();

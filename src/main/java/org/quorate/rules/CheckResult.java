@@ -48,6 +48,11 @@ public record CheckResult(List<Finding> findings, List<Muted> muted, List<Unjudg
                 muted.stream().filter(each -> !told.contains(each.finding().id())).toList(), unjudged);
     }
 
+    /// Returns it without the open findings of the goal search.
+    public CheckResult withoutMissedGoals() {
+        return new CheckResult(findings.stream().filter(finding -> finding.counterexample().isEmpty()).toList(), muted, unjudged);
+    }
+
     /// The errors as an exported text tells them, a sentence each.
     public List<String> errors() {
         return findings.stream().filter(finding -> finding.severity() == Severity.ERROR).map(finding -> finding.rule() + " " + finding.message()).toList();

@@ -40,6 +40,10 @@ record ExportRequest(Format format, Optional<String> target, Optional<Style> sty
         return style.filter(Style::isChangeScript).isPresent();
     }
 
+    boolean printsVerdict() {
+        return isChangeScript() || format.exporter().printsVerdict(ExportOptions.DEFAULT.withSelect(part));
+    }
+
     boolean startsFromImport() {
         return style.equals(Optional.of(Style.CHANGES_SINCE_IMPORT));
     }

@@ -102,17 +102,26 @@ public final class PreviewPanel implements Panel {
         content.getStyleClass().add("preview");
         choices.request().subscribe((_, chosen) -> choose(chosen));
         result.listen(this::show);
-        check.listen(() -> check.value().map(result -> UnknownParts.before(result.errors(), session.design())).filter(found -> !found.equals(errors)).ifPresent(this::tell));
+        check.listen(this::followErrors);
         check.listen(this::saveOnceShown);
         goals.listen(this::followGoals);
         content.sceneProperty().subscribe(() -> saving = false);
         selection.listen(this::mark);
     }
 
+    /// An export without a verdict omits missed goals, so that it is the same before and after their search.
+    private void followErrors() {
+        check.value().map(found -> request.printsVerdict() ? found : found.withoutMissedGoals())
+                .map(found -> UnknownParts.before(found.errors(), session.design())).filter(found -> !found.equals(errors))
+                .ifPresent(this::tell);
+    }
+
     private void followGoals() {
         if (!goals.header().equals(verdict)) {
             verdict = goals.header();
-            result.refresh();
+            if (request.printsVerdict()) {
+                result.refresh();
+            }
         }
         saveOnceShown();
     }
@@ -214,7 +223,8 @@ public final class PreviewPanel implements Panel {
     }
 
     private boolean isReadyToSave() {
-        return saving && content.getScene() != null && !result.isStale() && !check.isStale() && !goals.isPending();
+        boolean lacksVerdict = request.printsVerdict() && goals.isPending();
+        return saving && content.getScene() != null && !result.isStale() && !check.isStale() && !lacksVerdict;
     }
 
     /// Says the errors above the text; a script says them in its head too.
@@ -281,6 +291,7 @@ public final class PreviewPanel implements Panel {
 
     private void choose(ExportRequest chosen) {
         request = chosen;
+        followErrors();
         saveButton.setText(chosen.format().isDeployment() ? "Save folder…" : "Save…");
         linked.setDisable(chosen.format().isDeployment());
         result.refresh();

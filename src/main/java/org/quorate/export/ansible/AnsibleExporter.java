@@ -44,6 +44,11 @@ public final class AnsibleExporter implements Exporter {
     }
 
     @Override
+    public boolean printsVerdict(ExportOptions options) {
+        return !options.isPartial();
+    }
+
+    @Override
     public ExportResult export(Design design, ExportOptions options) {
         if (options.section().isPresent() || !options.select().isEmpty()) {
             throw new IllegalArgumentException(

@@ -21,6 +21,11 @@ public record DeploymentExporter(Function<Design, String> designText) implements
     }
 
     @Override
+    public boolean printsVerdict(ExportOptions options) {
+        return true;
+    }
+
+    @Override
     public ExportResult export(Design design, ExportOptions options) {
         return deployment(design, options).overview();
     }

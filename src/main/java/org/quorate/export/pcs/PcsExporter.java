@@ -35,6 +35,11 @@ public final class PcsExporter implements Exporter {
     }
 
     @Override
+    public boolean printsVerdict(ExportOptions options) {
+        return !options.isPartial();
+    }
+
+    @Override
     public ExportResult export(Design design, ExportOptions options) {
         Adapted adapted = Adapted.of(design, options.target());
         PcsVersion version = adapted.version();
