@@ -33,6 +33,7 @@ import org.quorate.model.AgentName;
 import org.quorate.model.Design;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Info;
+import org.quorate.model.Intentions;
 import org.quorate.model.Sbd;
 import org.quorate.model.TargetVersions;
 import org.quorate.model.Topology;
@@ -111,6 +112,13 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule ONLY_PROFILES_CREATES_CHECKERS = noClasses().that().doNotBelongToAnyOf(Profiles.class, Checker.class)
             .should().accessTargetWhere(target(name("<init>")).and(target(owner(assignableTo(Checker.class)))));
+
+    @ArchTest
+    static final ArchRule RULES_READ_REQUIREMENTS = noClasses().that()
+            .resideInAnyPackage("org.quorate.rules..", "org.quorate.simulate.headroom", "org.quorate.simulate.whatif..")
+            .should().accessTargetWhere(target(name("survive").or(name("failOver")).or(name("siteFailOver")))
+                    .and(target(owner(assignableTo(Intentions.class)))))
+            .because("Requirements also knows the goals");
 
     @ArchTest
     static final ArchRule ONE_READER_OF_TARGET_VERSIONS = noClasses().that()

@@ -89,7 +89,7 @@ final class SweepCommand implements Callable<Integer> {
         }
         SweepReport report = new SweepReport(facts, whatIf, Caveats.of(start, doubts, whatIf, List.of()),
                 returns && whatIf.refusal().isEmpty() ? NodeReturn.ofAll(facts, whatIf) : List.of(),
-                size.filter(_ -> whatIf.refusal().isEmpty()).map(each -> Headroom.of(facts, each)));
+                size.filter(_ -> whatIf.refusal().isEmpty()).map(each -> Headroom.of(design, facts, each)));
         if (format == Format.json) {
             report.json(result, streams.out());
         } else {

@@ -15,7 +15,7 @@ final class CapacitySection {
         if (!Headroom.appliesTo(review.facts())) {
             return List.of();
         }
-        Headroom headroom = Headroom.of(review.facts(), GuestSize.of(review.facts()));
+        Headroom headroom = Headroom.of(review.design(), review.facts(), GuestSize.of(review.facts()));
         HeadroomText text = new HeadroomText(headroom);
         List<String> header = text.header();
         Table table = new Table().column(header.get(0), 29).column(header.get(1), 18).column(header.get(2), 21).column(header.get(3), 32);

@@ -22,6 +22,7 @@ import org.quorate.model.Settings;
 import org.quorate.model.Topology;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalSearch;
+import org.quorate.simulate.goal.Requirements;
 
 /// Holds a design against the rules. How bad a problem is, is settled here: the design's settings, else the rule for this
 /// problem, else the rule's page. What settings switch off or accept is muted, not hidden.
@@ -188,7 +189,7 @@ public final class Checker {
         if (isForCluster && !rule.appliesToClusters()) {
             return new CheckResult(List.of(), List.of(), List.of());
         }
-        Optional<CheckResult.Unjudged> missing = skipped(rule, facts);
+        Optional<CheckResult.Unjudged> missing = skipped(rule, design, facts);
         if (missing.isPresent()) {
             return new CheckResult(List.of(), List.of(), List.of(missing.get()));
         }
@@ -233,7 +234,7 @@ public final class Checker {
     private List<Problem> certain(List<Problem> found, Rule rule, Design design, Facts facts) {
         List<Problem> certain = new ArrayList<>(found);
         for (Facts variant : facts.attributeVariants()) {
-            List<List<ElementId>> subjects = rule.missing(variant).isPresent() ? List.of()
+            List<List<ElementId>> subjects = missing(rule, design, variant).isPresent() ? List.of()
                     : found(rule, design.withTopology(variant.topology()), variant).map(Problem::subjects).toList();
             certain.removeIf(problem -> !subjects.contains(problem.subjects()));
         }
@@ -271,9 +272,13 @@ public final class Checker {
         return rule.check(facts, design, rules).flatMap(problem -> parts(rule, problem, design.settings()));
     }
 
-    private static Optional<CheckResult.Unjudged> skipped(Rule rule, Facts facts) {
+    private static Optional<CheckResult.Unjudged> skipped(Rule rule, Design design, Facts facts) {
         return rule.inputs().lacking(rule.id(), facts)
-                .or(() -> rule.missing(facts).map(reason -> new CheckResult.Unjudged(rule.id(), reason, rule.missingData(facts))));
+                .or(() -> missing(rule, design, facts).map(reason -> new CheckResult.Unjudged(rule.id(), reason, rule.missingData(facts))));
+    }
+
+    private static Optional<String> missing(Rule rule, Design design, Facts facts) {
+        return rule instanceof RequirementRule reader ? reader.missing(facts, new Requirements(facts, design)) : rule.missing(facts);
     }
 
     Comparator<Finding> worstFirst() {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,9 +20,9 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
 import org.quorate.model.TypicalTimes;
-import org.quorate.simulate.whatif.Play;
-import org.quorate.simulate.whatif.impact.ServiceImpact;
-import org.quorate.simulate.whatif.impact.ServiceImpact.Goal;
+import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.goal.StepGoals;
+import org.quorate.simulate.goal.StepGoalsTest;
 
 class TypicalTimesTest {
 
@@ -31,9 +32,9 @@ class TypicalTimesTest {
         return CloudZonesTest.inZones().replace("- primitive: hana\n", "- primitive: hana\n      times: {" + times + "}\n");
     }
 
-    private static ServiceImpact failover(String text) throws UnusableFileException {
+    private static List<StepGoals.Line> failover(String text) throws UnusableFileException {
         Design design = DesignText.parse("design", text).design();
-        return ServiceImpact.of(Play.engine(design), Play.on(design).then("zone1"));
+        return StepGoalsTest.lines(design, "zone1");
     }
 
     private static TypicalTimes times(Path file) throws IOException, UnusableFileException {
@@ -42,14 +43,15 @@ class TypicalTimesTest {
 
     @Test
     void theGoalNeedsTheTimeOfTheOperationThatRuns() throws Exception {
-        assertThat(failover(hana("start: 60")).goals()).map(Goal::result).containsExactly(Goal.Result.UNKNOWN);
-        assertThat(failover(hana("promote: 60")).goals()).map(Goal::result).containsExactly(Goal.Result.MET);
-        assertThat(failover(hana("promote: 600")).goals()).map(Goal::result).containsExactly(Goal.Result.MISSED);
+        assertThat(failover(hana("start: 60"))).map(StepGoals.Line::verdict).containsExactly(GoalVerdict.UNKNOWN);
+        assertThat(failover(hana("promote: 60"))).map(StepGoals.Line::verdict).containsExactly(GoalVerdict.MET);
+        assertThat(failover(hana("promote: 600"))).map(StepGoals.Line::verdict).containsExactly(GoalVerdict.NOT_MET);
     }
 
     @Test
     void aLowerBoundCanMissTheGoal() throws Exception {
-        assertThat(failover(hana("").replace("failOver: 300", "failOver: 30")).missesGoal()).isTrue();
+        assertThat(failover(hana("").replace("failOver: 300", "failOver: 30"))).map(StepGoals.Line::verdict)
+                .containsExactly(GoalVerdict.NOT_MET);
     }
 
     @Test

@@ -3,6 +3,7 @@ package org.quorate.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.Designs;
@@ -14,6 +15,7 @@ import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Topology;
+import org.quorate.simulate.goal.Requirements;
 
 /// What one rule says of one design, with the assertions that the tests of rules share:
 ///
@@ -56,7 +58,7 @@ public final class RuleVerdict {
     /// A rule that judges although no node is known finds only what it finds with them, where it may say more of it.
     private void holdWithoutNodes() {
         Topology topology = design.topology();
-        if (!topology.cluster().unknown().isEmpty() || rule.missing(Facts.of(topology)).isPresent()) {
+        if (!topology.cluster().unknown().isEmpty() || missing(design, Facts.of(topology)).isPresent()) {
             return;
         }
         Design without = RequiredInputsTest.withoutNodes(design);
@@ -69,7 +71,13 @@ public final class RuleVerdict {
 
     private List<Problem> problems(Design judged) {
         Facts facts = Facts.of(judged.topology());
-        return rule.missing(facts).isPresent() ? List.of() : rule.check(facts).toList();
+        return missing(judged, facts).isPresent() ? List.of()
+                : rule instanceof RequirementRule reader ? reader.check(facts, new Requirements(facts, judged)).toList()
+                : rule.check(facts).toList();
+    }
+
+    private Optional<String> missing(Design judged, Facts facts) {
+        return rule instanceof RequirementRule reader ? reader.missing(facts, new Requirements(facts, judged)) : rule.missing(facts);
     }
 
     /// These problems, in this order, and no others.
@@ -139,7 +147,7 @@ public final class RuleVerdict {
     /// @param values names that its reason must contain
     public void lacks(MissingData data, String... values) {
         Facts facts = Facts.of(design.topology());
-        assertThat(rule.missing(facts)).hasValueSatisfying(reason -> Stated.assertIn(reason, values));
+        assertThat(missing(design, facts)).hasValueSatisfying(reason -> Stated.assertIn(reason, values));
         assertThat(rule.missingData(facts)).isEqualTo(data);
     }
 }

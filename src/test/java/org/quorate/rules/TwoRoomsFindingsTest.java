@@ -21,6 +21,9 @@ import org.quorate.model.ElementId;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Settings;
 import org.quorate.model.edit.Edit;
+import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.goal.StepGoals;
+import org.quorate.simulate.goal.StepGoalsTest;
 import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.schedule.CrmSimulate;
 import org.quorate.simulate.schedule.SchedulingProblem;
@@ -133,11 +136,11 @@ class TwoRoomsFindingsTest {
     }
 
     @Test
-    void aRackFailureThatMissesTheFailoverGoalNeedsAttention() {
+    void aRackFailureCanRecoverAndMissTheFailoverGoal() {
         Design sample = Templates.named("scale-out-16-64-64").orElseThrow()
                 .create(Map.of("guests", 16), Edition.LESSON);
-        assertThat(impact(sample, "rack-b")).matches(ServiceImpact::isRecovered).matches(ServiceImpact::missesGoal)
-                .matches(ServiceImpact::needsAttention);
+        assertThat(impact(sample, "rack-b")).matches(ServiceImpact::isRecovered);
+        assertThat(StepGoalsTest.lines(sample, "rack-b")).map(StepGoals.Line::verdict).contains(GoalVerdict.NOT_MET);
     }
 
     @Test

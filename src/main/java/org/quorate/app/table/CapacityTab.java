@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.Facts;
 import org.quorate.app.canvas.state.Probe;
 import org.quorate.app.task.Newest;
+import org.quorate.model.Design;
+import org.quorate.model.ServiceGoal;
+import org.quorate.simulate.goal.Requirements;
 import org.quorate.simulate.headroom.GuestSize;
 import org.quorate.simulate.headroom.Headroom;
 import org.quorate.simulate.headroom.Headroom.Row;
@@ -25,10 +28,10 @@ final class CapacityTab implements TableTab {
 
     static final String ID = "capacity";
 
-    private record Question(Facts facts, List<List<Event>> scenario) {
+    private record Question(Facts facts, List<ServiceGoal> goals, List<List<Event>> scenario) {
 
         boolean hasSameDesign(Question other) {
-            return facts.equals(other.facts);
+            return facts.equals(other.facts) && goals.equals(other.goals);
         }
     }
 
@@ -100,7 +103,7 @@ final class CapacityTab implements TableTab {
             wanted = null;
             return;
         }
-        Question question = new Question(context.session().facts(), scenario);
+        Question question = new Question(context.session().facts(), context.session().design().goals(), scenario);
         if (question.equals(wanted)) {
             return;
         }
@@ -118,7 +121,8 @@ final class CapacityTab implements TableTab {
     }
 
     private Answer calculate(Question question, GuestSize size, Optional<Headroom> known) {
-        HeadroomSearch search = new HeadroomSearch(question.facts(), size, () -> !question.equals(wanted));
+        Requirements required = new Requirements(question.facts(), Design.of(question.facts().topology()).withGoals(question.goals()));
+        HeadroomSearch search = new HeadroomSearch(question.facts(), required, size, () -> !question.equals(wanted));
         Headroom headroom = known.orElseGet(search::all);
         List<Row> rows = new ArrayList<>(headroom.rows());
         if (!rows.isEmpty() && !question.scenario().isEmpty()) {

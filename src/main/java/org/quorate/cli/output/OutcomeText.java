@@ -116,8 +116,8 @@ public final class OutcomeText {
             return;
         }
         ServiceImpact impact = ServiceImpact.of(whatIf, outcome);
-        List<ServiceImpact.Goal> results = goals.of(impact, past, outcome);
-        boolean hasOpenGoal = !results.stream().allMatch(ServiceImpact.Goal::isMet);
+        List<StepGoals.Line> results = goals.of(impact, past, outcome);
+        boolean hasOpenGoal = !results.stream().allMatch(StepGoals.Line::isMet);
         Style recovered = hasOpenGoal || impact.needsAttention() || impact.neverRunning().isPresent() ? Style.WARNING : Style.GOOD;
         out.line(impact.isRecovered() ? recovered : Style.BAD, prefix + impact.verdict(past));
         destroyedVms(outcome);

@@ -14,12 +14,14 @@ import org.quorate.analysis.Votes;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.ElementId;
+import org.quorate.model.FailureKind;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
+import org.quorate.rules.RequirementRule;
+import org.quorate.simulate.goal.Requirements;
 import org.quorate.simulate.prevention.Precautions;
 import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.quorum.QuorumOutlook;
@@ -27,7 +29,7 @@ import org.quorate.simulate.quorum.VoteState;
 import org.quorate.text.Count;
 import org.quorate.text.Ranges;
 
-final class Dom01QuorumSurvivesDomain implements Rule {
+final class Dom01QuorumSurvivesDomain implements RequirementRule {
 
     @Override
     public String id() {
@@ -62,19 +64,20 @@ final class Dom01QuorumSurvivesDomain implements Rule {
     }
 
     @Override
-    public Stream<Problem> check(Facts facts) {
+    public Stream<Problem> check(Facts facts, Requirements required) {
         QuorumOutlook outlook = QuorumOutlook.of(facts);
+        boolean needsSites = required.mustSurvive(FailureKind.SITE);
         return facts.nodes().clusterNodes().size() < 2 ? Stream.empty() : DomainProblem.merged(facts.failureDomains().withSiteLinks()
-                .stream().filter(domain -> isShared(facts, domain))
-                .flatMap(domain -> problem(facts, outlook, domain).map(problem -> new DomainProblem(domain, problem))));
+                .stream().filter(domain -> isShared(facts, domain, needsSites))
+                .flatMap(domain -> problem(facts, outlook, domain, needsSites).map(problem -> new DomainProblem(domain, problem))));
     }
 
     /// hosts are the concern of DOM-08; a site with all cluster nodes takes everything along, which is a problem only where
     /// a site's loss is to be survived
-    private static boolean isShared(Facts facts, FailureDomain domain) {
+    private static boolean isShared(Facts facts, FailureDomain domain, boolean needsSites) {
         return switch (domain.kind()) {
             case HOST, NETWORK -> false;
-            case SITE -> facts.topology().intentions().siteFailOver() || hasNodesElsewhere(facts, domain);
+            case SITE -> needsSites || hasNodesElsewhere(facts, domain);
             case RACK, FEED, PDU, SWITCH, STORAGE, SITE_LINK -> true;
         };
     }
@@ -84,7 +87,7 @@ final class Dom01QuorumSurvivesDomain implements Rule {
         return facts.nodes().clusterNodes().stream().anyMatch(node -> node.machine().map(outage::works).orElse(true));
     }
 
-    private static Stream<Problem> problem(Facts facts, QuorumOutlook outlook, FailureDomain domain) {
+    private static Stream<Problem> problem(Facts facts, QuorumOutlook outlook, FailureDomain domain, boolean needsSites) {
         Votes votes = facts.votes();
         Outage outage = facts.failureDomains().outage(domain);
         VoteState after = outlook.after(outage);
@@ -99,7 +102,7 @@ final class Dom01QuorumSurvivesDomain implements Rule {
         for (String reason : cutOffQuorumDevice(facts, outage)) {
             problem = problem.because(reason);
         }
-        for (Edit edit : Precautions.forQuorum(facts, outage, changed -> survives(facts, changed, domain))) {
+        for (Edit edit : Precautions.forQuorum(facts, outage, changed -> survives(facts, changed, domain, needsSites))) {
             problem = problem.choice(edit);
         }
         boolean isBetweenSites = domain.kind() == FailureDomain.Kind.SITE || domain.kind() == FailureDomain.Kind.SITE_LINK;
@@ -114,18 +117,18 @@ final class Dom01QuorumSurvivesDomain implements Rule {
     }
 
     /// A host that moves must not take the trouble along, nor add to that of another place.
-    private static boolean survives(Facts before, Facts changed, FailureDomain domain) {
-        Map<ElementId, Integer> then = fatal(before);
-        Map<ElementId, Integer> now = fatal(changed);
+    private static boolean survives(Facts before, Facts changed, FailureDomain domain, boolean needsSites) {
+        Map<ElementId, Integer> then = fatal(before, needsSites);
+        Map<ElementId, Integer> now = fatal(changed, needsSites);
         return !now.containsKey(domain.element())
                 && now.entrySet().stream().allMatch(left -> left.getValue() >= then.getOrDefault(left.getKey(), Integer.MAX_VALUE));
     }
 
     /// The domains whose loss takes quorum, with the votes that are left together.
-    private static Map<ElementId, Integer> fatal(Facts facts) {
+    private static Map<ElementId, Integer> fatal(Facts facts, boolean needsSites) {
         QuorumOutlook outlook = QuorumOutlook.of(facts);
         Map<ElementId, Integer> fatal = new HashMap<>();
-        facts.failureDomains().withSiteLinks().stream().filter(domain -> isShared(facts, domain)).forEach(domain -> {
+        facts.failureDomains().withSiteLinks().stream().filter(domain -> isShared(facts, domain, needsSites)).forEach(domain -> {
             VoteState after = outlook.after(facts.failureDomains().outage(domain));
             if (!after.isQuorate()) {
                 fatal.put(domain.element(), left(after));

@@ -10,14 +10,18 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Outage;
 import org.quorate.finding.Severity;
+import org.quorate.model.FailureKind;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
-import org.quorate.rules.Rule;
+import org.quorate.rules.RequirementRule;
+import org.quorate.simulate.goal.CauseChain;
+import org.quorate.simulate.goal.GoalCause;
+import org.quorate.simulate.goal.Requirements;
 import org.quorate.simulate.quorum.QuorumOutlook;
 
-final class Dom03TwoSitesNeedThird implements Rule {
+final class Dom03TwoSitesNeedThird implements RequirementRule {
 
     @Override
     public String id() {
@@ -46,7 +50,7 @@ final class Dom03TwoSitesNeedThird implements Rule {
     }
 
     @Override
-    public Stream<Problem> check(Facts facts) {
+    public Stream<Problem> check(Facts facts, Requirements required) {
         Map<FailureDomain, Integer> votes = new LinkedHashMap<>();
         facts.nodes().clusterNodes().forEach(node -> node.machine().flatMap(facts.failureDomains()::site)
                 .ifPresent(site -> votes.merge(site, facts.votes().nodes().getOrDefault(node.name(), 0), Integer::sum)));
@@ -60,7 +64,12 @@ final class Dom03TwoSitesNeedThird implements Rule {
                         .formatted(votes.keySet().stream().map(FailureDomain::name).collect(Collectors.joining(" and "))),
                 votes.keySet().stream().map(FailureDomain::element).toList())
                 .because("Neither site has a majority, so the loss of one site can stop the whole cluster.");
-        return Stream.of(facts.topology().intentions().siteFailOver() ? problem : problem.as(Severity.WARNING));
+        return Stream.of(required.mustSurvive(FailureKind.SITE) ? problem : problem.as(Severity.WARNING));
+    }
+
+    @Override
+    public boolean predicts(Facts facts, GoalCause missed) {
+        return missed.example().kind() == FailureKind.SITE && missed.chain().root().kind() == CauseChain.Kind.QUORUM;
     }
 
     /// With `two_node`, either node keeps quorum. That helps only if it can fence the other site, as through a cloud's API.

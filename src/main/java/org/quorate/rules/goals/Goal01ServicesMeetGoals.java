@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Counterexample;
 import org.quorate.finding.Finding;
+import org.quorate.finding.FindingId;
 import org.quorate.finding.FindingTarget;
 import org.quorate.finding.Severity;
 import org.quorate.model.ElementId;
@@ -44,9 +45,12 @@ final class Goal01ServicesMeetGoals implements GoalRule {
                     .map(miss -> new Counterexample.Risk(Optional.of(miss.service().resource().id()), miss.trial().failure().name(),
                             miss.trial().failure().label()))
                     .distinct().toList();
+            ReportedCause reported = new ReportedCause(facts, cause);
+            Optional<FindingId> error = reported.predictingError(others, known);
             Counterexample example =
-                    new Counterexample(risks, cause.example().trial().replay(), new ReportedCause(facts, cause).among(others, known));
-            misses.add(new Miss(problem(cause).withCase(caseId(facts, cause)), example, cause.waiver()));
+                    new Counterexample(risks, cause.example().trial().replay(), error.or(() -> reported.among(others, known)));
+            Problem problem = problem(cause).withCase(caseId(facts, cause));
+            misses.add(new Miss(error.isPresent() ? problem.as(Severity.WARNING) : problem, example, cause.waiver()));
         }
         return misses;
     }

@@ -16,12 +16,20 @@ import org.quorate.model.FailureKind;
 import org.quorate.model.Resource;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Harm;
+import org.quorate.rules.RequirementRule;
 import org.quorate.rules.Rule;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.goal.GoalCause;
 
 /// Finds the finding of another rule that already reports the cause of a missed goal.
 record ReportedCause(Facts facts, GoalCause cause) {
+
+    /// Returns the error that already says that the goal cannot be met.
+    Optional<FindingId> predictingError(List<Finding> others, Rules known) {
+        return others.stream().filter(finding -> finding.severity() == Severity.ERROR)
+                .filter(finding -> known.check(finding.rule()).orElse(null) instanceof RequirementRule rule && rule.predicts(facts, cause))
+                .findFirst().map(Finding::id);
+    }
 
     /// Prefers a finding that names the failed object itself.
     Optional<FindingId> among(List<Finding> others, Rules known) {

@@ -1,19 +1,31 @@
 package org.quorate.rules.network;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
 import org.quorate.analysis.Totem;
 import org.quorate.finding.Severity;
+import org.quorate.model.Bundle;
+import org.quorate.model.Clone;
+import org.quorate.model.FailureKind;
+import org.quorate.model.Resource;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
+import org.quorate.rules.RequirementRule;
+import org.quorate.simulate.goal.GoalCause;
+import org.quorate.simulate.goal.GoalMiss;
+import org.quorate.simulate.goal.Requirements;
 
-final class Net07TokenFitsGoal implements Rule {
+final class Net07TokenFitsGoal implements RequirementRule {
 
     private static final int LONG = 10_000;
+
+    /// Other kinds of failure cost a node only where redundancy is missing, which the simulation decides.
+    private static final List<FailureKind> NODE_LOSSES = List.of(FailureKind.HOST, FailureKind.RACK, FailureKind.SITE, FailureKind.NODES);
 
     @Override
     public String id() {
@@ -26,9 +38,9 @@ final class Net07TokenFitsGoal implements Rule {
     }
 
     @Override
-    public Stream<Problem> check(Facts facts) {
+    public Stream<Problem> check(Facts facts, Requirements required) {
         Totem totem = facts.totem();
-        Optional<Integer> goal = facts.topology().intentions().failOver();
+        Optional<Integer> goal = required.within(NODE_LOSSES, service -> waitsForCorosync(facts, service));
         if (goal.filter(seconds -> totem.detection() > seconds * 1000L).isPresent()) {
             return Stream.of(shortened(problem(totem, "Corosync takes %s to detect a node failure, but the failover goal is %d s."
                     .formatted(seconds(totem.detection()), goal.get())), facts, goal.get()).as(Severity.ERROR));
@@ -37,6 +49,20 @@ final class Net07TokenFitsGoal implements Rule {
         return totem.effective() < LONG || isAsked || facts.nodes().clusterNodes().size() < 2 ? Stream.empty()
                 : Stream.of(problem(totem, "Corosync takes %s to detect a node failure, which delays every failover."
                         .formatted(seconds(totem.detection()))));
+    }
+
+    @Override
+    public boolean predicts(Facts facts, GoalCause missed) {
+        GoalMiss miss = missed.example();
+        return missed.isTooSlow() && NODE_LOSSES.contains(miss.kind()) && waitsForCorosync(facts, miss.service().name())
+                && miss.requirement().within().orElseThrow() * 1000L < facts.totem().detection();
+    }
+
+    /// A plain clone continues on its other nodes, and Corosync does not watch remote nodes.
+    private static boolean waitsForCorosync(Facts facts, String name) {
+        Resource service = facts.resources().find(name).orElseThrow();
+        boolean continues = service instanceof Bundle || (service instanceof Clone clone && !clone.isPromotable());
+        return !continues && facts.locations().allowed(service).stream().anyMatch(node -> node.kind() != Node.Kind.REMOTE);
     }
 
     private static Problem problem(Totem totem, String message) {

@@ -7,14 +7,18 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Votes;
 import org.quorate.finding.Trait;
+import org.quorate.model.FailureKind;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
+import org.quorate.rules.RequirementRule;
+import org.quorate.simulate.goal.CauseChain;
+import org.quorate.simulate.goal.GoalCause;
+import org.quorate.simulate.goal.Requirements;
 import org.quorate.simulate.quorum.QuorumTable;
 import org.quorate.text.Count;
 
-final class Quo02SurvivesAsAsked implements Rule {
+final class Quo02SurvivesAsAsked implements RequirementRule {
 
     @Override
     public String id() {
@@ -32,9 +36,16 @@ final class Quo02SurvivesAsAsked implements Rule {
     }
 
     @Override
-    public Optional<String> missing(Facts facts) {
-        return facts.topology().intentions().survive().isEmpty()
+    public Optional<String> missing(Facts facts, Requirements required) {
+        return required.nodeLosses().isEmpty()
                 ? Optional.of("The design does not specify how many cluster nodes may fail at once.") : Optional.empty();
+    }
+
+    @Override
+    public boolean predicts(Facts facts, GoalCause missed) {
+        FailureKind kind = missed.example().kind();
+        boolean isAffected = kind == FailureKind.NODES || (kind == FailureKind.HOST && QuorumTable.tolerated(facts).orElse(0) == 0);
+        return isAffected && missed.chain().root().kind() == CauseChain.Kind.QUORUM;
     }
 
     @Override
@@ -43,8 +54,8 @@ final class Quo02SurvivesAsAsked implements Rule {
     }
 
     @Override
-    public Stream<Problem> check(Facts facts) {
-        int asked = facts.topology().intentions().survive().orElse(0);
+    public Stream<Problem> check(Facts facts, Requirements required) {
+        int asked = required.nodeLosses().orElse(0);
         Votes votes = facts.votes();
         OptionalInt tolerated = QuorumTable.tolerated(facts);
         if (tolerated.isPresent() && tolerated.getAsInt() >= asked) {

@@ -6,9 +6,10 @@ import org.quorate.analysis.Facts;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.Rule;
+import org.quorate.rules.RequirementRule;
+import org.quorate.simulate.goal.Requirements;
 
-final class Quo17LastManStopsAtTwo implements Rule {
+final class Quo17LastManStopsAtTwo implements RequirementRule {
 
     @Override
     public String id() {
@@ -16,9 +17,9 @@ final class Quo17LastManStopsAtTwo implements Rule {
     }
 
     @Override
-    public Stream<Problem> check(Facts facts) {
+    public Stream<Problem> check(Facts facts, Requirements required) {
         int nodes = facts.nodes().clusterNodes().size();
-        Optional<Integer> asked = facts.topology().intentions().survive();
+        Optional<Integer> asked = required.nodeLosses();
         boolean isEnough = asked.filter(losses -> losses < nodes - 1).isPresent();
         if (!facts.votes().lastManStanding() || facts.votes().tieBreaker() || isEnough || nodes < 3) {
             return Stream.empty();

@@ -13,10 +13,11 @@ import org.quorate.model.Score;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
+import org.quorate.rules.RequirementRule;
+import org.quorate.simulate.goal.Requirements;
 import org.quorate.text.Names;
 
-final class Res10ApartAfterLoss implements Rule {
+final class Res10ApartAfterLoss implements RequirementRule {
 
     @Override
     public String id() {
@@ -29,8 +30,8 @@ final class Res10ApartAfterLoss implements Rule {
     }
 
     @Override
-    public Stream<Problem> check(Facts facts) {
-        int losses = facts.topology().intentions().survive().orElse(1);
+    public Stream<Problem> check(Facts facts, Requirements required) {
+        int losses = required.nodeLosses().orElse(1);
         return facts.colocations().apartSets().stream().flatMap(set -> problem(facts, set, losses));
     }
 

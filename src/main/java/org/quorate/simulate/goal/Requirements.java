@@ -1,10 +1,14 @@
 package org.quorate.simulate.goal;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Resources;
@@ -22,10 +26,12 @@ public final class Requirements {
     private final List<ServiceGoal> goals;
     private final Intentions intentions;
     private final List<Set<String>> named;
+    private final Set<String> services;
 
     public Requirements(Facts facts, Design design) {
         goals = design.goals();
         intentions = design.topology().intentions();
+        services = goals.isEmpty() ? Set.of() : Services.of(facts).names();
         named = goals.stream()
                 .map(goal -> goal.services().stream().flatMap(name -> services(facts, name).stream()).collect(Collectors.toSet())).toList();
     }
@@ -43,6 +49,38 @@ public final class Requirements {
                 .filter(kind -> intended(kind).isPresent() || goals.stream().anyMatch(goal -> goal.survive().contains(kind))).toList();
     }
 
+    /// Whether some service, or the cluster as a whole, must survive failures of a kind.
+    public boolean mustSurvive(FailureKind kind) {
+        return intended(kind).filter(Requirement::mustSurvive).isPresent() || goalsFor(List.of(kind), _ -> true).findAny().isPresent();
+    }
+
+    /// Returns how many cluster nodes may fail at once; empty: not specified. A goal for hosts requires one.
+    public Optional<Integer> nodeLosses() {
+        return mustSurvive(FailureKind.HOST) ? Optional.of(Math.max(1, intentions.survive().orElse(0))) : intentions.survive();
+    }
+
+    /// Returns the shortest time limit for failures of some kinds, in seconds.
+    ///
+    /// @param concerned selects by name the services whose goals count
+    public Optional<Integer> within(List<FailureKind> kinds, Predicate<String> concerned) {
+        Stream<Integer> ofGoals = goalsFor(kinds, concerned).flatMap(goal -> goal.within().stream());
+        return Stream.concat(intentions.failOver().stream(), ofGoals).min(Comparator.naturalOrder());
+    }
+
+    /// Returns the limit for each recovery that succeeds, whatever the events.
+    Optional<Requirement> anyFailover() {
+        return intentions.failOver().map(seconds -> new Requirement(Optional.empty(), false, Optional.of(seconds), 1, false));
+    }
+
+    private Stream<ServiceGoal> goalsFor(List<FailureKind> kinds, Predicate<String> concerned) {
+        return IntStream.range(0, goals.size()).filter(entry -> !Collections.disjoint(goals.get(entry).survive(), kinds))
+                .filter(entry -> services.stream().anyMatch(name -> applies(entry, name) && concerned.test(name))).mapToObj(goals::get);
+    }
+
+    private boolean applies(int entry, String service) {
+        return goals.get(entry).services().isEmpty() ? !isNamed(service) : named.get(entry).contains(service);
+    }
+
     boolean isNamed(String service) {
         return named.stream().anyMatch(names -> names.contains(service));
     }
@@ -52,8 +90,7 @@ public final class Requirements {
         List<Requirement> all = new ArrayList<>();
         for (int i = 0; i < goals.size(); i++) {
             ServiceGoal goal = goals.get(i);
-            boolean applies = goal.services().isEmpty() ? !isNamed(service.name()) : named.get(i).contains(service.name());
-            if (applies && goal.survive().contains(kind)) {
+            if (applies(i, service.name()) && goal.survive().contains(kind)) {
                 boolean hasInstances = service.resource() instanceof Clone || service.resource() instanceof Bundle;
                 int instances = hasInstances ? goal.instances().orElse(1) : 1;
                 all.add(new Requirement(Optional.of(i), true, goal.within(), instances, goal.duringMaintenance()));

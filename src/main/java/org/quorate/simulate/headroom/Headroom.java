@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
+import org.quorate.model.Design;
 import org.quorate.model.Intentions;
+import org.quorate.simulate.goal.Requirements;
 
 /// How many more guests fit in each situation.
 ///
@@ -44,8 +46,8 @@ public record Headroom(GuestSize size, Map<String, Integer> demand, String limit
     /// @param free      a number of new guests
     public record NodeLoad(String node, Optional<String> place, boolean up, long offered, long used, long recovered, long free) {}
 
-    public static Headroom of(Facts facts, GuestSize size) {
-        return new HeadroomSearch(facts, size, () -> false).all();
+    public static Headroom of(Design design, Facts facts, GuestSize size) {
+        return new HeadroomSearch(facts, new Requirements(facts, design), size, () -> false).all();
     }
 
     /// Whether a design has guests or plans to have some.

@@ -15,6 +15,7 @@ import org.quorate.model.Element;
 import org.quorate.model.Host;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.Placement;
+import org.quorate.simulate.goal.Requirements;
 import org.quorate.simulate.headroom.Headroom.Accuracy;
 import org.quorate.simulate.headroom.Headroom.NodeLoad;
 import org.quorate.simulate.headroom.Headroom.Row;
@@ -29,6 +30,7 @@ public final class HeadroomSearch {
     private static final int MOST_NODES = 300;
 
     private final Facts facts;
+    private final Requirements required;
     private final GuestSize size;
     private final BooleanSupplier cancelled;
     private final Hosting hosting;
@@ -37,8 +39,9 @@ public final class HeadroomSearch {
     private record Bound(long room, Occupancy worst) {}
 
     /// @param cancelled ends the search with a [CancellationException]
-    public HeadroomSearch(Facts design, GuestSize size, BooleanSupplier cancelled) {
+    public HeadroomSearch(Facts design, Requirements required, GuestSize size, BooleanSupplier cancelled) {
         facts = Placement.startable(design);
+        this.required = required;
         this.size = size;
         this.cancelled = cancelled;
         hosting = new Hosting(facts, Placement.estimate(facts), size);
@@ -50,7 +53,7 @@ public final class HeadroomSearch {
         List<Row> rows = new ArrayList<>();
         if (!hosting.hosts().isEmpty() && hosting.unsizedNodes().isEmpty()) {
             WhatIf present = trial(0);
-            List<Loss> losses = Loss.all(facts, hosting);
+            List<Loss> losses = Loss.all(facts, required, hosting);
             limit = limit(Occupancy.of(hosting, present, losses.getFirst().cases().getFirst()));
             for (Loss loss : losses) {
                 rows.add(row(present, loss, limit));
@@ -107,9 +110,8 @@ public final class HeadroomSearch {
         long needed = nodes.stream().mapToLong(NodeLoad::used).sum()
                 + worst.stopped().stream().mapToLong(name -> hosting.demands().getOrDefault(name, Map.of()).getOrDefault(limit, 0)).sum();
         long offered = nodes.stream().mapToLong(node -> worst.available().contains(node.node()) ? node.offered() : node.used()).sum();
-        return new Row(loss, loss.isGoal(facts), worst.failure(), bound.room(), accuracy, worst.stopped(), worst.obstacle(), needed,
-                offered,
-                nodes);
+        return new Row(loss, loss.isGoal(facts, required), worst.failure(), bound.room(), accuracy, worst.stopped(), worst.obstacle(),
+                needed, offered, nodes);
     }
 
     /// Finds a number of guests that fits while one more does not, in growing steps away from the estimate and then by bisection.

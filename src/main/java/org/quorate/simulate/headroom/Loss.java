@@ -13,9 +13,11 @@ import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.FailureKind;
 import org.quorate.model.Intentions;
 import org.quorate.model.Rack;
 import org.quorate.model.Site;
+import org.quorate.simulate.goal.Requirements;
 import org.quorate.simulate.whatif.event.Event;
 
 /// A situation for which headroom is calculated, such as the loss of any rack.
@@ -46,31 +48,31 @@ public record Loss(Kind kind, int count, List<Case> cases, boolean complete) {
     }
 
     /// Normal operation, the loss of any node, rack or site, and the larger losses that the design specifies.
-    static List<Loss> all(Facts facts, Hosting hosting) {
+    static List<Loss> all(Facts facts, Requirements required, Hosting hosting) {
         Intentions goals = facts.topology().intentions();
         List<Loss> all = new ArrayList<>(List.of(new Loss(Kind.NONE, 0, List.of(new Case(List.of(), List.of(List.of()))), true)));
         BiConsumer<Kind, Stream<Optional<Integer>>> add = (kind, counts) -> Stream.concat(Stream.of(1), counts.flatMap(Optional::stream))
                 .filter(count -> count >= 1 && count <= units(facts, kind).size()).distinct().sorted()
                 .forEach(count -> all.add(of(facts, hosting, kind, count)));
-        add.accept(Kind.NODE, Stream.of(goals.headroomNodes(), goals.survive().filter(_ -> !isRackGoal(facts))));
+        add.accept(Kind.NODE, Stream.of(goals.headroomNodes(), required.nodeLosses().filter(_ -> !losesRack(facts, required))));
         add.accept(Kind.RACK, Stream.of(goals.headroomRacks()));
         add.accept(Kind.SITE, Stream.empty());
         return all;
     }
 
-    boolean isGoal(Facts facts) {
+    boolean isGoal(Facts facts, Requirements required) {
         return switch (kind) {
-            case NODE -> facts.topology().intentions().survive().equals(Optional.of(count));
-            case RACK -> count == 1 && isRackGoal(facts);
-            case SITE -> facts.topology().intentions().siteFailOver();
+            case NODE -> required.nodeLosses().equals(Optional.of(count)) || (count == 1 && required.mustSurvive(FailureKind.HOST));
+            case RACK -> count == 1 && (required.mustSurvive(FailureKind.RACK) || losesRack(facts, required));
+            case SITE -> required.mustSurvive(FailureKind.SITE);
             case NONE, SCENARIO -> false;
         };
     }
 
     /// Whether the design must tolerate the loss of exactly as many nodes as its largest rack has.
-    private static boolean isRackGoal(Facts facts) {
+    private static boolean losesRack(Facts facts, Requirements required) {
         long largest = units(facts, Kind.RACK).stream().mapToLong(rack -> lost(facts, rack).count()).max().orElse(0);
-        return largest > 1 && facts.topology().intentions().survive().orElse(0) == largest;
+        return largest > 1 && required.nodeLosses().orElse(0) == largest;
     }
 
     private static Stream<Node> lost(Facts facts, Unit unit) {

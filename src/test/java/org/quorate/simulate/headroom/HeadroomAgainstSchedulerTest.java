@@ -16,6 +16,7 @@ import org.quorate.RealTool;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
+import org.quorate.simulate.goal.Requirements;
 import org.quorate.simulate.headroom.Headroom.Row;
 import org.quorate.simulate.schedule.CrmSimulate;
 import org.quorate.simulate.whatif.Outcome;
@@ -84,7 +85,8 @@ class HeadroomAgainstSchedulerTest {
     }
 
     private static void confirm(Design design, GuestSize size) {
-        HeadroomSearch search = new HeadroomSearch(Facts.of(design.topology()), size, () -> false);
+        Facts facts = Facts.of(design.topology());
+        HeadroomSearch search = new HeadroomSearch(facts, new Requirements(facts, design), size, () -> false);
         Headroom headroom = search.all();
         assertThat(headroom.rows().getFirst().room()).isPositive();
         for (Row row : headroom.rows()) {

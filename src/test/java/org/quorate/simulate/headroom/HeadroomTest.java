@@ -3,9 +3,13 @@ package org.quorate.simulate.headroom;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.model.Design;
+import org.quorate.model.FailureKind;
+import org.quorate.model.ServiceGoal;
 import org.quorate.simulate.headroom.Headroom.Row;
 
 class HeadroomTest {
@@ -22,7 +26,7 @@ class HeadroomTest {
     }
 
     private static Headroom of(Designs designs, int memory, int cpus) {
-        return Headroom.of(designs.facts(), new GuestSize(memory, cpus));
+        return Headroom.of(designs.design(), designs.facts(), new GuestSize(memory, cpus));
     }
 
     @Test
@@ -83,5 +87,18 @@ class HeadroomTest {
         assertThat(of(withGuest(nodes(11), "a", 8).survive(3), 8, 1).rows().getLast().accuracy()).isEqualTo(Headroom.Accuracy.AT_MOST);
         assertThat(of(nodes(11).opaque("a").demand("a", "memory", "8"), 1, 1).rows().getFirst().accuracy())
                 .isEqualTo(Headroom.Accuracy.ABOUT);
+    }
+
+    @Test
+    void goalsMarkTheirRows() {
+        Designs designs = withGuest(Designs.cluster().hosts(3).fenceEach().rack("rack").place("host1", "rack"), "a", 8).resource("web");
+        for (String node : List.of("node1", "node2", "node3")) {
+            designs = designs.capacity(node, "memory", "32").capacity(node, "cpu", "8");
+        }
+        for (FailureKind kind : List.of(FailureKind.HOST, FailureKind.RACK)) {
+            Design design = designs.design().withGoals(List.of(new ServiceGoal(List.of(), List.of(kind), Optional.empty())));
+            assertThat(Headroom.of(design, designs.facts(), new GuestSize(8, 1)).rows()).filteredOn(Row::goal).map(row -> row.loss().kind())
+                    .containsExactly(kind == FailureKind.HOST ? Loss.Kind.NODE : Loss.Kind.RACK);
+        }
     }
 }

@@ -6,7 +6,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
-import org.quorate.simulate.whatif.impact.ServiceImpact.Goal;
 import org.quorate.simulate.whatif.impact.ServiceResult;
 
 /// Tests the summary of an outcome by services.
@@ -56,28 +55,6 @@ class ServiceImpactTest {
 
         assertThat(impact.down()).extracting(ServiceResult::name).containsExactly("db");
         assertThat(impact.isRecovered()).isFalse();
-    }
-
-    @Test
-    void theFailoverGoalIsComparedWithTheDowntime() {
-        assertThat(after(web().failOver(20), "host1").goals())
-                .containsExactly(new Goal(Goal.Result.MISSED, "Failover within 20 s is not met: failover takes about 23 s."));
-        assertThat(after(web().failOver(30), "host1").goals()).singleElement().matches(Goal::isMet).extracting(Goal::text).asString()
-                .contains("not in the worst case");
-        assertThat(after(web().confine("web", "node1").failOver(600), "host1").goals()).as("limits only recoveries").isEmpty();
-        assertThat(after(web().confine("web", "node1").survive(1), "host1").missesGoal()).isTrue();
-        assertThat(after(web().failOver(1), "host2").goals()).as("no service was there").isEmpty();
-    }
-
-    @Test
-    void otherGoalsAreReportedWhenTheyAreMissed() {
-        assertThat(after(web().survive(2), "host1", "host2").missesGoal()).isTrue();
-        assertThat(after(web().survive(1), "host1", "host2").missesGoal()).isFalse();
-        Designs guest = Designs.cluster().hosts(3).fenceEach().guest("vm", "guest1").location("vm", "node1", "100").liveMigration();
-        assertThat(after(guest.meta("vm", "allow-migrate", "false"), "standby:node1").missesGoal()).isTrue();
-        Designs site = web().site("hall").place("host1", "hall").place("host2", "hall");
-        assertThat(after(site, "hall").missesGoal()).isFalse();
-        assertThat(after(site.siteFailOver(), "hall").missesGoal()).isTrue();
     }
 
     @Test

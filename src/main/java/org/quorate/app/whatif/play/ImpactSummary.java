@@ -18,12 +18,12 @@ public record ImpactSummary(String verdict, List<String> details, boolean isReco
 
     public static ImpactSummary of(WhatIf whatIf, StepGoals goals, List<Outcome> past, Outcome outcome) {
         ServiceImpact impact = ServiceImpact.of(whatIf, outcome);
-        List<ServiceImpact.Goal> results = goals.of(impact, past, outcome);
+        List<StepGoals.Line> results = goals.of(impact, past, outcome);
         List<String> redundancy = impact.isRecovered() ? impact.lostRedundancy() : List.of();
         List<String> details = Stream.of(impact.longest().map(time -> "Worst-case downtime: %d s.".formatted(time.worstSeconds())).stream(),
                 impact.neverRunning().stream(),
-                results.stream().map(ServiceImpact.Goal::text), redundancy.stream()).flatMap(each -> each).toList();
+                results.stream().map(StepGoals.Line::text), redundancy.stream()).flatMap(each -> each).toList();
         return new ImpactSummary(impact.verdict(past), details, impact.isRecovered(),
-                impact.needsAttention() || impact.neverRunning().isPresent() || !results.stream().allMatch(ServiceImpact.Goal::isMet));
+                impact.needsAttention() || impact.neverRunning().isPresent() || !results.stream().allMatch(StepGoals.Line::isMet));
     }
 }

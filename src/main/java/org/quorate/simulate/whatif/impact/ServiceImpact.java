@@ -20,26 +20,12 @@ import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-/// Summarises an outcome by its services: which stay stopped, which are down and for how long, and whether that meets the design's goals.
+/// Summarises an outcome by its services: which stay stopped, and which are down for how long.
 ///
 /// Guest VMs and supporting resources are no services. They are named if they alone stay stopped, or if the design has no service.
 public final class ServiceImpact {
 
     private static final int NAMED = 3;
-
-    /// One of the design's availability goals, compared with the outcome.
-    ///
-    /// @param text a sentence with the actual and the expected value
-    public record Goal(Result result, String text) {
-
-        public enum Result {
-            MET, MISSED, UNKNOWN
-        }
-
-        public boolean isMet() {
-            return result == Result.MET;
-        }
-    }
 
     private final Baseline baseline;
     private final Facts facts;
@@ -101,10 +87,9 @@ public final class ServiceImpact {
         return isRecovered() && longest().isEmpty() && !isUnknown();
     }
 
-    /// Whether a cluster that recovers still gives cause for concern: a missed goal, a warning, a node that is not fenced, or missing data.
+    /// Whether a cluster that recovers still gives cause for concern: a warning, a node that is not fenced, or missing data.
     public boolean needsAttention() {
-        return !goals().stream().allMatch(Goal::isMet)
-                || outcome.warnings().stream().anyMatch(each -> each.danger() != Warning.Danger.UNPROTECTED)
+        return outcome.warnings().stream().anyMatch(each -> each.danger() != Warning.Danger.UNPROTECTED)
                 || isUnknown() || outcome.fenced().stream().anyMatch(each -> !each.possible());
     }
 
@@ -115,15 +100,6 @@ public final class ServiceImpact {
 
     private boolean isUnknown() {
         return PredictionCaveats.ofStorage(facts, outcome::isDown).isPresent();
-    }
-
-    /// Returns the goals of the design that apply to this outcome.
-    public List<Goal> goals() {
-        return new GoalCheck(facts, outcome, this).goals();
-    }
-
-    public boolean missesGoal() {
-        return goals().stream().anyMatch(goal -> goal.result() == Goal.Result.MISSED);
     }
 
     /// Returns a sentence for each kind of redundancy that the cluster had before any event, and no longer has.
