@@ -69,6 +69,15 @@ public final class Designs {
         return new Designs();
     }
 
+    /// Continues an existing topology.
+    public static Designs from(Topology topology) {
+        Designs designs = new Designs();
+        designs.frame = topology.withElements(Topology.EMPTY.elements());
+        designs.cluster = topology.cluster();
+        topology.elements().forEach(designs::with);
+        return designs;
+    }
+
     public static ElementId id(String name) {
         return ElementId.of(name);
     }

@@ -68,6 +68,11 @@ public final class AgentDescription {
                 .findFirst();
     }
 
+    /// Whether the catalogue has no statement about the agent.
+    public boolean isEmpty() {
+        return statements.isEmpty();
+    }
+
     List<AgentStatement> all(Verb verb) {
         return statements.getOrDefault(verb, List.of());
     }

@@ -23,6 +23,7 @@ import org.quorate.model.Topology;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalSearch;
 import org.quorate.simulate.goal.Requirements;
+import org.quorate.simulate.goal.SearchLimits;
 
 /// Holds a design against the rules. How bad a problem is, is settled here: the design's settings, else the rule for this
 /// problem, else the rule's page. What settings switch off or accept is muted, not hidden.
@@ -35,6 +36,7 @@ public final class Checker {
     private final Supplier<LocalDate> today;
     private final Map<String, String> agents;
     private final boolean isForCluster;
+    private final SearchLimits limits;
 
     public Checker(Rules rules) {
         this(rules, Map.of(), LocalDate::now);
@@ -43,11 +45,12 @@ public final class Checker {
     /// @param severities what counts where the design's settings say nothing of a rule: `error`, `warning`, `info` or `off`
     /// @param today      the day on which waivers are judged
     public Checker(Rules rules, Map<String, String> severities, Supplier<LocalDate> today) {
-        this(rules, severities, today, Map.of(), false);
+        this(rules, severities, today, Map.of(), false, SearchLimits.DEFAULT);
     }
 
     private Checker(Rules rules, Map<String, String> severities, Supplier<LocalDate> today, Map<String, String> agents,
-            boolean isForCluster) {
+            boolean isForCluster, SearchLimits limits) {
+        this.limits = limits;
         this.isForCluster = isForCluster;
         this.agents = agents;
         this.rules = rules;
@@ -57,12 +60,17 @@ public final class Checker {
 
     /// The same with descriptions of the user's own agents, in the format of the agent catalogue.
     public Checker withAgents(Map<String, String> own) {
-        return new Checker(rules, severities, today, own, isForCluster);
+        return new Checker(rules, severities, today, own, isForCluster, limits);
     }
 
     /// The same for the files of a cluster, without the rules that apply only to designs.
     public Checker forCluster() {
-        return new Checker(rules, severities, today, agents, true);
+        return new Checker(rules, severities, today, agents, true, limits);
+    }
+
+    /// The same without a limit on the search for failures.
+    public Checker exhaustive() {
+        return new Checker(rules, severities, today, agents, isForCluster, SearchLimits.EXHAUSTIVE);
     }
 
     /// The design with the user's own agents, so that its facts and predictions know them too.
@@ -159,7 +167,7 @@ public final class Checker {
 
     /// Returns the search behind these matrices, in which their trials can be simulated again.
     public GoalSearch goalSearch(Design design, Facts facts) {
-        return GoalSearch.of(described(design, facts));
+        return GoalSearch.of(described(design, facts), limits);
     }
 
     /// Adds the findings about goals and scenarios to the result of [#check].

@@ -3,14 +3,12 @@ package org.quorate.simulate.goal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Part;
 import org.quorate.model.FailureKind;
@@ -20,8 +18,6 @@ import org.quorate.model.Settings;
 final class ColumnVerdicts {
 
     private static final Requirement SURVIVAL = new Requirement(Optional.empty(), true, Optional.empty(), 1, false);
-    private static final GoalGap CUT_SHORT = new GoalGap("search cut short",
-            "The search was cut short, because the design has too many different cases. Check single cases with simulate.");
     /// All lasting outages miss a goal in the same way, so the one with the least preparation is the best counterexample.
     private static final Comparator<GoalMiss> WORST_FIRST = Comparator.comparing(GoalMiss::isOpen)
             .thenComparing(miss -> miss.trial().effect().state() == ServiceEffect.State.TWO_WRITERS)
@@ -31,7 +27,7 @@ final class ColumnVerdicts {
     private final FailureKind kind;
     private final Function<Boolean, KindSearch> searches;
     private final List<Settings.Waiver> waivers;
-    private int moves;
+    private final Map<KindSearch, MoveSearch> repeats = new HashMap<>();
 
     /// @param searches returns the search with or without maintenance
     /// @param waivers  those that have not expired
@@ -66,20 +62,20 @@ final class ColumnVerdicts {
         List<GoalTrial> all = new ArrayList<>();
         atRest.filter(effect -> effect.isDown() || effect.instances() < requirement.instances())
                 .ifPresent(effect -> all.add(new GoalTrial(service.name(), List.of(), "", GoalFailure.NONE, effect)));
-        boolean isComplete = true;
+        SearchExtent extent = SearchExtent.COMPLETE;
         if (misses(service, requirement, all).noneMatch(GoalMiss::isOpen)) {
-            isComplete = collect(searches.apply(false), service, requirement, all);
+            extent = collect(searches.apply(false), service, requirement, all);
         }
         if (requirement.duringMaintenance() && misses(service, requirement, all).noneMatch(GoalMiss::isOpen)) {
-            isComplete &= collect(searches.apply(true), service, requirement, all);
+            extent = extent.min(collect(searches.apply(true), service, requirement, all));
         }
         all.replaceAll(trial -> trial.needing(requirement.instances()));
         all.sort(GoalTrial.BY_IMPACT.reversed());
         List<GoalMiss> misses = firstOfEachFailure(misses(service, requirement, all).sorted(WORST_FIRST), GoalMiss::trial);
         Optional<GoalTrial> doubtful = all.stream().filter(trial -> requirement.verdict(trial.effect()) == GoalVerdict.UNKNOWN).findFirst();
         Optional<GoalGap> gap = missing.filter(_ -> requirement.mustSurvive()).or(() -> doubtful.map(ColumnVerdicts::gap));
-        if (gap.isEmpty() && !isComplete) {
-            gap = Optional.of(CUT_SHORT);
+        if (gap.isEmpty() && misses.stream().noneMatch(GoalMiss::isOpen)) {
+            gap = extent.gap(misses.isEmpty() && requirement != SURVIVAL);
         }
         Optional<GoalTrial> worst = misses.stream().findFirst().map(GoalMiss::trial).or(() -> doubtful).or(() -> all.stream().findFirst());
         return new GoalCell(service, kind, Optional.of(requirement), Optional.of(verdict(misses, gap)), worst, misses,
@@ -103,38 +99,12 @@ final class ColumnVerdicts {
                         "The database's recovery time is unknown. Specify its typical start and promote times."));
     }
 
-    /// Adds the trials of a service, and returns whether they are complete. A miss is never inferred from an equivalent service: the
-    /// service itself is then moved, so that its counterexample replays.
-    private boolean collect(KindSearch search, GoalService service, Requirement requirement, List<GoalTrial> all) {
-        all.addAll(search.trials(service));
-        Set<List<GoalTrial>> done = Collections.newSetFromMap(new IdentityHashMap<>());
-        for (KindSearch.Inferred inferred : search.inferred(service)) {
-            if (done.contains(inferred.trials())) {
-                continue;
-            }
-            List<GoalMiss> own = misses(service, requirement, all).toList();
-            if (own.stream().anyMatch(GoalMiss::isOpen)) {
-                break;
-            }
-            Set<GoalFailure> known = own.stream().map(miss -> miss.trial().failure()).collect(Collectors.toSet());
-            if (misses(service, requirement, inferred.trials()).allMatch(miss -> known.contains(miss.trial().failure()))) {
-                done.add(inferred.trials());
-                addIfWorse(inferred.trials(), requirement, all);
-            } else if (++moves > KindSearch.MOST_MOVES) {
-                return false;
-            } else {
-                all.addAll(search.simulate(inferred.place()));
-            }
-        }
-        return search.isComplete(service);
-    }
-
-    private static void addIfWorse(List<GoalTrial> others, Requirement requirement, List<GoalTrial> all) {
-        for (GoalVerdict verdict : List.of(GoalVerdict.MET, GoalVerdict.UNKNOWN)) {
-            Stream.concat(all.stream(), others.stream())
-                    .filter(trial -> !trial.effect().isDown() && requirement.verdict(trial.effect()) == verdict).max(GoalTrial.BY_IMPACT)
-                    .filter(worst -> !all.contains(worst)).ifPresent(all::add);
-        }
+    /// Adds the trials of a service, and returns how far they reach.
+    private SearchExtent collect(KindSearch search, GoalService service, Requirement requirement, List<GoalTrial> all) {
+        KindSearch.Evidence evidence = search.evidence(service.name(), requirement, failure -> waiver(service, failure).isPresent(),
+                repeats.computeIfAbsent(search, KindSearch::newRepeats));
+        all.addAll(evidence.trials());
+        return evidence.extent();
     }
 
     private Stream<GoalMiss> misses(GoalService service, Requirement requirement, List<GoalTrial> trials) {

@@ -19,6 +19,7 @@ import org.quorate.analysis.Part;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Resource;
+import org.quorate.model.Scenario;
 import org.quorate.model.Settings;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.SiteLink;
@@ -35,12 +36,14 @@ import org.quorate.simulate.whatif.state.ClusterCondition;
 /// Creates the [GoalMatrix] of a design. It keeps its simulations, which do not depend on goals or waivers. Safe for several threads.
 public final class GoalSearch {
 
-    /// A design with at most this many nodes and moves is searched without classes of equivalent places.
-    private static final int SMALL = 24;
-    private static final String BY_CLASSES = "Services were moved to one node of each class: assuming the same result on alike nodes.";
-
     private static final Comparator<FencingOutcome> BY_DIFFICULTY =
             Comparator.comparing((FencingOutcome each) -> !each.possible()).thenComparingInt(each -> each.level().orElse(0));
+
+    private record Subject(FailureKind kind, boolean duringMaintenance) {
+    }
+
+    private record WaivedScenario(Scenario scenario, List<Settings.Waiver> waivers) {
+    }
 
     private final Facts facts;
     private final Lazy<WhatIf> whatIf;
@@ -48,22 +51,28 @@ public final class GoalSearch {
     private final Lazy<SearchContext> context;
     private final Lazy<Map<String, ServiceEffect>> atRest = new Lazy<>(this::withoutFailure);
     private final MissingHardware missing;
-    private final Map<Object, Lazy<KindSearch>> searches = new ConcurrentHashMap<>();
+    private final SearchLimits limits;
+    private final Map<Subject, Lazy<KindSearch>> searches = new ConcurrentHashMap<>();
     private final Map<Set<FailureKind>, List<String>> assumptions = new ConcurrentHashMap<>();
-    private final Map<Object, ScenarioVerdict> scenarios = new ConcurrentHashMap<>();
+    private final Map<WaivedScenario, ScenarioVerdict> scenarios = new ConcurrentHashMap<>();
 
-    GoalSearch(Facts facts, int small) {
+    private GoalSearch(Facts facts, SearchLimits limits) {
         this.facts = facts;
+        this.limits = limits;
         missing = new MissingHardware(facts);
         whatIf = new Lazy<>(() -> WhatIf.of(facts));
         effects = new Lazy<>(() -> new ServiceEffects(whatIf.get()));
-        context = new Lazy<>(() -> SearchContext.of(whatIf.get(), effects.get(), small));
+        context = new Lazy<>(() -> facts.keep(SearchContext.class, () -> new SearchContext(whatIf.get(), effects.get())));
+    }
+
+    public static GoalSearch of(Facts facts) {
+        return of(facts, SearchLimits.DEFAULT);
     }
 
     /// Goals concern the design, so the search ignores an imported cluster status.
-    public static GoalSearch of(Facts facts) {
+    public static GoalSearch of(Facts facts, SearchLimits limits) {
         Facts fresh = facts.withoutStatus();
-        return fresh.keep(GoalSearch.class, () -> new GoalSearch(fresh, SMALL));
+        return fresh.keep(GoalSearch.class, limits, () -> new GoalSearch(fresh, limits));
     }
 
     public WhatIf whatIf() {
@@ -90,19 +99,19 @@ public final class GoalSearch {
         List<GoalCell> cells = IntStream.range(0, byColumn.isEmpty() ? 0 : byColumn.getFirst().size()).boxed()
                 .flatMap(service -> byColumn.stream().map(column -> column.get(service))).toList();
         List<ScenarioVerdict> saved = LongWork.mapInParallel("simulating scenarios", design.scenarios(),
-                each -> scenarios.computeIfAbsent(List.of(each, waivers), _ -> ScenarioVerdict.of(whatIf(), each, waivers)));
+                each -> scenarios.computeIfAbsent(new WaivedScenario(each, waivers), _ -> ScenarioVerdict.of(whatIf(), each, waivers)));
         return new GoalMatrix(columns, cells, saved, columns.isEmpty() ? List.of()
                 : assumptions.computeIfAbsent(Set.copyOf(kinds), _ -> assumptions(columns)));
     }
 
     private KindSearch search(FailureKind kind, boolean duringMaintenance) {
-        return searches.computeIfAbsent(List.of(kind, duringMaintenance),
-                _ -> new Lazy<>(() -> new KindSearch(context.get(), kind, duringMaintenance))).get();
+        return searches.computeIfAbsent(new Subject(kind, duringMaintenance),
+                _ -> new Lazy<>(() -> new KindSearch(KindFailures.of(context.get(), kind, duringMaintenance), limits))).get();
     }
 
     private GoalColumn column(FailureKind kind) {
-        List<GoalFailure> failures = search(kind, false).distinctFailures();
-        return new GoalColumn(kind, search(kind, false).failures(), failures.stream().filter(each -> !plan(each).isQuorate()).toList(),
+        List<GoalFailure> failures = search(kind, false).failures();
+        return new GoalColumn(kind, failures, failures.stream().filter(each -> !plan(each).isQuorate()).toList(),
                 failures.stream().map(this::plan).filter(FencingPlan::isQuorate).flatMap(plan -> plan.duties().stream())
                         .map(whatIf().fencingStage()::result).max(BY_DIFFICULTY));
     }
@@ -147,8 +156,7 @@ public final class GoalSearch {
     }
 
     private List<Resource> withVms(GoalService service) {
-        return Stream.concat(Stream.of(service.resource()), context.get().allPlaces().getOrDefault(service.name(), List.of()).stream()
-                .flatMap(place -> context.get().places().vm(place.node()).stream())).distinct().toList();
+        return Stream.concat(Stream.of(service.resource()), context.get().places().vms(service)).distinct().toList();
     }
 
     /// Returns the services that are placed, but do not work.
@@ -166,7 +174,6 @@ public final class GoalSearch {
         SweepAssumptions outside = SweepAssumptions.of(facts);
         return Stream.of(facts.gaps().stream().map(gap -> gap.text() + "."), outside.quorum().stream(), outside.fencing().stream(),
                 outside.storage().stream(), mirrors(facts), cabling(columns),
-                Stream.of(BY_CLASSES).filter(_ -> !context.get().isExhaustive()),
                 missing.assumptions(columns.stream().map(GoalColumn::kind).toList()))
                 .flatMap(each -> each).distinct().toList();
     }

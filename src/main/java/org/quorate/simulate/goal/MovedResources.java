@@ -2,77 +2,90 @@ package org.quorate.simulate.goal;
 
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
-import org.quorate.model.ElementId;
-import org.quorate.model.Primitive;
-import org.quorate.simulate.schedule.ClusterState;
-import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 
-/// The resources whose node or role differs from the start state. Other failures than theirs need not be simulated again.
+/// The resources whose node or role differs from the start state, and those that are [coupled][Couplings] to them.
 final class MovedResources {
 
-    private final TrialRunner runner;
+    private final SearchContext context;
     private final Facts facts;
-    private final Set<ElementId> resources = new HashSet<>();
+    private final ClusterCondition condition;
+    private final Map<String, String> changes = new TreeMap<>();
+    /// Top-level resources.
+    private final Set<String> coupled = new HashSet<>();
+    /// The nodes on which they run, with the nodes that run these nodes or their connections.
     private final Set<Node> nodes = new HashSet<>();
-    /// Another resource there can be ordered with a moved one, or get the node fenced.
-    private final Set<String> targets = new HashSet<>();
-    private final ClusterState state;
-    private boolean areSticky = true;
 
     MovedResources(SearchContext context, ClusterCondition condition) {
-        runner = context.runner();
-        state = condition.running();
+        this.context = context;
+        this.condition = condition;
         facts = context.whatIf().facts();
-        ClusterState start = context.whatIf().running().running();
-        facts.topology().all(Primitive.class).filter(each -> !each.isFenceDevice() && !each.isRemoteConnection()).forEach(primitive -> {
-            var before = start.roles(primitive.name());
-            condition.running().roles(primitive.name()).forEach((node, role) -> {
-                if (before.get(node) != role) {
-                    add(primitive.name(), node, condition);
-                    targets.add(node);
-                    areSticky &= start.problem().instances(primitive.name()).stream().allMatch(start.problem()::isSticky);
-                }
-            });
+        ClusterCondition start = context.whatIf().running();
+        SchedulingProblem problem = start.running().problem();
+        condition.placement().forEach((instance, node) -> {
+            boolean isPromoted = problem.isPromotable(instance) && condition.running().isPromoted(instance, node);
+            boolean wasPromoted = problem.isPromotable(instance) && start.running().isPromoted(instance, node);
+            if (!node.equals(start.placement().get(instance)) || isPromoted != wasPromoted) {
+                changes.put(instance, isPromoted ? "promoted on " + node : node);
+                coupled.addAll(context.couplings().of(problem.configured(instance)));
+            }
         });
-        condition.placement().forEach((instance, node) -> start.problem().replicaOf(instance)
-                .filter(_ -> !node.equals(context.whatIf().running().placement().get(instance)))
-                .ifPresent(_ -> add(instance, node, condition)));
+        condition.placement().forEach((instance, node) -> {
+            if (changes.containsKey(instance) || isCoupled(problem.configured(instance))) {
+                add(node);
+                facts.nodes().find(instance).ifPresent(nodes::add);
+            }
+        });
     }
 
-    /// A resource in a guest node also depends on the VM and its host.
-    private void add(String resource, String node, ClusterCondition condition) {
-        if (facts.resources().find(resource).orElse(null) instanceof Primitive primitive && resources.add(primitive.id())) {
-            primitive.guestNode().flatMap(facts.nodes()::find).ifPresent(nodes::add);
-        }
+    /// Returns the new node and role of each moved instance. Two moves with the same changes lead to the same state.
+    Map<String, String> changes() {
+        return changes;
+    }
+
+    private void add(String node) {
         if (facts.nodes().find(node).map(nodes::add).orElse(true)) {
-            condition.running().problem().container(node)
-                    .ifPresent(vm -> Optional.ofNullable(condition.placement().get(vm)).ifPresent(host -> add(vm, host, condition)));
+            String carrier = condition.running().problem().container(node).orElse(node);
+            String host = condition.placement().get(carrier);
+            if (host != null) {
+                add(host);
+            }
         }
     }
 
-    /// Without stickiness, any failure can move a resource to balance the load.
-    boolean concern(GoalFailure failure) {
-        if (!areSticky) {
-            return true;
+    private boolean isCoupled(String resource) {
+        return facts.resources().find(resource).filter(found -> coupled.contains(facts.resources().outermost(found).name())).isPresent();
+    }
+
+    /// Whether a failure can have another result than in the start state. A crash can get the node of its resource fenced.
+    boolean areAffectedBy(GoalFailure failure) {
+        for (GoalFailure single : context.singles(failure)) {
+            FailureScope scope = context.scope(single);
+            Part part = single.parts().getFirst();
+            if (facts.nodes().on(part.element()).filter(nodes::contains).isPresent() || !Collections.disjoint(scope.nodes(), nodes)
+                    || scope.resources().stream().anyMatch(resource -> isCoupled(resource) || runsBeside(resource))) {
+                return true;
+            }
         }
-        Part part = failure.parts().getFirst();
-        if (failure.events().getFirst() instanceof Event.Crash) {
-            return resources.contains(part.element()) || facts.topology().find(part.element()).stream()
-                    .flatMap(crashed -> state.roles(crashed.name()).keySet().stream()).anyMatch(targets::contains);
+        return false;
+    }
+
+    /// The failure of a connection gets its remote node fenced, and not the node that runs it.
+    private boolean runsBeside(String primitive) {
+        SchedulingProblem problem = condition.running().problem();
+        for (String instance : problem.instances(primitive)) {
+            if (!problem.isConnection(instance)
+                    && facts.nodes().find(condition.placement().getOrDefault(instance, "")).filter(nodes::contains).isPresent()) {
+                return true;
+            }
         }
-        Optional<Node> owner = facts.nodes().on(part.element());
-        if (part.aspect() == Part.Aspect.PORT && owner.isPresent()) {
-            return nodes.contains(owner.get());
-        }
-        Outage outage = runner.plan(failure).failures().outage();
-        return !Collections.disjoint(runner.plan(failure).lost(), nodes) || !nodes.stream().allMatch(outage::works)
-                || runner.changesPaths(failure);
+        return false;
     }
 }

@@ -1,49 +1,62 @@
 package org.quorate.simulate.goal;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
-import org.quorate.simulate.whatif.impact.Services;
 
-/// The sets of several cluster nodes whose loss is simulated for `intentions.survive`.
-///
-/// @param isComplete false if there are too many, even with one set for each combination of classes
-record NodeSets(List<List<Node>> sets, boolean isComplete) {
+/// Combines the losses of single cluster nodes, for `intentions.survive`.
+final class NodeSets {
 
-    private static final int MOST = 128;
+    /// The most sets that are listed as failures of the start state. A search tries the others afterwards.
+    static final int MOST_LISTED = 128;
 
-    /// @param classOf returns equal values for equivalent nodes
-    static NodeSets of(Facts facts, Function<Node, Object> classOf) {
-        List<Node> nodes = facts.nodes().clusterNodes();
-        int size = Math.min(facts.topology().intentions().survive().orElse(0), nodes.size());
-        List<List<Node>> all = new ArrayList<>();
-        for (int count = 2; count <= size; count++) {
-            choose(nodes.stream().map(List::of).toList(), count, List.of(), all);
-        }
-        if (all.size() <= MOST) {
-            return new NodeSets(all, true);
-        }
-        List<List<Node>> chosen = new ArrayList<>();
-        Services.of(facts).units().stream().map(unit -> facts.colocations().places(unit.resource(), facts.locations()))
-                .filter(own -> own.size() > 1 && own.size() <= size && nodes.containsAll(own)).distinct().forEach(chosen::add);
-        choose(List.copyOf(nodes.stream().collect(Collectors.groupingBy(classOf, LinkedHashMap::new, Collectors.toList())).values()), size,
-                List.of(), chosen);
-        return new NodeSets(chosen.stream().distinct().toList(), chosen.size() <= MOST);
+    private NodeSets() {
     }
 
-    private static void choose(List<List<Node>> classes, int missing, List<Node> taken, List<List<Node>> sets) {
-        if (missing == 0) {
-            sets.add(taken);
-        } else if (sets.size() <= MOST && classes.stream().mapToInt(List::size).sum() >= missing) {
-            for (int count = Math.min(missing, classes.getFirst().size()); count >= 0; count--) {
-                choose(classes.subList(1, classes.size()), missing - count,
-                        Stream.concat(taken.stream(), classes.getFirst().stream().limit(count)).toList(), sets);
-            }
+    /// Returns every set of two or more losses, up to a size. There can be too many for a list.
+    static Stream<List<GoalFailure>> all(List<GoalFailure> losses, int largest) {
+        return IntStream.rangeClosed(2, largest).boxed().flatMap(size -> choose(losses, size));
+    }
+
+    private static Stream<List<GoalFailure>> choose(List<GoalFailure> losses, int size) {
+        if (size == 0) {
+            return Stream.of(List.of());
         }
+        return IntStream.rangeClosed(0, losses.size() - size).boxed()
+                .flatMap(first -> choose(losses.subList(first + 1, losses.size()), size - 1)
+                        .map(rest -> Stream.concat(Stream.of(losses.get(first)), rest.stream()).toList()));
+    }
+
+    /// Returns one of all sets that a colouring cannot tell apart, or every set if there are too many of those.
+    static Stream<List<GoalFailure>> distinct(List<GoalFailure> losses, int largest, Colouring colours) {
+        List<List<GoalFailure>> found = new ArrayList<>();
+        List<List<GoalFailure>> smaller = List.of(List.of());
+        for (int size = 1; size <= largest; size++) {
+            List<List<GoalFailure>> current = new ArrayList<>();
+            Set<Long> seen = new HashSet<>();
+            for (List<GoalFailure> set : smaller) {
+                Colouring marked = marking(set, colours);
+                List<GoalFailure> others = losses.stream().filter(loss -> !set.contains(loss)).toList();
+                for (GoalFailure next : Shortcuts.firstOfEach(others, loss -> marked.of(FailureScope.subject(loss)))) {
+                    List<GoalFailure> larger = losses.stream().filter(loss -> loss.equals(next) || set.contains(loss)).toList();
+                    if (seen.add(marking(larger, colours).overall())) {
+                        current.add(larger);
+                    }
+                }
+                if (found.size() + current.size() > MOST_LISTED) {
+                    return all(losses, largest);
+                }
+            }
+            found.addAll(size > 1 ? current : List.of());
+            smaller = current;
+        }
+        return found.stream();
+    }
+
+    private static Colouring marking(List<GoalFailure> set, Colouring colours) {
+        return colours.marking(set.stream().map(FailureScope::subject).toList());
     }
 }

@@ -1,6 +1,7 @@
 package org.quorate.simulate.goal;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,63 +18,100 @@ import org.quorate.analysis.Preferences;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.simulate.schedule.Assignment;
+import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.fencing.FencingPlan;
+import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.MovableResource;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.simulate.whatif.state.FormerPrimary;
 
-/// Finds the nodes on which each service may come to rest, and moves it there. Safe for several threads.
+/// Finds the nodes on which each service and each guest node's VM may come to rest, and moves them there. Safe for several threads.
 final class RestingPlaces {
 
-    /// @param move leads to the place, by moving the service or its guest node; empty: the service starts there
-    /// @param node runs the service
-    /// @param host runs that node if it is a guest node; otherwise the node itself
-    record Place(GoalService service, Optional<Event.Move> move, Node node, Node host) {
+    /// The kinds of failure share their first moves. Keeping all moves of a large design would exhaust the memory.
+    private static final int KEPT_MOVES = 200;
+
+    /// The result of a move.
+    ///
+    /// @param effects those of the move itself, by service
+    record Arrival(StableState state, Map<String, ServiceEffect> effects) {
     }
 
     private final WhatIf whatIf;
+    private final ServiceEffects effects;
     private final Facts facts;
     private final StableState start;
-    private final Map<Event.Move, Lazy<Optional<StableState>>> states = new ConcurrentHashMap<>();
+    /// The other eligible nodes of each resource that can be moved.
+    private final Map<String, List<Node>> targets = new LinkedHashMap<>();
+    private final Map<Event.Move, Lazy<Optional<Arrival>>> arrivals = new ConcurrentHashMap<>();
 
-    RestingPlaces(WhatIf whatIf) {
+    RestingPlaces(WhatIf whatIf, ServiceEffects effects) {
         this.whatIf = whatIf;
+        this.effects = effects;
         facts = whatIf.facts();
         start = new StableState(List.of(), whatIf.running());
+        for (GoalService service : effects.services()) {
+            addTargets(service.resource());
+            nodes(start.condition(), service.resource()).forEach(node -> vm(node).ifPresent(this::addTargets));
+        }
+        // A guest node that runs no service at the start can still take one over.
+        facts.nodes().of(Node.Kind.GUEST).forEach(guest -> vm(guest).ifPresent(this::addTargets));
+    }
+
+    private void addTargets(Resource resource) {
+        if (targets.containsKey(resource.name())) {
+            return;
+        }
+        Set<Node> current = nodes(start.condition(), resource);
+        boolean needsMember = facts.resources().primitives(resource).anyMatch(Preferences::runsOnClusterNodesOnly);
+        targets.put(resource.name(), facts.locations().allowed(resource).stream()
+                .filter(node -> !current.isEmpty() && !current.contains(node) && (node.isClusterNode() || !needsMember)).toList());
     }
 
     StableState start() {
         return start;
     }
 
-    /// Returns the places where the service starts, then the other eligible ones.
-    List<Place> of(GoalService service) {
-        Set<Node> current = nodes(start.condition(), service.resource());
-        List<Place> places = new ArrayList<>();
-        current.forEach(node -> places.add(new Place(service, Optional.empty(), node, host(node))));
-        targets(service.resource()).forEach(node -> places.add(new Place(service, move(service.resource(), node), node, host(node))));
-        for (Node guest : current) {
-            vm(guest).ifPresent(vm -> targets(vm).forEach(host -> places.add(new Place(service, move(vm, host), guest, host))));
+    /// Returns the top-level resources that can be moved.
+    List<String> movable() {
+        return targets.keySet().stream().filter(resource -> !targets(resource).isEmpty()).toList();
+    }
+
+    List<Node> targets(String resource) {
+        return targets.getOrDefault(resource, List.of());
+    }
+
+    List<Event.Move> moves() {
+        List<Event.Move> moves = new ArrayList<>();
+        targets.forEach((resource, nodes) -> nodes.forEach(node -> moves.add(new Event.Move(resource, node.name()))));
+        return moves;
+    }
+
+    long countMoves() {
+        return targets.values().stream().mapToLong(List::size).sum();
+    }
+
+    /// Returns the moves to the nodes to which a failure takes resources.
+    List<Event.Move> failovers(FencingPlan plan) {
+        Set<Event.Move> moves = new LinkedHashSet<>();
+        for (Fate fate : whatIf.fates(plan)) {
+            Optional<Node> target =
+                    fate.to().filter(_ -> !fate.to().equals(fate.from()) || fate.isPromotedAnew()).flatMap(facts.nodes()::find);
+            Optional<String> resource = facts.resources().find(start.condition().running().problem().configured(fate.instance()))
+                    .map(found -> facts.resources().outermost(found).name());
+            if (target.isPresent() && resource.isPresent() && targets(resource.get()).contains(target.get())) {
+                moves.add(new Event.Move(resource.get(), target.get().name()));
+            }
         }
-        return places;
+        return List.copyOf(moves);
     }
 
-    /// Returns the states in which a guest node is moved that runs no service at the start. It can still take one over.
-    Stream<StableState> withIdleGuestMoved(Set<Node> busy) {
-        return facts.nodes().of(Node.Kind.GUEST).filter(guest -> !busy.contains(guest)).flatMap(guest -> vm(guest).stream())
-                .flatMap(vm -> targets(vm).flatMap(host -> move(vm, host).flatMap(this::reach).stream()));
-    }
-
-    private static Optional<Event.Move> move(Resource resource, Node node) {
-        return Optional.of(new Event.Move(resource.name(), node.name()));
-    }
-
-    private Stream<Node> targets(Resource resource) {
-        Set<Node> current = nodes(start.condition(), resource);
-        boolean needsMember = facts.resources().primitives(resource).anyMatch(Preferences::runsOnClusterNodesOnly);
-        return facts.locations().allowed(resource).stream()
-                .filter(node -> !current.isEmpty() && !current.contains(node) && (node.isClusterNode() || !needsMember));
+    /// Returns the VMs of the guest nodes on which a service may rest.
+    Stream<Resource> vms(GoalService service) {
+        return Stream.concat(nodes(start.condition(), service.resource()).stream(), targets(service.name()).stream())
+                .flatMap(node -> vm(node).stream());
     }
 
     private Set<Node> nodes(ClusterCondition condition, Resource resource) {
@@ -82,33 +120,28 @@ final class RestingPlaces {
     }
 
     /// Returns the top-level resource that runs a node.
-    Optional<Resource> vm(Node node) {
+    private Optional<Resource> vm(Node node) {
         return start.condition().running().problem().container(node.name()).flatMap(facts.resources()::find)
                 .map(facts.resources()::outermost);
     }
 
-    private Node host(Node node) {
-        return start.condition().running().problem().container(node.name()).map(start.condition().placement()::get)
-                .flatMap(facts.nodes()::find).orElse(node);
+    /// Returns empty if the resource does not stay on the node, or if that stops another resource.
+    Optional<Arrival> reach(Event.Move move) {
+        if (arrivals.size() >= KEPT_MOVES && !arrivals.containsKey(move)) {
+            return after(move);
+        }
+        return arrivals.computeIfAbsent(move, _ -> new Lazy<>(() -> after(move))).get();
     }
 
-    /// Returns the cluster with the service at the place. Empty if the service does not stay there, or if that stops another resource.
-    Optional<StableState> reach(Place place) {
-        return place.move().map(this::reach).orElse(Optional.of(start));
-    }
-
-    private Optional<StableState> reach(Event.Move move) {
-        return states.computeIfAbsent(move, _ -> new Lazy<>(() -> after(move))).get();
-    }
-
-    private Optional<StableState> after(Event.Move move) {
-        StableState state = start.after(whatIf, move);
+    private Optional<Arrival> after(Event.Move move) {
+        Outcome moved = whatIf.next(start.condition(), List.of(move));
+        StableState state = new StableState(List.of(move), moved.after());
         for (FormerPrimary former : state.condition().former()) {
             state = state.after(whatIf, new Event.Return(Part.of(facts.resources().find(former.resource()).orElseThrow().id())));
         }
         Resource resource = facts.resources().find(move.resource()).orElseThrow();
         boolean stays = new MovableResource(state.condition(), resource).nodes().contains(move.node());
-        return stays && running(state) >= running(start) ? Optional.of(state) : Optional.empty();
+        return stays && running(state) >= running(start) ? Optional.of(new Arrival(state, effects.of(moved))) : Optional.empty();
     }
 
     private long running(StableState state) {

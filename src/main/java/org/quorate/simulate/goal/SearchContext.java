@@ -1,29 +1,116 @@
 package org.quorate.simulate.goal;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
-import org.quorate.simulate.sweep.ConfigurationShapes;
+import org.quorate.simulate.schedule.Loads;
+import org.quorate.simulate.sweep.Statements;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.fencing.FencingOrder;
+import org.quorate.simulate.whatif.fencing.FencingPlan;
+import org.quorate.simulate.whatif.reach.PathWatch;
+import org.quorate.simulate.whatif.timeline.FencingSteps;
+import org.quorate.simulate.whatif.timeline.When;
 
-/// The parts of a search that all kinds of failure share.
-///
-/// @param allPlaces    by service
-/// @param isExhaustive whether there are so few resting places that each one is simulated with each failure
-/// @param isLarge      whether there are so many nodes that [LocalFailures] share simulations
-record SearchContext(WhatIf whatIf, Lazy<ConfigurationShapes> shapes, GoalFailures failures, RestingPlaces places, TrialRunner runner,
-        Map<String, List<RestingPlaces.Place>> allPlaces, boolean isExhaustive, boolean isLarge) {
+/// The parts of a search that all kinds of failure share. Each is computed on first use. Safe for several threads.
+final class SearchContext {
 
-    /// @param mostMoves the limit for an exhaustive search
-    static SearchContext of(WhatIf whatIf, ServiceEffects effects, int mostMoves) {
-        Lazy<ConfigurationShapes> shapes = new Lazy<>(() -> new ConfigurationShapes(whatIf));
-        RestingPlaces places = new RestingPlaces(whatIf);
-        Map<String, List<RestingPlaces.Place>> all = new LinkedHashMap<>();
-        effects.services().forEach(service -> all.put(service.name(), places.of(service)));
-        long moves = all.values().stream().flatMap(List::stream).flatMap(place -> place.move().stream()).distinct().count();
-        int nodes = whatIf.facts().nodes().all().size();
-        return new SearchContext(whatIf, shapes, new GoalFailures(whatIf, shapes), places, new TrialRunner(whatIf, effects), all,
-                moves <= mostMoves && nodes <= mostMoves, nodes > 4 * mostMoves);
+    /// The part of a simulation's work that does not grow with the cluster.
+    private static final int LEAST_WORK = 40;
+
+    private final WhatIf whatIf;
+    private final ServiceEffects effects;
+    private final GoalFailures failures;
+    private final TrialRunner runner;
+    private final RestingPlaces places;
+    private final Lazy<Loads> loads;
+    private final Lazy<Competition> competition;
+    private final Lazy<Couplings> couplings;
+    private final Lazy<Statements> statements;
+    private final Map<GoalFailure, FailureScope> scopes = new ConcurrentHashMap<>();
+
+    SearchContext(WhatIf whatIf, ServiceEffects effects) {
+        this.whatIf = whatIf;
+        this.effects = effects;
+        Facts facts = whatIf.facts();
+        failures = new GoalFailures(whatIf, new Lazy<>(() -> new org.quorate.simulate.sweep.ConfigurationShapes(whatIf)));
+        runner = new TrialRunner(whatIf, effects);
+        places = new RestingPlaces(whatIf, effects);
+        loads = new Lazy<>(() -> new Loads(whatIf.running().running().problem()));
+        competition = new Lazy<>(() -> new Competition(facts, loads.get()));
+        couplings = new Lazy<>(() -> new Couplings(facts, competition.get().competitors()));
+        statements = new Lazy<>(() -> new Statements(facts, whatIf.running()));
+    }
+
+    WhatIf whatIf() {
+        return whatIf;
+    }
+
+    ServiceEffects effects() {
+        return effects;
+    }
+
+    GoalFailures failures() {
+        return failures;
+    }
+
+    TrialRunner runner() {
+        return runner;
+    }
+
+    RestingPlaces places() {
+        return places;
+    }
+
+    Loads loads() {
+        return loads.get();
+    }
+
+    Competition competition() {
+        return competition.get();
+    }
+
+    Couplings couplings() {
+        return couplings.get();
+    }
+
+    Statements statements() {
+        return statements.get();
+    }
+
+    PathWatch paths() {
+        return whatIf.facts().keep(PathWatch.class, () -> new PathWatch(whatIf.facts()));
+    }
+
+    /// @param single has one event
+    FailureScope scope(GoalFailure single) {
+        return scopes.computeIfAbsent(single, _ -> FailureScope.of(this, single));
+    }
+
+    /// Splits the loss of several nodes into the loss of each.
+    List<GoalFailure> singles(GoalFailure failure) {
+        return failure.events().size() == 1 ? List.of(failure)
+                : failure.events().stream().map(event -> failures.failure(List.of(event))).toList();
+    }
+
+    /// Whether the cluster must react to a failure, or a path of a service may be cut.
+    ///
+    /// @param unchanged the plan for no failure in the same state
+    boolean isEventful(FencingPlan plan, FencingPlan unchanged) {
+        return !plan.situation().equals(unchanged.situation()) || !plan.duties().isEmpty() || !plan.warnings().isEmpty()
+                || runner.changesPaths(plan);
+    }
+
+    /// Returns the typical time that fencing takes after a failure in the start state, in ms.
+    long fencingTime(GoalFailure failure) {
+        FencingPlan plan = runner.plan(failure);
+        return new FencingSteps(whatIf.facts(), new FencingOrder(whatIf.facts())).after(When.EVENTS, plan, plan.duties()).end().typical();
+    }
+
+    /// Returns the work of one simulation, in the unit of [SearchLimits].
+    long simulationWork() {
+        return (long) LEAST_WORK + whatIf.facts().nodes().all().size() + whatIf.running().placement().size();
     }
 }

@@ -49,8 +49,8 @@ final class TrialRunner {
                 plan.situation().stuck().size(), plan.warnings().stream().map(Warning::word).toList(), equivalents.fencingTimes(plan));
     }
 
-    boolean changesPaths(GoalFailure failure) {
-        return equivalents.changesPaths(plan(failure));
+    boolean changesPaths(FencingPlan plan) {
+        return equivalents.changesPaths(plan);
     }
 
     /// Returns a trial for each failure and each service that it affects.

@@ -12,7 +12,7 @@ public final class ConfigurationShapes {
     private Map<String, Integer> shapes = Map.of();
 
     public ConfigurationShapes(WhatIf whatIf) {
-        List<Statement> statements = new Statements(whatIf.facts(), whatIf.running()).configuration();
+        List<Statement> statements = new Statements(whatIf.facts(), whatIf.running()).withoutUtilization();
         int count;
         do {
             count = Set.copyOf(shapes.values()).size();

@@ -18,15 +18,13 @@ import org.quorate.model.LocationConstraint;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
-import org.quorate.simulate.schedule.Assignment;
-import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 
 /// Lists what placement and recovery times depend on: the scheduler's CIB, the running state and the agents' behaviour.
 ///
 /// Addresses, file paths and the parameters of fence devices are omitted. They affect paths and fencing, which a sweep evaluates for
-/// every failure.
-final class Statements {
+/// every failure. So are the name and the parameters of an agent about which Quorate knows nothing.
+public final class Statements {
 
     private static final Set<String> LISTS = Set.of("nodes", "resources", "constraints", "tags");
     private static final Set<String> IRRELEVANT = Set.of("fencing-topology", "acls", "alerts");
@@ -34,16 +32,18 @@ final class Statements {
             Set.of("primitive", "group", "clone", "master", "bundle", "template", "tag", "resource_ref", "obj_ref");
     private static final Set<String> REFERENCES = Set.of("id", "uname", "node", "rsc", "with-rsc", "first", "then", "value");
     private static final Set<String> HOST_OPTIONS = Set.of("server", "remote-addr");
+    private static final Set<String> KNOWN_PROVIDERS = Set.of("pacemaker", "heartbeat");
     private static final Pattern WORD = Pattern.compile("[^\\s,;:=]+");
 
     private final Facts facts;
     private final Map<String, String> nodesByLowerCase = new HashMap<>();
     private final Set<String> referencedIds = new HashSet<>();
     private final List<Statement> all = new ArrayList<>();
+    private final List<Statement> utilization = new ArrayList<>();
     private final int configured;
     private boolean readsSpelling;
 
-    Statements(Facts facts, ClusterCondition start) {
+    public Statements(Facts facts, ClusterCondition start) {
         this.facts = facts;
         facts.nodes().all().forEach(node -> nodesByLowerCase.put(node.name().toLowerCase(Locale.ROOT), node.name()));
         List<XmlElement> sections = start.running().problem().cib().children().stream().filter(each -> each.name().equals("configuration"))
@@ -54,8 +54,9 @@ final class Statements {
         Prerequisite.all(facts).forEach(each -> add("needs", each.user().name(), each.bringer().name()));
         facts.nodes().all().forEach(node -> add(start.running().node(node.name()).toString(), node.name()));
         configured = all.size();
+        all.addAll(utilization);
         start.placement().entrySet().stream().sorted(Map.Entry.comparingByValue())
-                .forEach(each -> addInstance(start.running(), each.getKey(), each.getValue()));
+                .forEach(each -> all.add(Statement.ofInstance(start.running(), each.getKey(), each.getValue())));
     }
 
     /// Returns none if a rule depends on the spelling of names, because no two names are then interchangeable.
@@ -63,8 +64,8 @@ final class Statements {
         return readsSpelling ? List.of() : all;
     }
 
-    /// Returns the statements that do not depend on where resources run.
-    List<Statement> configuration() {
+    /// Returns the statements that depend neither on where resources run, nor on their sizes and those of the nodes.
+    public List<Statement> withoutUtilization() {
         return readsSpelling ? List.of() : all.subList(0, configured);
     }
 
@@ -80,11 +81,6 @@ final class Statements {
 
     private void add(String form, String... names) {
         all.add(new Statement(form, List.of(names)));
-    }
-
-    private void addInstance(ClusterState state, String instance, String node) {
-        boolean isPromoted = state.problem().isPromotable(instance) && state.isPromoted(instance, node);
-        add(isPromoted ? "promoted" : "runs", Assignment.resource(instance), node);
     }
 
     private void addResource(Resource resource) {
@@ -103,20 +99,38 @@ final class Statements {
     }
 
     private void write(XmlElement element, boolean isInPrimitive, StringBuilder form, List<String> names) {
+        boolean isPrimitive = element.name().equals("primitive");
+        String id = element.attributes().getOrDefault("id", "");
+        boolean isOpaque = isPrimitive && hasUnknownAgent(id);
         form.append('<').append(element.name());
         element.attributes().forEach((key, value) -> {
-            if (isRelevant(element, key, value, isInPrimitive)) {
+            if (isRelevant(element, key, value, isInPrimitive) && !(isOpaque && key.equals("type"))) {
                 form.append(' ').append(key).append('=').append(REFERENCES.contains(key) ? withoutNames(value, names) : value);
             }
         });
-        boolean isPrimitive = element.name().equals("primitive");
-        boolean omitsParameters = isPrimitive && onlyFences(element.attributes().getOrDefault("id", ""));
+        boolean omitsParameters = isOpaque || (isPrimitive && onlyFences(id));
         for (XmlElement child : element.children()) {
-            if (!omitsParameters || !child.name().equals("instance_attributes")) {
+            if (child.name().equals("utilization")) {
+                addUtilization(element.attributes().getOrDefault("uname", id), child);
+            } else if (!omitsParameters || !child.name().equals("instance_attributes")) {
                 write(child, isInPrimitive || isPrimitive, form, names);
             }
         }
         form.append('>');
+    }
+
+    private void addUtilization(String owner, XmlElement amounts) {
+        StringBuilder form = new StringBuilder();
+        List<String> names = new ArrayList<>(List.of(owner));
+        write(amounts, false, form, names);
+        utilization.add(new Statement(form.toString(), names));
+    }
+
+    /// Pacemaker's own agents and those of the resource-agents package are known even without a description.
+    private boolean hasUnknownAgent(String resource) {
+        return facts.resources().find(resource).orElse(null) instanceof Primitive primitive && !primitive.isFenceDevice()
+                && primitive.agent().provider().filter(KNOWN_PROVIDERS::contains).isEmpty()
+                && facts.agents().describe(primitive.agent()).isEmpty();
     }
 
     /// Resources wait for a device that also unfences, so its targets count.

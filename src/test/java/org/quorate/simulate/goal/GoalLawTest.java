@@ -2,165 +2,210 @@ package org.quorate.simulate.goal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.LocalDate;
-import java.util.Collection;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BinaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.Designs;
 import org.quorate.RandomShop;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Lazy;
-import org.quorate.analysis.Node;
 import org.quorate.analysis.packets.RandomCabling;
+import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
+import org.quorate.model.Resource;
 import org.quorate.model.ServiceGoal;
 import org.quorate.model.Topology;
 import org.quorate.rules.RandomMachineRoom;
-import org.quorate.simulate.sweep.ConfigurationShapes;
+import org.quorate.simulate.goal.EveryFailure.Witness;
 import org.quorate.simulate.sweep.RandomRacks;
-import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
-import org.quorate.simulate.whatif.event.Event;
-import org.quorate.simulate.whatif.impact.ServiceImpact;
-import org.quorate.simulate.whatif.impact.ServiceResult;
 import org.quorate.simulate.whatif.impact.Services;
-import org.quorate.simulate.whatif.timeline.Downtime;
 
 /// Compares the verdicts with plain simulations of every failure at every resting place.
 class GoalLawTest {
 
     private static final LocalDate TODAY = LocalDate.of(2030, 1, 1);
-    private static final long DOWN = Long.MAX_VALUE;
+    /// Makes a small design take the shortcuts of a large one.
+    private static final SearchLimits WITH_SHORTCUTS = new SearchLimits(0, SearchLimits.DEFAULT.most());
+    private static final SearchLimits CUT_SHORT = new SearchLimits(0, 1500);
+    private static final int IDLE_NODES = 20;
 
-    static IntStream seeds() {
-        return IntStream.range(0, 4);
-    }
+    enum Family {
+        ROOM, SHOP, CABLING, RACKS, FLEET;
 
-    /// Each of these designs takes several seconds.
-    static IntStream fewSeeds() {
-        return IntStream.range(0, 2);
+        Topology create(int seed) throws IOException, UnusableFileException {
+            RandomRacks.Workload[] workloads = RandomRacks.Workload.values();
+            RandomRacks.Difference[] differences = RandomRacks.Difference.values();
+            return switch (this) {
+                case ROOM -> RandomMachineRoom.of(seed).topology();
+                case SHOP -> RandomShop.of(seed).topology();
+                case CABLING -> DesignText.parse("cabling", RandomCabling.design(seed)).design().topology();
+                case RACKS -> RandomRacks.of(workloads[seed % workloads.length], differences[seed % differences.length], seed).topology();
+                case FLEET -> RandomFleet.of(seed);
+            };
+        }
     }
 
     static IntStream manySeeds() {
-        return IntStream.range(0, 60);
+        return IntStream.range(Integer.getInteger("first", 0), Integer.getInteger("last", 100));
     }
 
     @Tag("full")
     @ParameterizedTest
     @MethodSource("manySeeds")
-    void holdForManyDesigns(int seed) throws UnusableFileException {
-        holdInMachineRooms(seed);
-        holdWithConstraints(seed);
-        holdWithRandomCabling(seed);
-        holdIfOneOfManyNodesDiffers(seed);
+    void holdForManyDesigns(int seed) throws IOException, UnusableFileException {
+        for (Family family : Family.values()) {
+            if (System.getProperty("family", family.name()).contains(family.name())) {
+                holdForRandomDesigns(family, seed);
+            }
+        }
+    }
+
+    /// In machine room 92, a service stays down only if another one has moved before the failure.
+    @ParameterizedTest
+    @CsvSource({"ROOM, 0", "ROOM, 1", "ROOM, 2", "ROOM, 92", "SHOP, 0", "SHOP, 1", "SHOP, 2", "CABLING, 0", "CABLING, 1", "CABLING, 2",
+            "RACKS, 0", "RACKS, 1", "FLEET, 0", "FLEET, 1", "FLEET, 2"})
+    void holdForRandomDesigns(Family family, int seed) throws IOException, UnusableFileException {
+        compare(family.create(seed), FailureKind.SINGLE, false);
     }
 
     @ParameterizedTest
-    @MethodSource("seeds")
-    void holdInMachineRooms(int seed) {
-        check(RandomMachineRoom.of(seed).topology());
+    @CsvSource({"three-node-remotes-guests", "three-nodes-by-hand", "two-node-qdevice", "stretched-two-site"})
+    void holdForTheSamples(String sample) throws IOException, UnusableFileException {
+        compare(sample(sample), FailureKind.SINGLE, false);
+    }
+
+    @Tag("full")
+    @Test
+    void holdForTheReferenceDeployment() throws IOException, UnusableFileException {
+        compare(sample("scale-out-16-64-64"), List.of(FailureKind.RACK), false);
     }
 
     @ParameterizedTest
-    @MethodSource("seeds")
-    void holdWithConstraints(int seed) {
-        check(RandomShop.of(seed).topology());
+    @CsvSource({"ROOM, 3", "ROOM, 4", "SHOP, 3"})
+    void holdForSeveralLossesAndDuringMaintenance(Family family, int seed) throws IOException, UnusableFileException {
+        Topology topology = family.create(seed);
+
+        compare(Designs.from(topology).survive(2).design().topology(), List.of(FailureKind.NODES), false);
+        compare(topology, List.of(FailureKind.HOST), true);
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @MethodSource("manySeeds")
+    void holdForManyDesignsWithSeveralLosses(int seed) throws IOException, UnusableFileException {
+        holdForSeveralLossesAndDuringMaintenance(seed % 2 == 0 ? Family.ROOM : Family.SHOP, seed);
     }
 
     @ParameterizedTest
-    @MethodSource("seeds")
-    void holdWithRandomCabling(int seed) throws UnusableFileException {
-        check(DesignText.parse("cabling", RandomCabling.design(seed)).design().topology());
+    @CsvSource({"ROOM, 92", "ROOM, 5", "SHOP, 4", "FLEET, 3", "FLEET, 4"})
+    void idleNodesNeverMakeAMissedGoalMet(Family family, int seed) throws IOException, UnusableFileException {
+        assertIdleNodesMeetNothing(family.create(seed));
     }
 
     @ParameterizedTest
-    @MethodSource("fewSeeds")
-    void holdIfOneOfManyNodesDiffers(int seed) {
-        RandomRacks.Workload[] workloads = RandomRacks.Workload.values();
-        RandomRacks.Difference[] differences = RandomRacks.Difference.values();
-        check(RandomRacks.of(workloads[seed % workloads.length], differences[seed % differences.length], seed).topology());
+    @CsvSource({"three-node-remotes-guests", "three-nodes-by-hand", "two-node-qdevice", "stretched-two-site"})
+    void idleNodesNeverMakeAMissedGoalOfASampleMet(String sample) throws IOException, UnusableFileException {
+        assertIdleNodesMeetNothing(sample(sample));
     }
 
-    /// The second search treats the design as a large one.
-    private static void check(Topology topology) {
+    @Tag("full")
+    @ParameterizedTest
+    @MethodSource("manySeeds")
+    void idleNodesNeverMakeAMissedGoalMetInManyDesigns(int seed) throws IOException, UnusableFileException {
+        assertIdleNodesMeetNothing(Family.values()[seed % Family.values().length].create(seed));
+    }
+
+    private static Topology sample(String name) throws IOException, UnusableFileException {
+        return DesignFile.read(Path.of("samples", name + ".yaml")).design().topology();
+    }
+
+    private static void assertIdleNodesMeetNothing(Topology topology) {
+        List<ServiceGoal> goals = List.of(new ServiceGoal(List.of(), FailureKind.SINGLE, Optional.empty()));
+        List<String> resources = Services.of(Facts.of(topology)).units().stream().map(Services.Unit::resource).map(Resource::name).toList();
+        Designs designs = Designs.from(topology);
+        for (int number = 1; number <= IDLE_NODES; number++) {
+            String node = "idle" + number;
+            designs.resource(node, "ocf:pacemaker:remote").param(node, "server", node + ".example.org")
+                    .fenceAt("fence-" + node, "fence_ipmilan", node);
+            resources.forEach(resource -> designs.location(resource, node, "-INFINITY"));
+        }
+        Topology larger = designs.design().topology();
+
+        GoalMatrix before = GoalSearch.of(Facts.of(topology)).required(Design.of(topology).withGoals(goals), TODAY);
+        GoalMatrix after = GoalSearch.of(Facts.of(larger), WITH_SHORTCUTS).required(Design.of(larger).withGoals(goals), TODAY);
+
+        for (GoalCell cell : before.cells().stream().filter(each -> each.is(GoalVerdict.NOT_MET)).toList()) {
+            assertThat(after.cell(cell.service().name(), cell.kind()).orElseThrow().verdict().orElseThrow())
+                    .as("%s, %s: %s", cell.service().name(), cell.kind(), cell.worst().orElseThrow().replay())
+                    .isNotEqualTo(GoalVerdict.MET);
+        }
+    }
+
+    private static void compare(Topology topology, List<FailureKind> kinds, boolean duringMaintenance) {
         Facts facts = Facts.of(topology);
-        WhatIf whatIf = WhatIf.of(facts);
-        Collection<StableState> states = restingStates(whatIf);
-        List<GoalSearch> searches = List.of(GoalSearch.of(facts), new GoalSearch(facts, 0));
-        for (FailureKind kind : FailureKind.SINGLE) {
-            Map<String, Witness> worst = worst(whatIf, states, kind);
-            // Each service gets a limit that its slowest recovery misses by one second.
-            List<ServiceGoal> goals = Services.of(facts).names().stream().sorted().map(name -> new ServiceGoal(List.of(name), List.of(kind),
-                    Optional.ofNullable(worst.get(name)).map(Witness::seconds).filter(time -> time < DOWN).map(time -> (int) (time - 1))))
-                    .toList();
-            for (GoalSearch search : searches) {
-                for (GoalCell cell : search.matrix(Design.of(topology).withGoals(goals), TODAY, List.of(kind)).cells()) {
-                    if (cell.is(GoalVerdict.MET)) {
-                        assertThat(worst.get(cell.service().name()))
-                                .as("%s, %s, search %d: %s", cell.service().name(), kind, searches.indexOf(search), cell.value()).isNull();
-                    }
-                    cell.misses().stream().limit(2).forEach(miss -> checkReplay(whatIf, miss));
+        EveryFailure oracle = new EveryFailure(facts);
+        for (FailureKind kind : kinds) {
+            Map<String, Witness> worst = oracle.worst(kind, duringMaintenance);
+            for (SearchLimits limits : List.of(SearchLimits.DEFAULT, WITH_SHORTCUTS, CUT_SHORT)) {
+                for (GoalCell cell : cells(facts, limits, kind, goals(facts, kind, worst, -1, duringMaintenance))) {
+                    Optional<Witness> witness = Optional.ofNullable(worst.get(cell.service().name()))
+                            .filter(each -> kind != FailureKind.NODES || each.seconds() == EveryFailure.DOWN);
+                    assertThat(witness.isPresent() && cell.is(GoalVerdict.MET))
+                            .as("%s, %s, %s is met with %s, but %s", cell.service().name(), kind, limits, cell.value(), witness).isFalse();
+                    cell.misses().stream().limit(2).forEach(miss -> assertReplays(GoalSearch.of(facts).whatIf(), miss));
                 }
             }
+            assertDecided(cells(facts, WITH_SHORTCUTS, kind, goals(facts, kind, worst, 0, duringMaintenance)), worst);
         }
     }
 
-    private record Witness(long seconds, List<Event> moves, String failure) {
+    /// Gives each service a limit that differs from its slowest recovery by some seconds.
+    private static List<ServiceGoal> goals(Facts facts, FailureKind kind, Map<String, Witness> worst, int margin, boolean maintained) {
+        List<ServiceGoal> goals = new ArrayList<>();
+        for (String service : kind == FailureKind.NODES ? List.<String>of() : Services.of(facts).names().stream().sorted().toList()) {
+            Optional<Integer> within = Optional.ofNullable(worst.get(service)).map(Witness::seconds)
+                    .filter(seconds -> seconds < EveryFailure.DOWN).map(seconds -> (int) (seconds + margin));
+            goals.add(new ServiceGoal(List.of(service), List.of(kind), within, Optional.empty(), maintained));
+        }
+        return goals;
     }
 
-    private static Map<String, Witness> worst(WhatIf whatIf, Collection<StableState> states, FailureKind kind) {
-        GoalFailures failures = new GoalFailures(whatIf, new Lazy<>(() -> new ConfigurationShapes(whatIf)));
-        Map<String, Witness> worst = new HashMap<>();
-        for (StableState state : states) {
-            for (GoalFailure failure : failures.of(kind, state.condition())) {
-                downtimes(whatIf, whatIf.next(state.condition(), failure.events())).forEach((name, time) -> worst.merge(name,
-                        new Witness(time, state.steps(), failure.name()),
-                        BinaryOperator.maxBy(Comparator.comparingLong(Witness::seconds))));
+    private static List<GoalCell> cells(Facts facts, SearchLimits limits, FailureKind kind, List<ServiceGoal> goals) {
+        return GoalSearch.of(facts, limits).matrix(Design.of(facts.topology()).withGoals(goals), TODAY, List.of(kind)).cells();
+    }
+
+    /// A search that leaves its verdicts unknown would satisfy the other laws.
+    private static void assertDecided(List<GoalCell> cells, Map<String, Witness> worst) {
+        Stream<GoalCell> cutShort = cells.stream().filter(cell -> cell.gap().filter(GoalGap::isCutShort).isPresent());
+        assertThat(cutShort.map(cell -> cell.service().name() + " " + cell.kind())).isEmpty();
+        for (GoalCell cell : cells) {
+            Witness witness = worst.get(cell.service().name());
+            if (witness != null && witness.seconds() == EveryFailure.DOWN && cell.verdict().isPresent()) {
+                assertThat(cell.verdict()).as("%s, %s: %s", cell.service().name(), cell.kind(), witness).contains(GoalVerdict.NOT_MET);
             }
         }
-        worst.values().removeIf(each -> each.seconds() == 0);
-        return worst;
     }
 
-    private static void checkReplay(WhatIf whatIf, GoalMiss miss) {
+    private static void assertReplays(WhatIf whatIf, GoalMiss miss) {
         GoalTrial trial = miss.trial();
         assertThat(trial.service()).isEqualTo(miss.service().name());
         if (!trial.steps().isEmpty()) {
-            assertThat(new ServiceEffects(whatIf).of(trial.outcome(whatIf))).as("%s", trial.replay())
-                    .containsEntry(trial.service(), trial.effect());
+            assertThat(new ServiceEffects(whatIf).of(trial.outcome(whatIf))).as("%s", trial.replay()).containsEntry(trial.service(),
+                    trial.effect());
         }
-    }
-
-    private static Map<String, Long> downtimes(WhatIf whatIf, Outcome outcome) {
-        return ServiceImpact.of(whatIf, outcome).results().stream().collect(
-                Collectors.toMap(ServiceResult::name, each -> each.isDown() ? DOWN : each.downtime().map(Downtime::seconds).orElse(0L)));
-    }
-
-    private static Collection<StableState> restingStates(WhatIf whatIf) {
-        Map<Object, StableState> states = new LinkedHashMap<>();
-        states.put(whatIf.next(whatIf.running(), List.of()).placement(), new StableState(List.of(), whatIf.running()));
-        for (Services.Unit unit : Services.of(whatIf.facts()).units()) {
-            for (Node node : whatIf.facts().nodes().all()) {
-                Outcome moved = whatIf.next(whatIf.running(), List.of(new Event.Move(unit.name(), node.name())));
-                boolean stays = moved.fates().stream()
-                        .anyMatch(fate -> unit.members().contains(fate.resource()) && fate.to().equals(Optional.of(node.name())));
-                if (stays && moved.lost().isEmpty() && unit.kind() != Services.Kind.SUPPORT) {
-                    states.putIfAbsent(moved.placement(), new StableState(moved.events(), moved.after()));
-                }
-            }
-        }
-        return states.values();
     }
 }

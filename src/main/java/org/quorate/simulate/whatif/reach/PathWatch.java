@@ -1,6 +1,7 @@
 package org.quorate.simulate.whatif.reach;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,12 @@ public final class PathWatch {
     private record Watched(List<Node> nodes, Route route) {}
 
     private record Alike(List<String> users, FailureIndex<Watched> cut) {}
+
+    /// A route that an outage cuts.
+    ///
+    /// @param destinations as in [#destinations]
+    /// @param nodes        the node of the resource, and its host if it is a guest node
+    public record Cut(String destinations, Flow.Purpose purpose, List<Node> nodes) {}
 
     private final Facts facts;
     private final List<Alike> groups = new ArrayList<>();
@@ -64,6 +71,32 @@ public final class PathWatch {
         return needsPlacement || !effects.failedMonitors().isEmpty()
                 || groups.stream()
                         .anyMatch(group -> !effects.stranded().containsAll(group.users()) && !group.cut().positions(outage).isEmpty());
+    }
+
+    /// Whether a route ends at a resource of this cluster, so that it is known only with a placement.
+    public boolean needsPlacement() {
+        return needsPlacement;
+    }
+
+    /// Returns, by primitive, a name that is the same for those with the same destinations.
+    public Map<String, String> destinations() {
+        Map<String, String> names = new HashMap<>();
+        groups.forEach(group -> group.users().forEach(user -> names.put(user, destinations(group))));
+        return names;
+    }
+
+    private static String destinations(Alike group) {
+        return "destinations of " + group.users().getFirst();
+    }
+
+    /// Returns the cut routes of resources on all nodes where they may run.
+    public List<Cut> cuts(Outage outage) {
+        List<Cut> cuts = new ArrayList<>();
+        for (Alike group : groups) {
+            group.cut().matching(outage)
+                    .forEach(each -> cuts.add(new Cut(destinations(group), each.route().flow().purpose(), each.nodes())));
+        }
+        return cuts;
     }
 
     private static boolean isCut(Watched watched, Outage outage) {
