@@ -74,7 +74,7 @@ public final class CapacityShortage {
 
     public List<? extends Resource> after(Outage outage) {
         if (isEnforced()) {
-            FencingPlan plan = whatIf.get().plan(whatIf.get().running(), outage);
+            FencingPlan plan = whatIf.get().plan(outage);
             return plan.isQuorate() ? predicted.computeIfAbsent(plan.situation(), _ -> stopped(plan)) : List.of();
         }
         List<Node> left = facts.nodes().clusterNodes().stream().filter(outage::works).toList();
