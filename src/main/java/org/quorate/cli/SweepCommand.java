@@ -44,7 +44,7 @@ final class SweepCommand implements Callable<Integer> {
     @Option(names = "--order", defaultValue = "1", description = "Maximum number of simultaneous failures: 1, 2 or 3 (default: ${DEFAULT-VALUE}).")
     private int order = 1;
 
-    @Option(names = "--all", description = "Also fail power supplies, networks and Corosync links.")
+    @Option(names = "--all", description = "Also fail whole networks and Corosync links, and combine ports and power supplies with other failures.")
     private boolean all;
 
     @Option(names = "--returns", description = "Also list the resources that are interrupted when a failed node returns.")
@@ -85,7 +85,7 @@ final class SweepCommand implements Callable<Integer> {
         WhatIf whatIf = WhatIf.of(facts, Engine.BUILT_IN);
         SweepResult result;
         try (ProgressLine progress = new ProgressLine(streams, "simulating failures")) {
-            result = Sweep.timed(facts, whatIf, all).run(order, progress::show, () -> Thread.currentThread().isInterrupted());
+            result = Sweep.of(facts, whatIf, all).run(order, progress::show, () -> Thread.currentThread().isInterrupted());
         }
         SweepReport report = new SweepReport(facts, whatIf, Caveats.of(start, doubts, whatIf, List.of()),
                 returns && whatIf.refusal().isEmpty() ? NodeReturn.ofAll(facts, whatIf) : List.of(),

@@ -3,7 +3,6 @@ package org.quorate.diff;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.RuntimeValues;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Observed;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
@@ -27,6 +27,7 @@ import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.Status;
+import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -51,17 +52,20 @@ public final class Comparison {
     private final List<ObjectChange> changes;
     private final List<ObjectChange> paperwork;
     private final int elsewhere;
-    /// empty: nothing differs
+    /// empty: not even the paperwork differs
+    private final Optional<Judged> examined;
+    /// the same, but also empty if only the paperwork differs
     private final Optional<Judged> judged;
-    /// empty: nothing differs, or the later design has neither goals nor scenarios
-    private final Optional<GoalComparison> goals;
-    private final List<Consequence> consequences;
+    /// A script needs no failures, so they are simulated on demand.
+    private final Lazy<Impact> impact = new Lazy<>(this::simulate);
 
-    /// Both designs as the rules and every single failure see them.
-    ///
+    /// Both designs as the rules and the scheduler see them.
+    private record Judged(Alignment aligned, Verdicts old, Verdicts now, GoalComparison goals, List<ResourceMove> moves,
+            List<Hazard> hazards) {
+    }
+
     /// @param pairs that do something else together than before
-    private record Judged(Alignment aligned, Verdicts old, Verdicts now, List<ResourceMove> moves, List<Failures.Pair> pairs,
-            List<Consequence> consequences, List<Hazard> hazards) {
+    private record Impact(List<Failures.Pair> pairs, WorseResults results, List<Consequence> consequences) {
     }
 
     private Comparison(Design before, Design after, Optional<Observed> status, Checker checker) {
@@ -75,21 +79,14 @@ public final class Comparison {
         changes = Differences.between(before, deployed);
         paperwork = MetadataChanges.between(before, after);
         elsewhere = elsewhere(before, after);
-        judged = changes.isEmpty() ? Optional.empty() : Optional.of(judge());
-        goals = all().isEmpty() || (!after.hasGoals() && after.scenarios().isEmpty()) ? Optional.empty() : Optional.of(compareGoals());
-        consequences = Stream.concat(judged.map(Judged::consequences).stream(), goals.map(GoalComparison::consequences).stream())
-                .flatMap(List::stream).sorted(Comparator.comparingInt(Consequence::rank)).toList();
+        // Goals, typical times and accepted risks can change a result although the cluster is the same.
+        examined = all().isEmpty() ? Optional.empty() : Optional.of(judge());
+        judged = examined.filter(_ -> !changes.isEmpty());
     }
 
     static Optional<Observed> startingStatus(Design before, Optional<Observed> status) {
         return status.filter(_ -> StartState.of(Facts.of(before.topology(), Status.ifHealthy(status))).isImported())
                 .or(() -> Status.ifHealthy(status));
-    }
-
-    /// Goals, typical times and accepted risks can change a verdict although the cluster is the same.
-    private GoalComparison compareGoals() {
-        return judged.map(both -> new GoalComparison(checker, both.aligned(), both.old().facts(), both.now().facts()))
-                .orElseGet(() -> GoalComparison.of(checker, Alignment.of(before, deployed, all())));
     }
 
     /// Compares two designs by the rules of a checker. The earlier design may be that of a running cluster.
@@ -106,16 +103,32 @@ public final class Comparison {
 
     private Judged judge() {
         Alignment aligned = Alignment.of(before, deployed, all());
-        Verdicts old = judge(aligned.before(), Scope.everything(List.of()));
-        Verdicts now = judge(aligned.after(), Scope.everything(List.of()));
-        List<Failures.Pair> pairs = Outcomes.of(old.failures(), now.failures())
-                .telling(changes.stream().flatMap(change -> change.element().stream()).collect(Collectors.toSet()));
-        return new Judged(aligned, old, now, List.copyOf(new ResourceMoves(old.facts(), now.facts()).all()), pairs,
-                Verdicts.between(old, now, Scope.everything(pairs)), Hazards.of(before, after, changes, old.facts(), now.facts()));
+        Facts earlier = facts(aligned.before());
+        Facts later = aligned.before().topology().equals(aligned.after().topology()) ? earlier : facts(aligned.after());
+        Verdicts old = Verdicts.of(aligned.before(), earlier, checker, Scope.everything(List.of()));
+        Verdicts now = Verdicts.of(aligned.after(), later, checker, Scope.everything(List.of()));
+        return new Judged(aligned, old, now, new GoalComparison(checker, aligned, old, now),
+                changes.isEmpty() ? List.of() : List.copyOf(new ResourceMoves(earlier, later).all()),
+                changes.isEmpty() ? List.of() : Hazards.of(before, after, changes, earlier, later));
     }
 
-    private Verdicts judge(Design design, Scope scope) {
-        return Verdicts.of(design, Facts.withoutFixes(checker.described(design).topology(), status), checker, scope);
+    private Facts facts(Design design) {
+        return Facts.withoutFixes(checker.described(design).topology(), status);
+    }
+
+    private Impact simulate() {
+        Judged sides = examined.orElseThrow();
+        List<Failures.Pair> pairs = List.of();
+        List<Consequence> all = new ArrayList<>();
+        if (!changes.isEmpty()) {
+            pairs = Outcomes.of(sides.old().failures(), sides.now().failures())
+                    .telling(changes.stream().flatMap(change -> change.element().stream()).collect(Collectors.toSet()));
+            all.addAll(Verdicts.between(sides.old(), sides.now(), Scope.everything(pairs)));
+        }
+        all.addAll(sides.goals().verdicts());
+        WorseResults results = sides.goals().results(all);
+        all.addAll(results.consequences());
+        return new Impact(pairs, results, all.stream().sorted(Comparator.comparingInt(Consequence::rank)).toList());
     }
 
     private static int elsewhere(Design before, Design after) {
@@ -172,12 +185,23 @@ public final class Comparison {
 
     /// What is true of one of them only, the worst first, gains last.
     public List<Consequence> consequences() {
-        return consequences;
+        return examined.isEmpty() ? List.of() : impact.get().consequences();
+    }
+
+    /// Returns the services that were not simulated at every place, because the search was cut short.
+    public List<String> cutShort() {
+        return examined.map(each -> each.goals().cutShort()).orElse(List.of());
+    }
+
+    /// The same as a sentence; empty if the search was complete.
+    public Optional<String> incompleteness() {
+        return Optional.of(cutShort()).filter(names -> !names.isEmpty())
+                .map(names -> "The search was cut short for %s. Other cases may be worse.".formatted(Names.listed(names, 3)));
     }
 
     /// Returns the verdict on the goals of the later design in one sentence, with the earlier verdict if that differs.
     public Optional<String> goalVerdict() {
-        return goals.flatMap(GoalComparison::headline);
+        return examined.map(Judged::goals).flatMap(GoalComparison::headline);
     }
 
     /// Groups the consequences that differ only in their objects, in the order of the first of each group.
@@ -199,7 +223,7 @@ public final class Comparison {
 
     /// Every single failure, tried on both.
     public List<Survival> survival() {
-        return judged.map(both -> Survival.of(Outcomes.of(both.old().failures(), both.now().failures()), both.consequences()))
+        return judged.map(both -> Survival.of(Outcomes.of(both.old().failures(), both.now().failures()), consequences()))
                 .orElse(List.of());
     }
 
@@ -210,13 +234,13 @@ public final class Comparison {
 
     /// What is wrong with the later design, a sentence each; nothing is asked when nothing differs.
     public List<String> errors() {
-        List<String> ofGoals = goals.map(GoalComparison::errors).orElse(List.of());
-        return judged.map(both -> Stream.concat(both.now().errors().stream(), ofGoals.stream()).toList()).orElse(List.of());
+        return judged.stream().flatMap(both -> Stream.concat(both.now().checked().errors().stream(), both.goals().errors().stream()))
+                .toList();
     }
 
     /// Returns options with the errors and the verdict, for the header of the script.
     public ExportOptions scriptOptions() {
-        return ExportOptions.DEFAULT.withFindings(errors()).withGoals(goals.map(GoalComparison::summary).orElse(List.of()))
+        return ExportOptions.DEFAULT.withFindings(errors()).withGoals(examined.map(each -> each.goals().summary()).orElse(List.of()))
                 .withInterruptions(interruptions());
     }
 
@@ -269,11 +293,12 @@ public final class Comparison {
     public Map<Consequence, List<ObjectChange>> causes(BooleanSupplier unwanted) {
         int trials = Math.clamp(MOST_WORK_ON_SETS / Math.max(1, after.topology().elements().size()), MOST / 2, MOST * 10);
         Map<Consequence, List<ObjectChange>> found = new HashMap<>(new Causes(all(), this::remaining, trials, unwanted)
-                .of(consequences.stream().filter(each -> !each.isOfGoals()).toList(), suspects()));
+                .of(consequences().stream().filter(each -> !each.isOfGoals()).toList(), suspects()));
         found.putAll(new Causes(all(), this::remaining, MOST_GOAL_SEARCHES, unwanted)
-                .of(consequences.stream().filter(Consequence::isOfGoals).toList(), all().size() <= MOST_GOAL_SEARCHES ? all() : List.of()));
+                .of(consequences().stream().filter(Consequence::isOfGoals).toList(),
+                        all().size() <= MOST_GOAL_SEARCHES ? all() : List.of()));
         Map<Consequence, List<ObjectChange>> ordered = new LinkedHashMap<>();
-        consequences.forEach(each -> ordered.put(each, found.get(each)));
+        consequences().forEach(each -> ordered.put(each, found.get(each)));
         return ordered;
     }
 
@@ -284,16 +309,20 @@ public final class Comparison {
     }
 
     private List<Consequence> remaining(List<ObjectChange> undone, List<Consequence> asked) {
-        Set<String> left = new HashSet<>();
-        if (!asked.stream().allMatch(Consequence::isOfGoals)) {
-            Judged both = judged.orElseThrow();
-            Scope scope = Scope.of(asked, both.pairs());
-            Verdicts.between(both.old(), judge(both.aligned().without(undone), scope), scope).forEach(each -> left.add(each.key()));
+        Judged sides = examined.orElseThrow();
+        Design design = sides.aligned().without(undone);
+        Facts facts = facts(design);
+        List<Consequence> left = new ArrayList<>();
+        if (asked.stream().anyMatch(each -> !each.isOfGoals() && !each.isOfResults())) {
+            Scope scope = Scope.of(asked, impact.get().pairs());
+            left.addAll(Verdicts.between(sides.old(), Verdicts.of(design, facts, checker, scope), scope));
         }
         if (asked.stream().anyMatch(Consequence::isOfGoals)) {
-            goals.orElseThrow().without(undone).forEach(each -> left.add(each.key()));
+            left.addAll(sides.goals().verdicts(design, facts));
         }
-        return asked.stream().filter(consequence -> left.contains(consequence.key())).toList();
+        Set<String> keys = left.stream().map(Consequence::key).collect(Collectors.toSet());
+        return asked.stream().filter(each -> each.isOfResults() ? impact.get().results().remains(each, WhatIf.of(facts.withoutStatus()))
+                : keys.contains(each.key())).toList();
     }
 
     /// The [#causes], and what the other differences prevent. That takes a whole check of the design for each of these.
@@ -302,7 +331,8 @@ public final class Comparison {
         Map<ObjectChange, Consequence> kept = new LinkedHashMap<>();
         for (ObjectChange change : new Reasons(because, Map.of()).without(suspects())) {
             if (!unwanted.getAsBoolean()) {
-                worse(judge(judged.orElseThrow().aligned().without(List.of(change)), Scope.everything(List.of())))
+                Design without = judged.orElseThrow().aligned().without(List.of(change));
+                worse(Verdicts.of(without, facts(without), checker, Scope.everything(List.of())))
                         .ifPresent(worse -> kept.put(change, worse));
             }
         }
@@ -336,8 +366,7 @@ public final class Comparison {
     }
 
     private List<ResourceMove> movesWithout(List<ObjectChange> undone, Judged both) {
-        Facts rest = Facts.withoutFixes(checker.described(both.aligned().without(undone)).topology(), status);
-        return new ResourceMoves(both.old().facts(), rest).all();
+        return new ResourceMoves(both.old().facts(), facts(both.aligned().without(undone))).all();
     }
 
     /// What objects of both designs would suffer from without a difference. That half of a new or removed thing is amiss says nothing.

@@ -43,6 +43,10 @@ public record Consequence(String key, String topic, Optional<Severity> severity,
         return key.startsWith(GoalChanges.KEY);
     }
 
+    boolean isOfResults() {
+        return key.startsWith(WorseResults.KEY);
+    }
+
     /// Whether it tells of two failures at once.
     public boolean isOfPairs() {
         return key.startsWith(OF_PAIRS);

@@ -1,5 +1,6 @@
 package org.quorate.diff;
 
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -23,20 +23,23 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Term;
 import org.quorate.model.Topology;
 import org.quorate.simulate.schedule.Assignment;
-import org.quorate.simulate.sweep.FailureTrials;
-import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.sweep.CombinedFailures;
+import org.quorate.simulate.sweep.FailureList;
+import org.quorate.simulate.sweep.SingleFailures;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.impact.Services;
-import org.quorate.simulate.whatif.placement.Engine;
 
 /// What failures do to one design. Parts are known by the names that people give them, so that they are found again in another design.
 final class Failures {
 
-    /// so many pairs are tried
-    private static final int MOST = 2000;
+    private static final int MOST_PAIRS = 2000;
+    /// The limit for the pairs times the objects of the design.
+    private static final int MOST_WORK = 300_000;
 
-    private final FailureTrials trials;
-    private final Map<String, Part> parts = new LinkedHashMap<>();
-    private final Map<String, Harm> singles = new ConcurrentHashMap<>();
+    private final SingleFailures singles;
+    private final CombinedFailures combined;
+    /// The crashes of a clone's instances have one name, because the nodes of the instances can change.
+    private final Map<String, List<Event>> events = new LinkedHashMap<>();
     private final Set<String> services;
     private final Topology topology;
     private final Nodes nodes;
@@ -47,25 +50,25 @@ final class Failures {
     record Pair(String one, String other) {
     }
 
-    private Failures(Facts facts) {
-        WhatIf whatIf = WhatIf.of(facts, Engine.BUILT_IN);
+    Failures(Facts facts) {
+        singles = SingleFailures.of(facts);
+        combined = new CombinedFailures(singles, false);
         topology = facts.topology();
         nodes = facts.nodes();
-        whatIf.running().placement().forEach((instance, node) -> facts.resources().find(Assignment.resource(instance))
+        singles.whatIf().running().placement().forEach((instance, node) -> facts.resources().find(Assignment.resource(instance))
                 .ifPresent(each -> places.computeIfAbsent(facts.resources().outermost(each).name(), _ -> new HashSet<>()).add(node)));
-        trials = new FailureTrials(facts, whatIf);
-        trials.candidates().forEach(part -> parts.put(whatIf.words().of(part), part));
-        services = trials.services().stream().sorted(Comparator.comparing(name -> !Services.of(facts).names().contains(name)))
+        singles.events().forEach(event -> events.computeIfAbsent(name(event), _ -> new ArrayList<>()).add(event));
+        services = singles.services().stream().sorted(Comparator.comparing(name -> !Services.of(facts).names().contains(name)))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    static Failures of(Facts facts) {
-        return new Failures(facts);
+    private String name(Event event) {
+        return singles.whatIf().words().of(event instanceof Event.Crash crash ? new Event.Crash(crash.part()) : event);
     }
 
     /// By the name of what fails alone, in the order of the design.
     Map<String, Harm> singles(Predicate<String> wanted) {
-        List<String> names = parts.keySet().stream().filter(wanted).toList();
+        List<String> names = events.keySet().stream().filter(wanted).toList();
         List<Harm> harms = LongWork.mapInParallel("simulating failures", names, this::single);
         Map<String, Harm> ordered = new LinkedHashMap<>();
         IntStream.range(0, names.size()).forEach(i -> ordered.put(names.get(i), harms.get(i)));
@@ -73,7 +76,7 @@ final class Failures {
     }
 
     private Harm single(String name) {
-        return singles.computeIfAbsent(name, _ -> Harm.of(trials.failure(List.of(part(name)))));
+        return Harm.of(events.getOrDefault(name, List.of()).stream().map(singles::result).toList());
     }
 
     /// What runs while all is well, the machines of guest nodes last.
@@ -97,7 +100,7 @@ final class Failures {
     }
 
     boolean has(String name) {
-        return parts.containsKey(name);
+        return events.containsKey(name);
     }
 
     boolean has(Pair pair) {
@@ -112,12 +115,22 @@ final class Failures {
         return topology.find(element(name)).map(Term::of) + " " + part(name).aspect();
     }
 
+    /// Returns a clause, with a remark after its subject: `rack1 (new) fails`.
+    String phrase(String name, String remark) {
+        return event(name) instanceof Event.Crash crash ? singles.whatIf().words().of(crash.part()) + remark + " crashes"
+                : name + remark + " fails";
+    }
+
+    private Event event(String name) {
+        return Objects.requireNonNull(events.get(name), name).getFirst();
+    }
+
     private Part part(String name) {
-        return Objects.requireNonNull(parts.get(name), name);
+        return FailureList.parts(List.of(event(name))).getFirst();
     }
 
     Harm of(Pair pair) {
-        return Harm.of(trials.failure(List.of(part(pair.one()), part(pair.other()))));
+        return Harm.of(List.of(combined.result(List.of(event(pair.one()), event(pair.other())))));
     }
 
     /// What only both together do, of all that the pair does.
@@ -127,13 +140,15 @@ final class Failures {
 
     /// The pairs that both designs have; where these are many, those in which a changed element takes part.
     List<Pair> pairs(Failures after, Set<ElementId> changed) {
-        List<String> names = parts.keySet().stream().filter(after.parts::containsKey).toList();
-        boolean all = names.size() * (names.size() - 1) / 2 <= MOST;
+        List<String> names =
+                FailureList.of(singles.whatIf().facts()).combinable(false).stream().map(this::name).filter(after::has).toList();
+        int most = Math.min(MOST_PAIRS, MOST_WORK / Math.max(1, topology.elements().size()));
+        boolean all = names.size() * (names.size() - 1) / 2 <= most;
         BitSet wanted = new BitSet();
         IntStream.range(0, names.size()).filter(i -> all || changed.contains(element(names.get(i)))).forEach(wanted::set);
         return IntStream.range(0, names.size()).boxed().flatMap(first -> {
             IntStream partners = wanted.get(first) ? IntStream.range(first + 1, names.size()) : wanted.stream().filter(i -> i > first);
             return partners.mapToObj(second -> new Pair(names.get(first), names.get(second)));
-        }).limit(MOST).toList();
+        }).limit(most).toList();
     }
 }

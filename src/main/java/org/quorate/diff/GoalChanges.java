@@ -2,7 +2,6 @@ package org.quorate.diff;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -19,7 +18,7 @@ import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.Requirement;
 import org.quorate.simulate.goal.ScenarioVerdict;
-import org.quorate.simulate.goal.ServiceEffect;
+import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.timeline.Downtime;
 
 /// Compares the verdicts of two designs. Deleting a missed goal is no improvement, and neither is adding one that is met.
@@ -30,7 +29,7 @@ record GoalChanges(GoalMatrix before, GoalMatrix after, BiFunction<String, Sever
     /// The start of the keys of these consequences.
     static final String KEY = "goal ";
 
-    private record Change(Optional<GoalCell> old, GoalCell now) {
+    record Change(Optional<GoalCell> old, GoalCell now) {
 
         /// Returns a negative number if the verdict is worse, or the goal is missed by more.
         int direction() {
@@ -55,24 +54,24 @@ record GoalChanges(GoalMatrix before, GoalMatrix after, BiFunction<String, Sever
         }
     }
 
+    /// Returns each later cell with the earlier one for the same service and kind.
+    static List<Change> cells(GoalMatrix before, GoalMatrix after) {
+        Map<String, List<GoalCell>> old = before.cells().stream().collect(Collectors.groupingBy(cell -> cell.service().name()));
+        return after.cells().stream().map(cell -> new Change(
+                old.getOrDefault(cell.service().name(), List.of()).stream().filter(each -> each.kind() == cell.kind()).findFirst(), cell))
+                .toList();
+    }
+
     List<Consequence> consequences() {
-        Map<Object, GoalCell> old = new HashMap<>();
-        before.cells().forEach(cell -> old.put(position(cell), cell));
-        Map<String, List<Change>> byService =
-                after.cells().stream().map(cell -> new Change(Optional.ofNullable(old.get(position(cell))), cell))
-                        .collect(Collectors.groupingBy(change -> change.now.service().name(), LinkedHashMap::new, Collectors.toList()));
+        Map<String, List<Change>> byService = cells(before, after).stream()
+                .collect(Collectors.groupingBy(change -> change.now.service().name(), LinkedHashMap::new, Collectors.toList()));
         List<Consequence> all = new ArrayList<>();
         for (List<Change> changes : byService.values()) {
             ofVerdicts(changes.stream().filter(each -> each.direction() < 0).toList(), true).ifPresent(all::add);
             ofVerdicts(changes.stream().filter(each -> each.direction() > 0).toList(), false).ifPresent(all::add);
-            ofDataLoss(changes).ifPresent(all::add);
         }
         after.scenarios().forEach(scenario -> ofScenario(scenario).ifPresent(all::add));
         return all;
-    }
-
-    private static Object position(GoalCell cell) {
-        return List.of(cell.service().name(), cell.kind());
     }
 
     private Optional<Consequence> ofVerdicts(List<Change> changes, boolean isWorse) {
@@ -101,18 +100,8 @@ record GoalChanges(GoalMatrix before, GoalMatrix after, BiFunction<String, Sever
                 cell.requirement().flatMap(Requirement::within).map("; the goal is %d s"::formatted).orElse(""));
     }
 
-    private static String condition(GoalTrial trial) {
+    static String condition(GoalTrial trial) {
         return " if " + trial.failure().phrase() + trial.condition();
-    }
-
-    private static Optional<Consequence> ofDataLoss(List<Change> changes) {
-        GoalService service = changes.getFirst().now.service();
-        return changes.stream().filter(each -> each.old.filter(cell -> !cell.mayLoseData()).isPresent())
-                .flatMap(each -> each.now.trials().stream()).filter(trial -> trial.effect().mayLoseData()).findFirst()
-                .map(trial -> new Consequence(KEY + "data " + service.name(), "Data of " + service.name(), Optional.of(Severity.WARNING),
-                        "",
-                        "Committed data may now be lost%s.".formatted(condition(trial)), List.of(service.resource().id()), false,
-                        Optional.empty(), KEY + "data"));
     }
 
     private Optional<Consequence> ofScenario(ScenarioVerdict now) {

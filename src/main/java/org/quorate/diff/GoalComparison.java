@@ -2,66 +2,79 @@ package org.quorate.diff;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.export.change.ObjectChange;
+import org.quorate.analysis.Lazy;
 import org.quorate.model.Design;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 import org.quorate.rules.GoalSummary;
+import org.quorate.simulate.goal.GoalGap;
 import org.quorate.simulate.goal.GoalMatrix;
+import org.quorate.simulate.quorum.VoteRules;
 
-/// Checks the goals of two designs, and of the designs between them that lack some of the changes.
+/// Compares the matrices of two designs: their verdicts, and their results with or without goals. Each search runs on demand.
 final class GoalComparison {
 
     private final Checker checker;
     private final Alignment designs;
-    private final GoalMatrix before;
-    private final GoalMatrix after;
-    private final CheckResult findings;
+    private final Lazy<GoalMatrix> before;
+    private final Lazy<GoalMatrix> after;
+    private final Lazy<CheckResult> findings;
+    /// Whether both clusters start, and differ in more than their goals and settings.
+    private final boolean comparesResults;
 
-    GoalComparison(Checker checker, Alignment designs, Facts old, Facts now) {
+    GoalComparison(Checker checker, Alignment designs, Verdicts old, Verdicts now) {
         this.checker = checker;
         this.designs = designs;
-        before = checker.goals(designs.before(), old);
-        after = checker.goals(designs.after(), now);
-        findings = checker.withGoals(new CheckResult(List.of(), List.of(), List.of()), designs.after(), now, after);
+        before = new Lazy<>(() -> checker.allGoals(designs.before(), old.facts(), old.checked()));
+        after = new Lazy<>(() -> checker.allGoals(designs.after(), now.facts(), now.checked()));
+        CheckResult none = new CheckResult(List.of(), List.of(), List.of());
+        findings = new Lazy<>(() -> hasVerdicts() ? checker.withGoals(none, designs.after(), now.facts(), after.get()) : none);
+        comparesResults = !designs.before().topology().equals(designs.after().topology())
+                && Stream.of(old, now).allMatch(each -> VoteRules.of(each.facts()).refusal().isEmpty());
     }
 
-    static GoalComparison of(Checker checker, Alignment designs) {
-        Facts now = facts(designs.after());
-        boolean isSame = designs.before().topology().equals(designs.after().topology());
-        return new GoalComparison(checker, designs, isSame ? now : facts(designs.before()), now);
+    private boolean hasVerdicts() {
+        return designs.after().hasGoals() || !designs.after().scenarios().isEmpty();
     }
 
-    private static Facts facts(Design design) {
-        return Facts.withoutFixes(design.topology(), Optional.empty());
+    List<Consequence> verdicts() {
+        return hasVerdicts() ? changesTo(after.get()) : List.of();
     }
 
-    List<Consequence> consequences() {
-        return changesTo(after);
-    }
-
-    /// Returns the consequences that remain if some changes are undone.
-    List<Consequence> without(List<ObjectChange> undone) {
-        Design design = designs.without(undone);
-        return changesTo(checker.goals(design, facts(design)));
+    /// The same for a design that lacks some of the changes.
+    List<Consequence> verdicts(Design design, Facts facts) {
+        return changesTo(checker.goals(design, facts));
     }
 
     private List<Consequence> changesTo(GoalMatrix later) {
-        return new GoalChanges(before, later, (rule, usual) -> checker.effectiveSeverity(rule, usual, designs.after().settings()))
+        return new GoalChanges(before.get(), later, (rule, usual) -> checker.effectiveSeverity(rule, usual, designs.after().settings()))
                 .consequences();
     }
 
+    /// @param reported the consequences that are not repeated
+    WorseResults results(List<Consequence> reported) {
+        return comparesResults ? new WorseResults(before.get(), after.get(), reported)
+                : new WorseResults(GoalMatrix.EMPTY, GoalMatrix.EMPTY, reported);
+    }
+
+    /// Returns the services for which a search ended early, so that a worse result can be missing.
+    List<String> cutShort() {
+        return Stream.of(after, before).filter(_ -> comparesResults).flatMap(matrix -> matrix.get().cells().stream())
+                .filter(cell -> cell.gap().filter(GoalGap::isCutShort).isPresent()).map(cell -> cell.service().name()).distinct().toList();
+    }
+
     Optional<String> headline() {
-        return GoalSummary.headline(after)
-                .map(now -> now + GoalSummary.headline(before).filter(old -> !old.equals(now)).map(" Before: "::concat).orElse(""));
+        return !hasVerdicts() ? Optional.empty() : GoalSummary.headline(after.get())
+                .map(now -> now + GoalSummary.headline(before.get()).filter(old -> !old.equals(now)).map(" Before: "::concat).orElse(""));
     }
 
     List<String> errors() {
-        return findings.errors();
+        return findings.get().errors();
     }
 
     List<String> summary() {
-        return GoalSummary.lines(after, findings);
+        return hasVerdicts() ? GoalSummary.lines(after.get(), findings.get()) : List.of();
     }
 }

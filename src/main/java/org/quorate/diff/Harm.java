@@ -1,6 +1,7 @@
 package org.quorate.diff;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -21,9 +22,16 @@ record Harm(boolean quorumLost, Set<String> unfenced, Set<String> lost, Set<Stri
 
     private static final int NAMED = 4;
 
-    static Harm of(SweepResult.Failure failure) {
-        return new Harm(!failure.quorate(), new LinkedHashSet<>(failure.unfenceable()), new LinkedHashSet<>(failure.down()),
-                failure.unavailable().keySet());
+    /// Returns all that any of some failures does.
+    static Harm of(List<SweepResult.Failure> failures) {
+        Harm all = new Harm(failures.stream().anyMatch(each -> !each.quorate()), new LinkedHashSet<>(), new LinkedHashSet<>(),
+                new HashSet<>());
+        for (SweepResult.Failure failure : failures) {
+            all.unfenced.addAll(failure.unfenceable());
+            all.lost.addAll(failure.down());
+            all.running.addAll(failure.unavailable().keySet());
+        }
+        return all;
     }
 
     boolean isNone() {

@@ -70,7 +70,7 @@ record Outcomes(Failures before, Failures after, Set<String> services, Map<Strin
             Outcome outcome = new Outcome(earlier.orElse(Harm.NONE), harm, now, isWorse);
             if (!old.equals(now) && outcome.counts()) {
                 found.add(outcome.consequence(Consequence.OF_SINGLE + name,
-                        "If %s%s fails".formatted(name, earlier.isEmpty() ? " (new)" : ""),
+                        "If " + after.phrase(name, earlier.isEmpty() ? " (new)" : ""),
                         after.kind(name), List.of(after.element(name))));
             }
         });

@@ -43,7 +43,7 @@ final class Verdicts {
     /// findings that somebody has accepted: they are there as before
     private final Set<String> accepted = new HashSet<>();
     private final Map<String, Finding> findings = new LinkedHashMap<>();
-    private final List<String> errors;
+    private final CheckResult checked;
     private final Rules rules;
 
     /// @param weight how much it counts against the design, for those that have a degree; else 1
@@ -61,7 +61,7 @@ final class Verdicts {
         all.put("quorum", new Verdict("Quorum", Severity.WARNING, quorum.allowance(), -quorum.tolerated().orElse(-1), List.of()));
         CheckResult found = checker.check(design, facts,
                 id -> scope.rules().test(id) || checker.rules().check(id).filter(rule -> !rule.suppresses().isEmpty()).isPresent());
-        errors = found.errors();
+        checked = found;
         found.findings().forEach(finding -> {
             points(finding.rule(), finding.subjects()).forEach(points::add);
             findings.putIfAbsent(key(finding), finding);
@@ -94,16 +94,15 @@ final class Verdicts {
     }
 
     Failures failures() {
-        return facts.keep(Failures.class, () -> Failures.of(facts));
+        return facts.keep(Failures.class, () -> new Failures(facts));
     }
 
     Optional<Finding> finding(Consequence consequence) {
         return Optional.ofNullable(findings.get(consequence.key()));
     }
 
-    /// The errors, a sentence each.
-    List<String> errors() {
-        return errors;
+    CheckResult checked() {
+        return checked;
     }
 
     private void unfenced(FencingMatrix.Row row) {

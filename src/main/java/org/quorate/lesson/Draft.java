@@ -8,19 +8,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Part;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.model.Scenario;
 import org.quorate.profile.Profiles;
-import org.quorate.simulate.sweep.Sweep;
+import org.quorate.simulate.sweep.SingleFailures;
 import org.quorate.simulate.sweep.SweepResult.Failure;
-import org.quorate.simulate.whatif.WhatIf;
-import org.quorate.simulate.whatif.placement.Engine;
 
 /// What can be asked of those who mend a design: the goals that a design with a fault misses, and the same without it meets. The texts are
 /// the author's.
@@ -100,12 +96,10 @@ public record Draft(List<Scenario> scenarios, List<String> gone) {
     }
 
     private static Map<String, Failure> failures(Design design) {
-        Facts facts = Facts.of(design.topology());
-        WhatIf whatIf = WhatIf.of(facts, Engine.BUILT_IN);
-        Function<Failure, String> name =
-                failure -> failure.failed().stream().map((Part part) -> whatIf.words().of(part)).collect(Collectors.joining(" "));
-        return Sweep.of(facts, whatIf, false).run(1, (_, _) -> {}, () -> false).failures().stream()
-                .collect(Collectors.toMap(name, Function.identity(), (first, _) -> first, LinkedHashMap::new));
+        SingleFailures singles = SingleFailures.of(Facts.of(design.topology()));
+        Map<String, Failure> byName = new LinkedHashMap<>();
+        singles.all().forEach(failure -> byName.putIfAbsent(singles.whatIf().words().of(failure.events().getFirst()), failure));
+        return byName;
     }
 
     private static Optional<Scenario> scenario(String failed, Failure failure, Failure better) {

@@ -2,6 +2,7 @@ package org.quorate.report;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -17,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.FencingMatrix;
+import org.quorate.analysis.LongWork;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.model.Element;
@@ -30,6 +32,8 @@ import org.quorate.report.AcceptanceTest.Deed;
 import org.quorate.report.AcceptanceTest.Line;
 import org.quorate.report.AcceptanceTest.Stage;
 import org.quorate.simulate.goal.GoalTrial;
+import org.quorate.simulate.sweep.FailureList;
+import org.quorate.simulate.sweep.SingleFailures;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.ScenarioRun;
 import org.quorate.simulate.whatif.event.Event;
@@ -101,8 +105,14 @@ public final class AcceptanceTests {
         Map<Times, List<String>> alike = new LinkedHashMap<>();
         List<Node> nodes = review.facts().fencingMatrix().byDevice().filter(row -> row.verdict().isPossible() && !row.isByWatchdogOnly())
                 .map(FencingMatrix.ByDevice::node).toList();
-        Map<Part, Optional<Times>> byNode =
-                ExampleFailures.map(review.whatIf(), nodes.stream().map(node -> Part.of(node.element())).toList(), this::time);
+        List<Event> losses = nodes.stream().<Event>map(node -> new Event.Fail(Part.of(node.element()))).toList();
+        Map<Part, Optional<Times>> byNode = new HashMap<>();
+        for (List<Event> equivalent : SingleFailures.of(review.whatIf()).equivalents().classes(losses)) {
+            LongWork.checkpoint();
+            List<Part> parts = FailureList.parts(equivalent);
+            Optional<Times> times = time(parts.getFirst());
+            parts.forEach(part -> byNode.put(part, times));
+        }
         nodes.forEach(node -> byNode.getOrDefault(Part.of(node.element()), Optional.empty())
                 .ifPresent(times -> alike.computeIfAbsent(times, _ -> new ArrayList<>()).add(node.name())));
         List<Line> lines = alike.entrySet().stream().flatMap(entry -> (entry.getValue().size() > MOST_LINES

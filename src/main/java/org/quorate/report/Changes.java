@@ -90,6 +90,7 @@ record Changes(Comparison comparison, Reasons reasons, AsFound found, Optional<S
         section.add(Html.of("p", objects() + (all.isEmpty() ? ""
                 : " Findings and single failures show %s and %s.".formatted(Count.of(gains, "improvement"),
                         Count.of(all.size() - gains, "regression")))));
+        comparison.incompleteness().ifPresent(sentence -> section.add(Html.of("p", sentence)));
         if (all.isEmpty()) {
             section.add(Html.of("p", "The findings and the impact of single failures are unchanged."));
             section.addAll(pairs());

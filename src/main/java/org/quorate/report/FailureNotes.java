@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Drift;
@@ -14,9 +13,10 @@ import org.quorate.analysis.StorageUse;
 import org.quorate.model.Element;
 import org.quorate.model.Network;
 import org.quorate.model.SharedStorage;
-import org.quorate.simulate.sweep.SingleFailure;
+import org.quorate.simulate.sweep.SingleFailures;
 import org.quorate.simulate.sweep.SweepResult.Failure;
-import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.fencing.FencingPlan;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.text.MemorySize;
 import org.quorate.text.Names;
@@ -48,22 +48,22 @@ record FailureNotes(Review review, FailureResults results) {
     /// A link can fail even if the design has no port for it.
     private String oneLink() {
         Facts facts = review.facts();
-        List<SingleFailure> links = facts.nodes().clusterNodes().stream().filter(_ -> facts.origins().corosync())
-                .flatMap(node -> IntStream.range(0, facts.links().count()).mapToObj(link -> Part.link(node.element(), link)))
-                .filter(part -> facts.faultTree().number(part).isPresent()).map(part -> SingleFailure.of(review.fresh(), part)).toList();
+        SingleFailures singles = SingleFailures.of(review.fresh());
+        List<Failure> links =
+                facts.faultTree().parts().stream().filter(part -> part.aspect() == Part.Aspect.LINK && facts.origins().corosync())
+                        .map(part -> singles.result(new Event.Fail(part))).toList();
         if (links.isEmpty()) {
             return "Corosync link failures were not simulated.";
         }
-        if (!links.stream().allMatch(FailureNotes::isRecovered)) {
+        if (!links.stream().allMatch(link -> isRecovered(link, singles.plan(link.events())))) {
             return "The failure of a node's Corosync link can stop services. For details, run quorate sweep --all.";
         }
         return "If a node loses one Corosync link, %s node is fenced."
-                .formatted(links.stream().allMatch(link -> link.outcome().fenced().isEmpty()) ? "no" : "a");
+                .formatted(links.stream().noneMatch(link -> link.times().orElseThrow().fences()) ? "no" : "a");
     }
 
-    private static boolean isRecovered(SingleFailure link) {
-        return link.impact().isRecovered() && link.outcome().fenced().stream().allMatch(FencingOutcome::possible)
-                && link.outcome().warnings().stream().noneMatch(Warning.FencingRace.class::isInstance);
+    private static boolean isRecovered(Failure link, FencingPlan plan) {
+        return link.isHarmless() && plan.warnings().stream().noneMatch(Warning.FencingRace.class::isInstance);
     }
 
     /// The storages whose failure seems harmless, perhaps only because nothing says what is on them.

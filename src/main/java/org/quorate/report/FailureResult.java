@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.goal.GoalTrial;
-import org.quorate.simulate.goal.ServiceEffect;
+import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.timeline.Downtime;

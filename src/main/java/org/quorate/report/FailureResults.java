@@ -18,7 +18,6 @@ import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.Requirement;
-import org.quorate.simulate.goal.ServiceEffects;
 import org.quorate.simulate.sweep.SweepResult.Failure;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
@@ -52,7 +51,8 @@ final class FailureResults {
         misses = matrix.misses().stream().collect(Collectors.groupingBy(miss -> miss.trial().failure().parts()));
         withGoals = matrix.cells().stream().filter(cell -> cell.requirement().filter(Requirement::isGoal).isPresent())
                 .map(cell -> cell.service().name()).collect(Collectors.toSet());
-        review.failures().failures().forEach(failure -> swept.put(failure.failed(), failure));
+        review.failures().failures().stream().filter(failure -> !failure.isCrash())
+                .forEach(failure -> swept.put(failure.failed(), failure));
         if (!matrix.columns().isEmpty()) {
             addMatrix(matrix);
             addUnlisted();
@@ -77,14 +77,13 @@ final class FailureResults {
     /// Adds the parts that no goal can name, such as BMCs and fence devices.
     private void addUnlisted() {
         WhatIf whatIf = review.fresh();
-        ServiceEffects effects = new ServiceEffects(whatIf);
         swept.forEach((parts, result) -> {
             if (!results.containsKey(parts) && !isManaged(parts.getFirst())) {
                 Event event = new Event.Fail(parts.getFirst());
                 GoalFailure failure = new GoalFailure(List.of(event), List.of(whatIf.words().of(event)), whatIf.words().phrase(event));
                 List<GoalTrial> trials = new ArrayList<>();
                 if (!result.isHarmless()) {
-                    new TreeMap<>(effects.of(whatIf.next(whatIf.running(), failure.events())))
+                    new TreeMap<>(result.effects())
                             .forEach((service, effect) -> trials.add(new GoalTrial(service, List.of(), "", failure, effect)));
                 }
                 add(failure, trials, !result.quorate());

@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Gap;
-import org.quorate.analysis.Part;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.PredictionCaveats;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.simulate.whatif.timeline.Downtime;
@@ -31,7 +31,7 @@ final class FailuresSection {
     private final FailureResults results;
     private final FailureWords words;
     /// The nodes that cannot be fenced while some parts are down.
-    private final Map<List<Part>, List<String>> unfenceable = new HashMap<>();
+    private final Map<List<Event>, List<String>> unfenceable = new HashMap<>();
     private final List<Outcome> examples = new ArrayList<>();
     private final Table tolerated = new Table().column("Failure", 23).column("Worst impact on services and redundancy", 57)
             .numbers("Downtime", 10).numbers("Timeouts", 10);
@@ -77,7 +77,7 @@ final class FailuresSection {
     }
 
     private List<String> unfenceable(FailureResult result) {
-        return unfenceable.getOrDefault(result.failure().parts(), List.of());
+        return unfenceable.getOrDefault(result.failure().events(), List.of());
     }
 
     private void addRow(List<FailureResult> group) {

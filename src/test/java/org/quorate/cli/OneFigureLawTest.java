@@ -32,8 +32,9 @@ import org.quorate.rules.Rules;
 import org.quorate.simulate.goal.GoalSearch;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.StepGoals;
-import org.quorate.simulate.sweep.FailureTrials;
-import org.quorate.simulate.sweep.SingleFailure;
+import org.quorate.simulate.sweep.CombinedFailures;
+import org.quorate.simulate.sweep.FailureList;
+import org.quorate.simulate.sweep.SingleFailures;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.Play;
 import org.quorate.simulate.whatif.WhatIf;
@@ -71,12 +72,12 @@ class OneFigureLawTest {
 
     private static void assertSameLosses(Design design, Random random) {
         WhatIf whatIf = Play.engine(design);
-        FailureTrials trials = new FailureTrials(whatIf.facts(), whatIf);
-        List<Part> parts = trials.candidates();
+        CombinedFailures trials = new CombinedFailures(SingleFailures.of(whatIf), false);
+        List<Part> parts = FailureList.parts(FailureList.of(whatIf.facts()).combinable(false));
         for (Part part : parts) {
             for (List<Part> failed : List.of(List.of(part), List.of(part, parts.get(random.nextInt(parts.size()))))) {
                 Outcome outcome = whatIf.next(whatIf.running(), failed.stream().<Event>map(Event.Fail::new).toList());
-                assertThat(trials.failure(failed).lost()).as("%s", failed)
+                assertThat(trials.result(outcome.events()).lost()).as("%s", failed)
                         .isEqualTo(ImpactStage.after(whatIf, outcome).stream().filter(ServiceResult::isDown).map(ServiceResult::name)
                                 .toList());
             }
@@ -90,13 +91,13 @@ class OneFigureLawTest {
         String file = Files.writeString(folder.resolve("design.yaml"), DesignText.print(design, Comments.NONE)).toString();
         WhatIf whatIf = Play.engine(design);
         int slowest = 0;
-        for (Part part : new FailureTrials(whatIf.facts(), whatIf).candidates()) {
+        for (Event event : FailureList.of(whatIf.facts()).combinable(false)) {
             StepGoals goals = new StepGoals(whatIf, Design.of(whatIf.facts().topology()), LocalDate.EPOCH);
-            String verdict = ImpactSummary.of(whatIf, goals, List.of(), SingleFailure.of(whatIf, part).outcome()).verdict();
+            String verdict = ImpactSummary.of(whatIf, goals, List.of(), whatIf.next(whatIf.running(), List.of(event))).verdict();
             int seconds = figure(verdict, "down for about (?:\\d+ to )?(\\d+)");
             if (seconds > slowest) {
                 slowest = seconds;
-                assertThat(Answer.to("simulate", file, "--fail", whatIf.words().of(part)).out()).contains(verdict);
+                assertThat(Answer.to("simulate", file, "--fail", whatIf.words().of(event)).out()).contains(verdict);
             }
         }
         // The summaries also cover crashes, and the other nodes on which a service can stay.

@@ -29,8 +29,9 @@ import org.quorate.model.SiteLink;
 import org.quorate.rules.Checker;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rules;
-import org.quorate.simulate.sweep.FailureTrials;
-import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.sweep.FailureList;
+import org.quorate.simulate.sweep.SingleFailures;
+import org.quorate.simulate.whatif.event.Event;
 
 class PlannedClusterTest {
 
@@ -120,14 +121,15 @@ class PlannedClusterTest {
         Design design = planned(2, 2, 4, 0, 1, Plan.Service.NGINX, "10.0.0.200",
                 new Infrastructure(Optional.of(CablePattern.TWO_SWITCHES), 2, storage, qnetd));
         Facts facts = Facts.of(design.topology());
-        FailureTrials trials = new FailureTrials(facts, WhatIf.of(facts));
+        SingleFailures singles = SingleFailures.of(facts);
 
-        assertThat(trials.failure(List.of(Part.of(ElementId.of("site1")))).isHarmless()).isEqualTo(survives);
+        assertThat(singles.result(new Event.Fail(Part.of(ElementId.of("site1")))).isHarmless()).isEqualTo(survives);
         if (survives) {
             assertSound(design);
             assertThat(design.topology().all(SiteLink.class)).extracting(SiteLink::name)
                     .containsExactly("link-1", "link-2", "wan-1", "wan-2");
-            assertThat(trials.candidates()).filteredOn(part -> !trials.failure(List.of(part)).isHarmless())
+            assertThat(FailureList.parts(FailureList.of(facts).combinable(false)))
+                    .filteredOn(part -> !singles.result(new Event.Fail(part)).isHarmless())
                     .containsExactly(Part.of(ElementId.of("guest1")));
         }
     }

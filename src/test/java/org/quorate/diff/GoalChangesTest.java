@@ -16,7 +16,7 @@ import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalService;
 import org.quorate.simulate.goal.GoalTrial;
-import org.quorate.simulate.goal.ServiceEffect;
+import org.quorate.simulate.sweep.ServiceEffect;
 
 class GoalChangesTest {
 
@@ -32,7 +32,7 @@ class GoalChangesTest {
     @ParameterizedTest
     @CsvSource({"false, true, 1", "true, true, 0", "true, false, 0"})
     void onlyNewDataLossIsAWarning(boolean before, boolean after, int warnings) {
-        assertThat(new GoalChanges(matrix(before), matrix(after), (_, usual) -> Optional.of(usual)).consequences()).hasSize(warnings)
+        assertThat(new WorseResults(matrix(before), matrix(after), List.of()).consequences()).hasSize(warnings)
                 .allMatch(each -> each.severity().equals(Optional.of(Severity.WARNING)));
     }
 }

@@ -37,8 +37,8 @@ import org.quorate.model.Value;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.Status;
 import org.quorate.simulate.sizing.Connections;
-import org.quorate.simulate.sweep.SingleFailure;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
 
 /// A design becomes a cluster: one run of its script makes it from fresh hosts and lets remote and guest nodes join, what runs is what was
 /// predicted, a second run has nothing to do, what was changed by hand is planned and not overwritten unseen, and a node that fails is
@@ -123,7 +123,8 @@ class RealClusterTest {
             assertConnections(Connections.of(before), cluster);
             assertFencedAndRecovered(cluster);
             WhatIf whatIf = WhatIf.of(before);
-            assertConnections(Connections.in(before, SingleFailure.of(whatIf, Part.of(Designs.id("pine2"))).outcome().after()), cluster);
+            List<Event> loss = List.of(new Event.Fail(Part.of(Designs.id("pine2"))));
+            assertConnections(Connections.in(before, whatIf.next(whatIf.running(), loss).after()), cluster);
         }
     }
 

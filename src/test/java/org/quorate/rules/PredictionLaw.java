@@ -10,7 +10,7 @@ import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.simulate.Placement;
-import org.quorate.simulate.sweep.FailureTrials;
+import org.quorate.simulate.sweep.SingleFailures;
 import org.quorate.simulate.sweep.Sweep;
 import org.quorate.simulate.sweep.SweepResult;
 import org.quorate.simulate.whatif.WhatIf;
@@ -49,9 +49,9 @@ final class PredictionLaw {
     }
 
     private static List<SweepResult.Failure> failures(Facts facts, WhatIf whatIf) {
-        FailureTrials trials = new FailureTrials(facts, whatIf);
+        SingleFailures singles = SingleFailures.of(whatIf);
         return Stream.concat(Sweep.of(facts, whatIf, true).candidates().stream(),
                 facts.nodes().all().stream().map(node -> Part.of(node.element())))
-                .map(part -> trials.failure(List.of(part))).toList();
+                .map(part -> singles.result(new Event.Fail(part))).toList();
     }
 }

@@ -31,6 +31,8 @@ record Compared(FileLines earlier, FileLines later, Comparison comparison, DiffD
         Design wanted = later.found().isPresent() ? RuntimeValues.imported(later.design(), before) : later.design();
         Design after = earlier.found().isPresent() ? RuntimeValues.deployed(wanted, before) : wanted;
         Comparison comparison = Comparison.of(before, after, earlier.status(), checker);
+        // This starts the simulations, which must not run on the application thread.
+        comparison.consequences();
         List<ElementId> changed = comparison.all().stream().flatMap(change -> change.element().stream()).toList();
         ExportResult script = comparison.isSame() ? NOTHING : comparison.script(Optional.empty());
         return new Compared(FileLines.of(earlier), FileLines.of(later), comparison,

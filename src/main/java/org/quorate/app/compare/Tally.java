@@ -39,6 +39,9 @@ final class Tally {
         long worse = comparison.consequences().stream().filter(consequence -> !consequence.isGain()).count();
         Optional<Severity> worst =
                 comparison.consequences().stream().flatMap(consequence -> consequence.severity().stream()).min(Severity::compareTo);
+        if (worse == 0 && !comparison.cutShort().isEmpty()) {
+            return line("No regressions found; the search was cut short", "mdi2h-help-circle-outline", "unknown-icon");
+        }
         return worse == 0 ? line(comparison.isSame() ? "" : "No regressions", "mdi2c-check-circle", "ok-icon")
                 : line(Count.of(worse, "regression"), worst.map(Severities::code).orElseThrow(),
                         worst.map(Severities::style).orElseThrow());

@@ -13,7 +13,7 @@ import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalRow;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.GoalVerdict;
-import org.quorate.simulate.goal.ServiceEffect;
+import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.text.Count;
 import org.quorate.text.Ranges;
 

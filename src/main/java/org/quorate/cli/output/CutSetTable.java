@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.analysis.Part;
 import org.quorate.simulate.sweep.SweepResult;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.EventWords;
 import org.quorate.text.Count;
 
@@ -38,19 +38,19 @@ record CutSetTable(EventWords words, SweepResult result, TextOutput out) {
         table.print(out);
     }
 
-    private List<List<Part>> shown(List<List<Part>> sets) {
+    private List<List<Event>> shown(List<List<Event>> sets) {
         return sets.stream().filter(set -> out.isVerbose() || set.size() > 1).toList();
     }
 
     /// Names with the same sets share a row. So do names that each have one set of their own besides the common ones.
-    private void grouped(TextTable table, Map<String, List<List<Part>>> byName, String impact) {
-        Map<List<List<Part>>, List<String>> names = new LinkedHashMap<>();
+    private void grouped(TextTable table, Map<String, List<List<Event>>> byName, String impact) {
+        Map<List<List<Event>>, List<String>> names = new LinkedHashMap<>();
         byName.forEach((name, sets) -> names
                 .computeIfAbsent(shown(sets).stream().filter(set -> !result.quorum().contains(set)).toList(), _ -> new ArrayList<>())
                 .add(name));
-        Map<List<Part>, Long> uses =
+        Map<List<Event>, Long> uses =
                 names.keySet().stream().flatMap(List::stream).collect(Collectors.groupingBy(set -> set, Collectors.counting()));
-        Map<List<List<Part>>, List<Map.Entry<List<List<Part>>, List<String>>>> alike = new LinkedHashMap<>();
+        Map<List<List<Event>>, List<Map.Entry<List<List<Event>>, List<String>>>> alike = new LinkedHashMap<>();
         names.entrySet().forEach(row -> alike
                 .computeIfAbsent(row.getKey().stream().filter(set -> uses.getOrDefault(set, 0L) > 1).toList(), _ -> new ArrayList<>())
                 .add(row));
@@ -69,18 +69,18 @@ record CutSetTable(EventWords words, SweepResult result, TextOutput out) {
         });
     }
 
-    private void row(TextTable table, String impact, List<List<Part>> sets) {
+    private void row(TextTable table, String impact, List<List<Event>> sets) {
         if (!sets.isEmpty()) {
             table.row(impact, sets.stream().anyMatch(List::isEmpty) ? "already the case without any failure" : listed(sets));
         }
     }
 
-    private String listed(List<List<Part>> sets) {
+    private String listed(List<List<Event>> sets) {
         String more = sets.size() > MOST_SETS ? " and %d more (--format json lists all)".formatted(sets.size() - MOST_SETS) : "";
         return sets.stream().limit(MOST_SETS).map(this::names).collect(Collectors.joining("; ")) + more;
     }
 
-    private String names(List<Part> parts) {
-        return parts.stream().map(words::of).collect(Collectors.joining(" + "));
+    private String names(List<Event> events) {
+        return events.stream().map(words::of).collect(Collectors.joining(" + "));
     }
 }

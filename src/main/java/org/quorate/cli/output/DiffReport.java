@@ -65,6 +65,7 @@ public final class DiffReport {
             list(json, "besides", comparison.paperwork(), this::change);
             list(json, "resources", comparison.moves(), DiffReport::move);
             list(json, "consequences", comparison.consequences(), this::consequence);
+            OutcomeJson.texts(json, "cutShort", comparison.cutShort());
             list(json, "unsafe", comparison.hazards(), DiffReport::hazard);
             json.writeEndObject();
         });

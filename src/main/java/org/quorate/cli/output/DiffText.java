@@ -33,6 +33,7 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         } else {
             verdict();
         }
+        comparison.incompleteness().ifPresent(sentence -> out.line(Style.WARNING, sentence));
         comparison.goalVerdict().ifPresent(verdict -> out.field("Goals: ", verdict));
         heading("Risks during the change", comparison.hazards());
         comparison.hazards().forEach(hazard -> out.field("  - ", hazard.told()));
@@ -58,7 +59,7 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         } else if (!consequences(false).isEmpty() || comparison.interrupted() > 0 || !comparison.errors().isEmpty()) {
             out.line(Style.WARNING, "Review before applying: " + counts);
         } else {
-            out.line(Style.GOOD, "No risks found: " + counts);
+            out.line(comparison.cutShort().isEmpty() ? Style.GOOD : Style.WARNING, "No risks found: " + counts);
         }
         List<String> sentences = new ArrayList<>();
         if (!comparison.hazards().isEmpty()) {
@@ -88,7 +89,8 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         if (goals > 0) {
             counts.add(Count.of(goals, "goal result"));
         }
-        return counts.isEmpty() ? "Nothing gets worse." : "Worse afterwards: %s.".formatted(String.join(", ", counts));
+        String none = comparison.cutShort().isEmpty() ? "Nothing gets worse." : "No simulated failure gets worse.";
+        return counts.isEmpty() ? none : "Worse afterwards: %s.".formatted(String.join(", ", counts));
     }
 
     private String interruption() {

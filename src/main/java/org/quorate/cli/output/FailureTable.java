@@ -82,7 +82,7 @@ record FailureTable(Facts facts, EventWords words, Set<String> services, TextOut
 
     private String alternatives(List<Failure> same) {
         int shown = out.isVerbose() || same.size() <= NAMED ? same.size() : MOST_ALIKE;
-        return same.stream().limit(shown).map(failure -> words.of(failure.failed().getFirst())).collect(Collectors.joining(" or "))
+        return same.stream().limit(shown).map(failure -> words.of(failure.events().getFirst())).collect(Collectors.joining(" or "))
                 + (shown < same.size() ? " or %d others".formatted(same.size() - shown) : "");
     }
 

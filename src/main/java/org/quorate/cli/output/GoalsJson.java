@@ -8,7 +8,7 @@ import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalGap;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.ScenarioVerdict;
-import org.quorate.simulate.goal.ServiceEffect;
+import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.timeline.Downtime;
 
 /// Writes `goals[]`: one entry for each service and required kind of failure, and for each saved scenario.

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Part;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.headroom.Headroom;
@@ -17,6 +16,7 @@ import org.quorate.simulate.sweep.RecoveryTimes;
 import org.quorate.simulate.sweep.SweepAssumptions;
 import org.quorate.simulate.sweep.SweepResult;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.EventWords;
 
 /// What a sweep has found, for people and for programs, after how quorum and fencing stand before anything fails.
@@ -55,7 +55,7 @@ public final class SweepReport {
                 out.line(Style.DIM, "The results above are for a fresh start. Those below begin with the imported status.");
             }
         }
-        new SweepText(facts, whatIf, result, out).print(caveats, sizing, pinged, returns, headroom);
+        new SweepText(facts, whatIf, result, goals, out).print(caveats, sizing, pinged, returns, headroom);
     }
 
     public void json(SweepResult result, PrintStream out) throws IOException {
@@ -77,7 +77,7 @@ public final class SweepReport {
             json.writeArrayFieldStart("failures");
             for (SweepResult.Failure failure : result.failures()) {
                 json.writeStartObject();
-                OutcomeJson.texts(json, "failed", failure.failed().stream().map(words::of).toList());
+                OutcomeJson.texts(json, "failed", failure.events().stream().map(words::of).toList());
                 json.writeBooleanField("quorate", failure.quorate());
                 OutcomeJson.texts(json, "unfenceable", failure.unfenceable());
                 OutcomeJson.texts(json, "lost", failure.lost());
@@ -132,7 +132,7 @@ public final class SweepReport {
 
     /// how long the cluster takes to get over a failure that it gets over
     private void recovery(JsonGenerator json, SweepResult.Failure failure) throws IOException {
-        if (caveats.refusal().isPresent() || failure.failed().size() > 1 || !failure.isHarmless()) {
+        if (caveats.refusal().isPresent() || failure.events().size() > 1 || !failure.isHarmless()) {
             json.writeNullField("recovery");
             return;
         }
@@ -143,20 +143,20 @@ public final class SweepReport {
         json.writeEndObject();
     }
 
-    private void byName(JsonGenerator json, String name, Map<String, List<List<Part>>> byName) throws IOException {
+    private void byName(JsonGenerator json, String name, Map<String, List<List<Event>>> byName) throws IOException {
         json.writeObjectFieldStart(name);
-        for (Map.Entry<String, List<List<Part>>> entry : byName.entrySet()) {
+        for (Map.Entry<String, List<List<Event>>> entry : byName.entrySet()) {
             sets(json, entry.getKey(), entry.getValue());
         }
         json.writeEndObject();
     }
 
-    private void sets(JsonGenerator json, String name, List<List<Part>> sets) throws IOException {
+    private void sets(JsonGenerator json, String name, List<List<Event>> sets) throws IOException {
         json.writeArrayFieldStart(name);
-        for (List<Part> set : sets) {
+        for (List<Event> set : sets) {
             json.writeStartArray();
-            for (Part part : set) {
-                json.writeString(words.of(part));
+            for (Event event : set) {
+                json.writeString(words.of(event));
             }
             json.writeEndArray();
         }

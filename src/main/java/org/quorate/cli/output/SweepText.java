@@ -5,11 +5,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Part;
+import org.quorate.simulate.goal.GoalFailure;
+import org.quorate.simulate.goal.GoalMatrix;
+import org.quorate.simulate.goal.GoalTrial;
+import org.quorate.simulate.goal.Requirement;
 import org.quorate.simulate.sweep.NodeReturn;
 import org.quorate.simulate.sweep.Pinged;
 import org.quorate.simulate.sweep.RecoveryTimes;
+import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.sweep.SweepAssumptions;
 import org.quorate.simulate.sweep.SweepResult;
 import org.quorate.simulate.sweep.SweepResult.Failure;
@@ -25,21 +33,24 @@ import org.quorate.text.Ranges;
 final class SweepText {
 
     private static final int NAMED = 6;
+    private static final int NAMED_ELSEWHERE = 3;
 
     private final Facts facts;
     private final WhatIf whatIf;
     private final SweepResult result;
+    private final GoalMatrix goals;
     private final TextOutput out;
     private final List<Failure> singles;
     /// The cluster restarts a VM that crashes, so the lasting loss of one is no single point of failure.
     private final List<Failure> destroyedVms;
 
-    SweepText(Facts facts, WhatIf whatIf, SweepResult result, TextOutput out) {
+    SweepText(Facts facts, WhatIf whatIf, SweepResult result, GoalMatrix goals, TextOutput out) {
+        this.goals = goals;
         this.facts = facts;
         this.whatIf = whatIf;
         this.result = result;
         this.out = out;
-        List<Failure> all = result.failures().stream().filter(failure -> failure.failed().size() == 1).toList();
+        List<Failure> all = result.failures().stream().filter(failure -> failure.events().size() == 1).toList();
         singles = all.stream().filter(failure -> !facts.endpoints().isManagedVm(failure.failed().getFirst())).toList();
         destroyedVms = all.stream().filter(failure -> facts.endpoints().isManagedVm(failure.failed().getFirst())).toList();
     }
@@ -57,7 +68,9 @@ final class SweepText {
         List<String> warnings = warnings(fencing);
         List<String> assumptions = assumptions();
         boolean isCertain = warnings.isEmpty() && assumptions.isEmpty() && caveats.isEmpty();
-        out.line(!singles.stream().allMatch(Failure::isHarmless) ? Style.BAD : isCertain ? Style.GOOD : Style.WARNING, verdict());
+        List<String> elsewhere = harmfulElsewhere();
+        boolean isHarmless = elsewhere.isEmpty() && singles.stream().allMatch(Failure::isHarmless);
+        out.line(!isHarmless ? Style.BAD : isCertain ? Style.GOOD : Style.WARNING, verdict(elsewhere));
         if (result.tried() > singles.size() + destroyedVms.size()) {
             out.line(Style.BOLD, cuts.verdict());
         }
@@ -104,7 +117,16 @@ final class SweepText {
         }
     }
 
-    private String verdict() {
+    /// Returns the failures that stop a service in the matrix, but none in the start state.
+    private List<String> harmfulElsewhere() {
+        Set<List<Part>> counted = singles.stream().filter(this::stopsServices).map(Failure::failed).collect(Collectors.toSet());
+        return goals.cells().stream().flatMap(cell -> cell.trials().stream())
+                .filter(trial -> trial.effect().isDown() && trial.effect().state() != ServiceEffect.State.TWO_WRITERS)
+                .map(GoalTrial::failure).filter(failure -> failure.events().size() == 1 && !counted.contains(failure.parts()))
+                .map(GoalFailure::name).distinct().toList();
+    }
+
+    private String verdict(List<String> elsewhere) {
         if (singles.isEmpty()) {
             return "The design has no component that can fail.";
         }
@@ -113,10 +135,15 @@ final class SweepText {
         long alsoQuorum = singles.stream().filter(failure -> stopsServices(failure) && !failure.quorate()).count();
         long onlyQuorum = singles.stream().filter(failure -> !stopsServices(failure) && !failure.quorate()).count();
         long unfenced = singles.stream().filter(failure -> !failure.unfenceable().isEmpty()).count();
+        boolean hasMaintenance =
+                goals.cells().stream().flatMap(cell -> cell.requirement().stream()).anyMatch(Requirement::duringMaintenance);
+        String moved = "so if resources run on other nodes%s (%s)".formatted(hasMaintenance ? " or during maintenance" : "",
+                Names.listed(elsewhere, NAMED_ELSEWHERE));
         String state = singles.stream().allMatch(failure -> failure.unavailable().isEmpty()) ? "stopped" : "stopped or unavailable";
         return "%d of %s %s services %s.".formatted(stopping, Count.of(singles.size(), "single failure"),
                 Count.form(stopping, "leaves", "leave"), state)
                 + sentence(alsoQuorum, "also causes", "also cause", "loss of quorum")
+                + sentence(elsewhere.size(), stopping == 0 ? "does" : "more does", stopping == 0 ? "do" : "more do", moved)
                 + sentence(onlyQuorum, "causes", "cause", "loss of quorum without stopping a service")
                 + sentence(others, "stops", "stop", "only guest VMs or supporting resources")
                 + sentence(unfenced, "leaves", "leave", "a failed node that cannot be fenced");
@@ -182,6 +209,6 @@ final class SweepText {
     }
 
     private String name(Failure single) {
-        return whatIf.words().of(single.failed().getFirst());
+        return whatIf.words().of(single.events().getFirst());
     }
 }

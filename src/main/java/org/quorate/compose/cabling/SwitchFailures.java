@@ -13,9 +13,9 @@ import org.quorate.model.Machine;
 import org.quorate.model.Port;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Switch;
-import org.quorate.simulate.sweep.FailureTrials;
+import org.quorate.simulate.sweep.SingleFailures;
 import org.quorate.simulate.sweep.SweepResult;
-import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -59,8 +59,8 @@ public record SwitchFailures(List<Impact> harmful, List<String> limits, boolean 
             String lacking = switches.isEmpty() ? "switches" : "cluster nodes";
             return new SwitchFailures(List.of(), List.of("No failure is simulated, because the design has no " + lacking + "."), false);
         }
-        FailureTrials trials = new FailureTrials(facts, WhatIf.of(facts));
-        SweepResult.Failure healthy = trials.failure(List.of());
+        SingleFailures singles = SingleFailures.of(facts);
+        SweepResult.Failure healthy = singles.result(List.of());
         if (!healthy.quorate()) {
             return new SwitchFailures(List.of(), List.of("No failure is simulated, because the cluster has no quorum to begin with."),
                     false);
@@ -68,7 +68,7 @@ public record SwitchFailures(List<Impact> harmful, List<String> limits, boolean 
         Map<Impact, List<String>> byImpact = new LinkedHashMap<>();
         for (Switch device : switches) {
             LongWork.checkpoint();
-            SweepResult.Failure failure = trials.failure(List.of(Part.of(device.id())));
+            SweepResult.Failure failure = singles.result(new Event.Fail(Part.of(device.id())));
             List<String> down = failure.down().stream().filter(service -> !healthy.down().contains(service)).toList();
             if (!failure.quorate() || !failure.unfenceable().isEmpty() || !down.isEmpty()) {
                 byImpact.computeIfAbsent(new Impact(List.of(), failure.quorate(), failure.unfenceable(), down), _ -> new ArrayList<>())
@@ -77,12 +77,12 @@ public record SwitchFailures(List<Impact> harmful, List<String> limits, boolean 
         }
         List<Impact> harmful = new ArrayList<>();
         byImpact.forEach((impact, names) -> harmful.add(new Impact(names, impact.keepsQuorum(), impact.unfenceable(), impact.down())));
-        return new SwitchFailures(harmful, limits(facts, trials), true);
+        return new SwitchFailures(harmful, limits(facts, singles), true);
     }
 
-    private static List<String> limits(Facts facts, FailureTrials trials) {
+    private static List<String> limits(Facts facts, SingleFailures singles) {
         List<String> limits = new ArrayList<>();
-        if (trials.services().isEmpty()) {
+        if (singles.services().isEmpty()) {
             limits.add("No service runs in this design yet, so the simulation shows only quorum and fencing.");
         }
         List<String> open = facts.topology().elements().stream().filter(element -> isOpen(facts, element)).map(Element::name).toList();

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.timeline.Downtime;
 
 /// Pools the trials of the services that [Shortcuts] cannot tell apart. A result of one of them is possible for each.

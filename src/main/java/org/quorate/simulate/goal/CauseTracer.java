@@ -25,6 +25,8 @@ import org.quorate.simulate.explain.RootCause;
 import org.quorate.simulate.explain.RootCauses;
 import org.quorate.simulate.goal.CauseChain.Kind;
 import org.quorate.simulate.schedule.Reason;
+import org.quorate.simulate.sweep.ServiceEffect;
+import org.quorate.simulate.sweep.TwoWriters;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Part;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Settings;
+import org.quorate.simulate.sweep.ServiceEffect;
 
 /// Compares the trials of one kind of failure with the requirements, and creates the cells.
 final class ColumnVerdicts {

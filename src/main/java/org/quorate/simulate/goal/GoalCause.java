@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.LongWork;
 import org.quorate.model.Settings;
+import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
 import org.quorate.text.Ranges;

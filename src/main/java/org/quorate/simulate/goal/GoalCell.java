@@ -3,6 +3,7 @@ package org.quorate.simulate.goal;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.model.FailureKind;
+import org.quorate.simulate.sweep.ServiceEffect;
 
 /// The result for one service and one kind of failure.
 ///

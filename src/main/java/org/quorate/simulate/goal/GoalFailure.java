@@ -1,9 +1,9 @@
 package org.quorate.simulate.goal;
 
 import java.util.List;
-import java.util.stream.Stream;
 import org.quorate.analysis.Part;
 import org.quorate.model.Settings;
+import org.quorate.simulate.sweep.FailureList;
 import org.quorate.simulate.whatif.event.Event;
 
 /// One failure that goals are checked against.
@@ -26,11 +26,7 @@ public record GoalFailure(List<Event> events, List<String> words, String phrase)
     }
 
     public List<Part> parts() {
-        return events.stream().flatMap(event -> switch (event) {
-            case Event.Fail fail -> Stream.of(fail.part());
-            case Event.Crash crash -> Stream.of(crash.part());
-            default -> Stream.<Part>empty();
-        }).toList();
+        return FailureList.parts(events);
     }
 
     /// Whether a waiver accepts that this failure makes the service miss its goals.

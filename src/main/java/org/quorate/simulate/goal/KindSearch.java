@@ -43,7 +43,7 @@ final class KindSearch {
         boolean isLarge = MoveSearch.workWithoutShortcuts(failures) + failures.workInOneState() > limits.withoutShortcuts();
         shortcuts = isLarge && !failures.singles().isEmpty() ? Shortcuts.of(failures) : Optional.empty();
         listed = failures.duringMaintenance() ? List.of() : failures.listed(shortcuts.map(Shortcuts::start));
-        atStart = context.runner().run("simulating %s failures".formatted(failures.kind().word()), context.places().start(), listed)
+        atStart = context.runner().run("simulating %s failures".formatted(failures.kind().word()), listed)
                 .stream().collect(Collectors.groupingBy(GoalTrial::service));
         withoutShortcuts = new Lazy<>(() -> search(Optional.empty()));
         withShortcuts = shortcuts.isEmpty() ? withoutShortcuts : new Lazy<>(() -> search(shortcuts));

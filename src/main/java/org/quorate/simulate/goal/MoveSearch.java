@@ -15,6 +15,7 @@ import org.quorate.analysis.LongWork;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.model.FailureKind;
+import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingPlan;

@@ -2,6 +2,7 @@ package org.quorate.simulate.goal;
 
 import java.util.List;
 import java.util.Optional;
+import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;

@@ -2,6 +2,7 @@ package org.quorate.simulate.goal;
 
 import java.util.Optional;
 import org.quorate.model.FailureKind;
+import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.timeline.Downtime;
 
 /// The demand of one goal or intention on a service, for one kind of failure.

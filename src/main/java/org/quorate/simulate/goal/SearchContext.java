@@ -35,8 +35,8 @@ final class SearchContext {
         this.whatIf = whatIf;
         this.effects = effects;
         Facts facts = whatIf.facts();
-        failures = new GoalFailures(whatIf, new Lazy<>(() -> new org.quorate.simulate.sweep.ConfigurationShapes(whatIf)));
-        runner = new TrialRunner(whatIf, effects);
+        failures = new GoalFailures(whatIf);
+        runner = new TrialRunner(whatIf);
         places = new RestingPlaces(whatIf, effects);
         loads = new Lazy<>(() -> new Loads(whatIf.running().running().problem()));
         competition = new Lazy<>(() -> new Competition(facts, loads.get()));

@@ -1,14 +1,8 @@
 package org.quorate.simulate.goal;
 
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.quorate.analysis.Actions;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Resources;
@@ -16,41 +10,27 @@ import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.Group;
 import org.quorate.model.Primitive;
-import org.quorate.simulate.goal.ServiceEffect.State;
-import org.quorate.simulate.schedule.SchedulingProblem;
+import org.quorate.simulate.sweep.EffectReader;
+import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
-import org.quorate.simulate.whatif.impact.ActiveMembers;
 import org.quorate.simulate.whatif.impact.ImpactStage;
-import org.quorate.simulate.whatif.impact.ServiceResult;
 import org.quorate.simulate.whatif.impact.Services;
-import org.quorate.simulate.whatif.placement.Fate;
-import org.quorate.simulate.whatif.placement.Turn;
-import org.quorate.simulate.whatif.reach.Unavailable;
-import org.quorate.simulate.whatif.state.Warning;
-import org.quorate.simulate.whatif.timeline.Downtime;
 
-/// Reads the [ServiceEffect]s from an outcome.
+/// Lists the services of the matrix, and reads the effects on them from an outcome.
 public final class ServiceEffects {
-
-    private static final Set<Turn> RESTARTING = Set.of(Turn.MOVED, Turn.RESTARTED, Turn.STARTED);
 
     private final WhatIf whatIf;
     private final Facts facts;
-    private final SchedulingProblem problem;
-    private final Set<String> disabled;
+    private final EffectReader reader;
     private final List<GoalService> services;
-    private final Map<String, Integer> usualInstances = new HashMap<>();
 
     public ServiceEffects(WhatIf whatIf) {
         this.whatIf = whatIf;
         facts = whatIf.facts();
-        problem = whatIf.running().running().problem();
-        disabled = Services.of(facts).units().stream().flatMap(this::disabled).map(Primitive::name).collect(Collectors.toSet());
-        Map<String, Long> running = counts(whatIf.running().placement().keySet().stream());
+        reader = new EffectReader(whatIf);
         services = Services.of(facts).units().stream().filter(Services.Unit::isService)
-                .map(unit -> new GoalService(unit.resource(), type(unit), instances(unit, running))).toList();
-        services.forEach(service -> usualInstances.put(service.name(), service.instances()));
+                .map(unit -> new GoalService(unit.resource(), type(unit), reader.usualInstances(unit.name()))).toList();
     }
 
     public List<GoalService> services() {
@@ -69,89 +49,19 @@ public final class ServiceEffects {
         };
     }
 
-    private Map<String, Long> counts(Stream<String> instances) {
-        return instances.collect(Collectors.groupingBy(new ActiveMembers(problem)::memberOf, Collectors.counting()));
-    }
-
-    private int instances(Services.Unit unit, Map<String, Long> counts) {
-        return (int) unit.members().stream().filter(member -> !disabled.contains(member))
-                .mapToLong(member -> counts.getOrDefault(member, 0L)).min().orElse(0);
-    }
-
     /// Whether the administrator has stopped the whole service.
     boolean isDisabled(GoalService service) {
-        return facts.resources().primitives(service.resource()).limit(1).anyMatch(first -> disabled.contains(first.name()));
+        return facts.resources().primitives(service.resource()).limit(1).anyMatch(first -> reader.isDisabled(first.name()));
     }
 
     /// Returns the first disabled member of a group that runs in part.
     Optional<String> disabledMember(GoalService service) {
-        return facts.resources().primitives(service.resource()).map(Primitive::name).filter(disabled::contains).findFirst()
+        return facts.resources().primitives(service.resource()).map(Primitive::name).filter(reader::isDisabled).findFirst()
                 .filter(_ -> !isDisabled(service));
-    }
-
-    /// A group's members after a disabled one do not run either.
-    private Stream<Primitive> disabled(Services.Unit unit) {
-        return facts.resources().primitives(unit.resource()).dropWhile(each -> facts.resources()
-                .inherited(each, "target-role", facts.topology().cluster().resourceDefaults()).filter("Stopped"::equalsIgnoreCase)
-                .isEmpty());
-    }
-
-    /// An instance of a cloned group serves once its last member runs.
-    private List<Downtime> restarts(Services.Unit unit, List<Fate> serving, Outcome outcome) {
-        String last = unit.members().stream().filter(member -> !disabled.contains(member)).toList().getLast();
-        ActiveMembers members = new ActiveMembers(problem);
-        return serving.stream().filter(fate -> RESTARTING.contains(fate.turn()) && members.memberOf(fate.instance()).equals(last))
-                .map(fate -> outcome.downtime(fate).orElseGet(outcome::untilStable)).sorted(Comparator.comparingLong(Downtime::typical))
-                .toList();
     }
 
     /// Returns the effect on each service that is affected, by its name.
     public Map<String, ServiceEffect> of(Outcome outcome) {
-        Set<String> unavailable = outcome.unavailable().stream().map(Unavailable::instance).collect(Collectors.toSet());
-        List<Fate> serving =
-                outcome.fates().stream().filter(fate -> fate.to().isPresent() && !unavailable.contains(fate.instance())).toList();
-        Map<String, Long> counts = counts(serving.stream().map(Fate::instance));
-        Set<String> twice = TwoWriters.after(facts, outcome);
-        Optional<String> doubt = outcome.warnings().stream().filter(each -> each.danger() == Warning.Danger.CHANCE).findFirst()
-                .map(Warning::text);
-        Optional<String> ofRecovery = unusualConnection(outcome);
-        Map<String, ServiceEffect> effects = new HashMap<>();
-        for (ServiceResult result : ImpactStage.after(whatIf, outcome)) {
-            int usual = usualInstances.getOrDefault(result.name(), 0);
-            State state = twice.contains(result.name()) ? State.TWO_WRITERS : state(result);
-            ServiceEffect effect = new ServiceEffect(state, result.downtime().filter(_ -> state == State.SERVES),
-                    instances(result.unit(), counts), usual > 1 ? restarts(result.unit(), serving, outcome) : List.of(),
-                    mayLoseData(result.unit(), outcome), doubt.or(() -> ofRecovery.filter(_ -> result.downtime().isPresent())));
-            if (usual > 0 && !effect.equals(ServiceEffect.of(State.SERVES, usual))) {
-                effects.put(result.name(), effect);
-            }
-        }
-        return effects;
-    }
-
-    /// The simulation always fences a lost remote node, whatever the `on-fail` of its connection.
-    private Optional<String> unusualConnection(Outcome outcome) {
-        return outcome.fenced().stream().flatMap(each -> facts.topology().find(each.element(), Primitive.class).stream())
-                .filter(each -> each.isRemoteConnection() && Actions.monitors(each)
-                        .flatMap(monitor -> facts.actions().onFail(monitor).stream()).anyMatch(Set.of("block", "ignore")::contains))
-                .findFirst().map(Primitive::name)
-                .map("The simulation does not account for on-fail in the monitor of %s, which can prevent the recovery."::formatted);
-    }
-
-    private static State state(ServiceResult result) {
-        return switch (result.state()) {
-            case STOPPED -> State.STOPS;
-            case BLOCKED -> State.BLOCKED;
-            case UNPROMOTED -> State.UNPROMOTED;
-            case HANGING -> State.HANGS;
-            case UNAVAILABLE -> result.cause().filter(cause -> cause.kind() != Unavailable.Kind.UNREACHABLE).isPresent()
-                    ? State.HANGS : State.UNREACHABLE;
-            case INTERRUPTED, STARTED, MIGRATED, CONTINUED, UNAFFECTED, IDLE -> State.SERVES;
-        };
-    }
-
-    private static boolean mayLoseData(Services.Unit unit, Outcome outcome) {
-        return outcome.warnings().stream().anyMatch(warning -> warning.danger() == Warning.Danger.DATA_LOSS
-                && warning instanceof Warning.Replicas replicas && unit.members().contains(replicas.resource()));
+        return reader.of(outcome, ImpactStage.after(whatIf, outcome));
     }
 }

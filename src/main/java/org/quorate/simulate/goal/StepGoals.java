@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.model.Design;
@@ -15,8 +14,8 @@ import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Primitive;
 import org.quorate.model.Settings;
-import org.quorate.simulate.goal.ServiceEffect.State;
-import org.quorate.simulate.sweep.ConfigurationShapes;
+import org.quorate.simulate.sweep.ServiceEffect;
+import org.quorate.simulate.sweep.ServiceEffect.State;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.RecoveryCaveats;
 import org.quorate.simulate.whatif.WhatIf;
@@ -99,7 +98,7 @@ public final class StepGoals {
         if (!earlier.isEmpty() && !isMaintenance) {
             return List.of();
         }
-        GoalFailures failures = new GoalFailures(whatIf, new Lazy<>(() -> new ConfigurationShapes(whatIf)));
+        GoalFailures failures = new GoalFailures(whatIf);
         GoalFailure failure = failures.failure(outcome.events().stream().map(this::ofMachine).toList());
         List<FailureKind> kinds = requirements.kinds().stream().filter(each -> failures.includes(each, failure)).toList();
         if (kinds.isEmpty()) {

@@ -43,7 +43,7 @@ public final class ChangeGuard {
     /// Judges a suggestion, which must also make no single failure worse. A saved scenario may expect the outage that it prevents.
     public static ChangeGuard ofSuggestion(CheckedDesign before, CheckedDesign after, BooleanSupplier cancelled) {
         return common(before, after, Set.of(Kind.REMOTE_WATCHDOG, Kind.SCENARIO))
-                .comparing(() -> SingleFailures.worsened(before.facts(), after.facts(), cancelled))
+                .comparing(() -> WorseFailures.between(before.facts(), after.facts(), cancelled))
                 .comparing(() -> GoalChanges.broken(before, after));
     }
 

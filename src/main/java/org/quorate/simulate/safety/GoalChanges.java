@@ -19,7 +19,7 @@ import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.Requirement;
 import org.quorate.simulate.goal.ScenarioVerdict;
-import org.quorate.simulate.goal.ServiceEffect;
+import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.text.Names;
 
 /// Compares the verdicts of goals and saved scenarios before and after a change.

@@ -1,24 +1,26 @@
 package org.quorate.simulate.sweep;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.Set;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
-import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
 import org.quorate.model.Primitive;
+import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.schedule.PathLimits;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingOrder;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
 import org.quorate.simulate.whatif.reach.PathWatch;
 import org.quorate.simulate.whatif.state.PathEffects;
 import org.quorate.simulate.whatif.state.Situation;
 import org.quorate.simulate.whatif.timeline.FencingSteps;
+import org.quorate.simulate.whatif.timeline.TimelineStep;
 import org.quorate.simulate.whatif.timeline.When;
 
 /// Finds the failures whose outcomes differ only in the names of nodes and resources. Safe for several threads.
@@ -27,6 +29,24 @@ import org.quorate.simulate.whatif.timeline.When;
 /// interchangeable cells of the [Symmetry] in the same way, and [TieBreaks] cannot distinguish them.
 public final class EquivalentFailures {
 
+    /// The result and the duration of one fencing step.
+    public record FencingTime(TimelineStep.Ending ending, long typical, long bound) {
+    }
+
+    /// Everything that decides the outcome of a plan, with the [labels][Footprint#label] of nodes and instances instead of their names.
+    ///
+    /// @param inNameOrder    the changed nodes and resources, because Pacemaker breaks ties by name
+    /// @param stranded       the primitives that have a path on no node
+    /// @param failedMonitors by instance, the interval of the monitor that detects a cut path
+    /// @param unfenced       the nodes that are lost while fencing is disabled
+    record OutcomeKey(Footprint.Key situation, List<String> inNameOrder, Set<String> crashed, Set<String> stranded, Set<String> lostRemotes,
+            Map<String, String> failedMonitors, List<Fence> fences, List<FencingTime> times, List<String> unfenced,
+            List<PartitionVotes> votes) {
+    }
+
+    record Fence(String node, FencingPlan.Cause cause) {
+    }
+
     private final WhatIf whatIf;
     private final Facts facts;
     private final PathWatch paths;
@@ -34,9 +54,10 @@ public final class EquivalentFailures {
     private final FencingSteps fencing;
     private final Symmetry symmetry;
     private final boolean hasFailingStops;
-    private final Lazy<Boolean> isStable;
+    private final Situation unchanged;
+    private final Lazy<Boolean> isStable = new Lazy<>(this::isStable);
 
-    private EquivalentFailures(WhatIf whatIf) {
+    EquivalentFailures(WhatIf whatIf) {
         this.whatIf = whatIf;
         facts = whatIf.facts();
         paths = facts.keep(PathWatch.class, () -> new PathWatch(facts));
@@ -44,24 +65,22 @@ public final class EquivalentFailures {
         fencing = new FencingSteps(facts, new FencingOrder(facts));
         symmetry = new Symmetry(facts, whatIf.running());
         hasFailingStops = facts.topology().all(Primitive.class).anyMatch(facts.actions()::neverStops);
-        isStable = new Lazy<>(() -> isStable(whatIf));
+        unchanged = whatIf.plan(List.of()).situation();
     }
 
-    public static EquivalentFailures of(WhatIf whatIf) {
-        return new EquivalentFailures(whatIf);
-    }
-
-    /// Returns the classes and their members in the given order. The members of a class are of one kind, and have the same
-    /// downtimes, recovery time, and numbers of fenced nodes and stopped services. Simulate the first one with [SingleFailure#of].
-    public List<List<Part>> classes(List<Part> parts) {
-        RedundancyKeys redundancy = new RedundancyKeys(facts, whatIf.running());
-        Map<Object, List<Part>> classes = new LinkedHashMap<>();
-        for (Part part : parts) {
-            Outage outage = facts.faultTree().outage(List.of(part));
-            Object key = outcomeKey(whatIf.plan(outage)).<Object>map(each -> List.of(each, redundancy.of(part, outage))).orElse(part);
-            classes.computeIfAbsent(key, _ -> new ArrayList<>()).add(part);
+    /// Returns the classes and their members in the given order. The members of a class have the same fencing steps and times.
+    public List<List<Event>> classes(List<Event> failures) {
+        List<List<Event>> classes = new ArrayList<>();
+        Map<OutcomeKey, List<Event>> byKey = new HashMap<>();
+        for (Event failure : failures) {
+            List<Event> members = outcomeKey(whatIf.plan(List.of(failure))).map(key -> byKey.computeIfAbsent(key, _ -> new ArrayList<>()))
+                    .orElseGet(ArrayList::new);
+            if (members.isEmpty()) {
+                classes.add(members);
+            }
+            members.add(failure);
         }
-        return List.copyOf(classes.values());
+        return classes;
     }
 
     Symmetry symmetry() {
@@ -73,52 +92,72 @@ public final class EquivalentFailures {
     }
 
     Footprint footprint(Situation situation) {
-        return new Footprint(symmetry, situation);
+        return new Footprint(symmetry, situation, Set.of());
     }
 
-    boolean isLoose() {
-        return ties.isLoose();
+    Footprint footprint(FencingPlan plan) {
+        Set<String> others = new HashSet<>(plan.situation().standby());
+        others.removeAll(unchanged.standby());
+        others.addAll(plan.failures().crashed());
+        plan.duties().forEach(duty -> others.add(duty.target().name()));
+        return new Footprint(symmetry, plan.situation(), others);
     }
 
     boolean mayCutPaths(FencingPlan plan) {
         return paths.mayCut(plan.failures().outage(), plan.failures().condition().paths());
     }
 
-    /// Returns a value that is equal for situations in which the scheduler stops corresponding services.
-    Object placementKey(Situation situation) {
-        Footprint footprint = footprint(situation);
+    /// Returns a key that is equal for situations in which the scheduler stops corresponding services.
+    Footprint.Key placementKey(Footprint footprint, Situation situation) {
         boolean canRecover = situation.quorum() && situation.stuck().isEmpty() && situation.silent().isEmpty();
-        return (canRecover && ties.keepServices()) || isContained(footprint) ? footprint.key() : situation;
+        return (canRecover && ties.keepServices()) || isContained(footprint) ? footprint.key() : new Footprint.Key(List.of(), situation);
     }
 
-    /// Returns a value that is equal for plans that also have the same times. Empty: the plan must be simulated.
-    public Optional<Object> outcomeKey(FencingPlan plan) {
-        Footprint footprint = footprint(plan.situation());
-        if (!isContained(footprint) || !plan.warnings().isEmpty() || changesPaths(plan)) {
+    /// Returns a key that is equal for plans that also have the same times. Empty: the plan must be simulated.
+    Optional<OutcomeKey> outcomeKey(FencingPlan plan) {
+        Footprint footprint = footprint(plan);
+        PathEffects effects = plan.failures().condition().paths();
+        if (!(isContained(footprint) || isUneventful(plan)) || !plan.warnings().isEmpty() || limitsPlacement(effects)
+                || paths.mayCutElsewhere(plan.failures().outage(), effects, abandonedNodes(plan))) {
             return Optional.empty();
         }
-        List<?> duties = plan.duties().stream().map(duty -> List.of(footprint.label(duty.target().name()), duty.cause())).toList();
-        List<?> times = fencingTimes(plan);
-        return Optional.of(List.of(footprint.key(), footprint.names().sorted().map(footprint::label).toList(), duties, times,
-                plan.unfenced().stream().map(node -> footprint.label(node.name())).toList(), plan.membership().votes()));
+        Map<String, String> monitors = new HashMap<>();
+        effects.failedMonitors().forEach((instance, monitor) -> monitors.put(footprint.label(instance), monitor.interval()));
+        return Optional.of(new OutcomeKey(footprint.key(), footprint.names().sorted().map(footprint::label).toList(),
+                footprint.labels(plan.failures().crashed()), footprint.labels(effects.stranded()), footprint.labels(effects.lostRemotes()),
+                monitors, plan.duties().stream().map(duty -> new Fence(footprint.label(duty.target().name()), duty.cause())).toList(),
+                fencingTimes(plan), plan.unfenced().stream().map(node -> footprint.label(node.name())).toList(),
+                plan.membership().votes()));
     }
 
-    /// Returns the result and the duration of each fencing step, without names.
-    public List<?> fencingTimes(FencingPlan plan) {
+    /// Returns the remote and guest nodes that no cluster node can reach. Their other paths do not count if their resources stop,
+    /// which a simulation must confirm before it is shared.
+    Set<String> abandonedNodes(FencingPlan plan) {
+        Set<String> nodes = new HashSet<>();
+        for (String name : plan.failures().condition().paths().stranded()) {
+            if (facts.resources().find(name).orElse(null) instanceof Primitive primitive) {
+                (primitive.isRemoteConnection() ? Optional.of(name) : primitive.guestNode()).ifPresent(nodes::add);
+            }
+        }
+        return nodes;
+    }
+
+    public List<FencingTime> fencingTimes(FencingPlan plan) {
         return fencing.after(When.EVENTS, plan, plan.duties()).steps().stream()
-                .map(step -> List.of(step.ending(), step.typical(), step.bound())).toList();
+                .map(step -> new FencingTime(step.ending(), step.typical(), step.bound())).toList();
     }
 
-    /// Maps each resource of a simulated plan to the corresponding one of a plan with the same [#outcomeKey].
-    public UnaryOperator<String> counterparts(FencingPlan simulated, FencingPlan other) {
-        Footprint from = footprint(simulated.situation());
-        Footprint to = footprint(other.situation());
-        return resource -> from.counterpart(resource, to);
+    /// Whether the cluster has nothing to react to, as after the loss of a redundant power supply.
+    boolean isUneventful(FencingPlan plan) {
+        return plan.situation().equals(unchanged) && plan.duties().isEmpty() && plan.warnings().isEmpty() && !changesPaths(plan);
     }
 
     public boolean changesPaths(FencingPlan plan) {
-        PathEffects effects = plan.failures().condition().paths();
-        return !effects.limits().equals(PathLimits.NONE) || !effects.cutLinks().isEmpty() || mayCutPaths(plan);
+        return limitsPlacement(plan.failures().condition().paths()) || mayCutPaths(plan);
+    }
+
+    private static boolean limitsPlacement(PathEffects effects) {
+        return !effects.limits().equals(PathLimits.NONE) || !effects.cutLinks().isEmpty();
     }
 
     private boolean isContained(Footprint footprint) {
@@ -127,8 +166,7 @@ public final class EquivalentFailures {
     }
 
     /// An imported cluster can have pending moves, which any failure can change.
-    private static boolean isStable(WhatIf whatIf) {
-        Situation unchanged = whatIf.plan(whatIf.facts().faultTree().outage(List.of())).situation();
+    private boolean isStable() {
         return whatIf.place(whatIf.running(), unchanged).places().values().stream()
                 .allMatch(placed -> placed.runsOn().stream().toList().equals(placed.before()));
     }

@@ -13,6 +13,7 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.Preferences;
 import org.quorate.model.Primitive;
+import org.quorate.simulate.sweep.EquivalentFailures.OutcomeKey;
 import org.quorate.simulate.whatif.WhatIf;
 
 /// Finds the remote nodes that behave alike in any sequence of standbys, because no resource can enter or leave their cells.
@@ -24,15 +25,15 @@ public final class EquivalentRemotes {
     /// Returns, by remote node, the corresponding nodes of the later cells that are interchangeable with its own.
     public static Map<String, List<String>> of(WhatIf whatIf) {
         Facts facts = whatIf.facts();
-        EquivalentFailures equivalents = EquivalentFailures.of(whatIf);
+        EquivalentFailures equivalents = SingleFailures.of(whatIf).equivalents();
         Map<Symmetry.Cell, List<Node>> cells = new LinkedHashMap<>();
         facts.nodes().of(Node.Kind.REMOTE).forEach(node -> equivalents.symmetry().cell(node.name())
                 .ifPresent(cell -> cells.computeIfAbsent(cell, _ -> new ArrayList<>()).add(node)));
         Set<Symmetry.Cell> open = openCells(facts, equivalents);
-        Map<Object, List<Node>> examples = new HashMap<>();
+        Map<List<Optional<OutcomeKey>>, List<Node>> examples = new HashMap<>();
         Map<String, List<String>> others = new HashMap<>();
         cells.forEach((cell, nodes) -> {
-            List<Optional<Object>> failures = nodes.stream()
+            List<Optional<OutcomeKey>> failures = nodes.stream()
                     .map(node -> equivalents.outcomeKey(whatIf.plan(facts.faultTree().outage(List.of(Part.of(node.element())))))).toList();
             if (!open.contains(cell) && failures.stream().allMatch(Optional::isPresent)) {
                 List<Node> example = examples.putIfAbsent(failures, nodes);

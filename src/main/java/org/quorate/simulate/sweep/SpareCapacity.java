@@ -1,10 +1,10 @@
 package org.quorate.simulate.sweep;
 
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
@@ -23,45 +23,54 @@ final class SpareCapacity {
     /// The utilization of other primitives, which counts only where the scheduler places them.
     private final Map<String, Map<String, Integer>> others = new HashMap<>();
 
-    /// @param service the number of the service that the virtual machine belongs to
-    private record Ask(int service, Map<String, Integer> amounts) {
+    /// @param service the service that the virtual machine belongs to
+    private record Ask(String service, Map<String, Integer> amounts) {
     }
 
-    /// @param services in the order of their numbers
     SpareCapacity(Facts facts, List<Resource> services) {
         Capacity capacity = facts.capacity();
         known = capacity.isKnown() && capacity.unsized().isEmpty();
         facts.nodes().clusterNodes().stream().filter(node -> !facts.nodes().isStandby(node.name())).forEach(node -> offers.put(node.name(), capacity.offer(node)));
-        Map<String, Integer> numbers = new HashMap<>();
-        for (int i = 0; i < services.size(); i++) {
-            int number = i;
-            facts.resources().primitives(services.get(i)).forEach(primitive -> numbers.put(primitive.name(), number));
-        }
+        Map<String, String> owners = new HashMap<>();
+        services.forEach(service -> facts.resources().primitives(service).forEach(each -> owners.put(each.name(), service.name())));
         if (capacity.isByUtilization()) {
             facts.topology().all(Primitive.class).forEach(each -> others.put(each.name(), capacity.demand(each)));
             capacity.vms().forEach(vm -> others.remove(vm.name()));
             others.values().removeIf(Map::isEmpty);
         }
-        asks = capacity.vms().filter((Primitive vm) -> numbers.containsKey(vm.name())).map(vm -> new Ask(numbers.get(vm.name()), capacity.demand(vm))).toList();
+        asks = capacity.vms().filter((Primitive vm) -> owners.containsKey(vm.name())).map(vm -> new Ask(owners.get(vm.name()), capacity.demand(vm))).toList();
     }
 
     /// By the name of what is offered, memory in MiB; empty: not known.
     ///
-    /// @param nodes those that go on
-    /// @param lost  the services that do not run, by number
-    Map<String, Integer> of(List<Node> nodes, BitSet lost, Supplier<Assignment> placement) {
+    /// @param nodes  those that go on
+    /// @param lost   the services that do not run
+    /// @param demand see [#demand]
+    Map<String, Integer> of(List<Node> nodes, List<String> lost, Map<String, Integer> demand) {
         Map<String, Integer> spare = new LinkedHashMap<>();
-        if (known) {
-            nodes.forEach(node -> offers.getOrDefault(node.name(), Map.of()).forEach((name, amount) -> spare.merge(name, amount, Integer::sum)));
-            asks.stream().filter(ask -> !lost.get(ask.service())).forEach(ask -> ask.amounts().forEach((name, amount) -> spare.merge(name, -amount, Integer::sum)));
+        if (known && !nodes.isEmpty()) {
+            Set<String> stopped = Set.copyOf(lost);
+            nodes.forEach(node -> add(spare, offers.getOrDefault(node.name(), Map.of()), 1));
+            asks.stream().filter(ask -> !stopped.contains(ask.service())).forEach(ask -> add(spare, ask.amounts(), -1));
+            add(spare, demand, -1);
         }
+        return spare;
+    }
+
+    /// Returns the utilization that resources other than VMs have on the cluster nodes.
+    Map<String, Integer> demand(Supplier<Assignment> placement) {
+        Map<String, Integer> demand = new LinkedHashMap<>();
         if (known && !others.isEmpty()) {
             placement.get().places().forEach((instance, placed) -> {
                 if (placed.runsOn().filter(offers::containsKey).isPresent()) {
-                    others.getOrDefault(Assignment.resource(instance), Map.of()).forEach((name, amount) -> spare.merge(name, -amount, Integer::sum));
+                    add(demand, others.getOrDefault(Assignment.resource(instance), Map.of()), 1);
                 }
             });
         }
-        return spare;
+        return demand;
+    }
+
+    private static void add(Map<String, Integer> sums, Map<String, Integer> amounts, int sign) {
+        amounts.forEach((name, amount) -> sums.merge(name, sign * amount, Integer::sum));
     }
 }

@@ -15,6 +15,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Bundle;
+import org.quorate.model.CibBoolean;
+import org.quorate.model.Clone;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.FailureHistory;
 import org.quorate.simulate.schedule.NodeNameOrder;
@@ -44,7 +46,14 @@ final class Symmetry {
         }
     }
 
+    /// The statements about a cell, in which each member is replaced by its position.
+    ///
+    /// @param nodeOrder the positions in the other order in which Pacemaker sorts names
+    private record Shape(List<Statement> statements, List<String> nodeOrder) {
+    }
+
     private final Map<String, Cell> cells = new HashMap<>();
+    private final Map<String, String> nodesOfInstances = new HashMap<>();
 
     Symmetry(Facts facts, ClusterCondition start) {
         List<Statement> statements = start.paths().limits().equals(PathLimits.NONE) ? new Statements(facts, start).all() : List.of();
@@ -57,7 +66,7 @@ final class Symmetry {
         uses.keySet().removeAll(shared(facts, start));
         uses.entrySet().removeIf(each -> facts.nodes().find(each.getKey()).isEmpty()
                 && (each.getValue().size() > MOST_STATEMENTS || facts.resources().find(each.getKey()).isEmpty()));
-        Map<List<Object>, Integer> shapes = new HashMap<>();
+        Map<Shape, Integer> shapes = new HashMap<>();
         for (String name : uses.keySet()) {
             if (!cells.containsKey(name)) {
                 List<String> members = connected(name, statements, uses);
@@ -67,6 +76,25 @@ final class Symmetry {
                 members.forEach(member -> cells.put(member, cell));
             }
         }
+        addInstances(facts, start);
+    }
+
+    /// A node identifies an instance only if the clone has one instance on each node, and no history of failures.
+    private void addInstances(Facts facts, ClusterCondition start) {
+        Set<String> withHistory = FailureHistory.names(start.running());
+        start.placement().forEach((instance, node) -> {
+            String name = Assignment.resource(instance);
+            boolean isSpread = facts.resources().find(name).map(facts.resources()::outermost).orElse(null) instanceof Clone clone
+                    && clone.meta("clone-node-max").isEmpty() && clone.meta("globally-unique").filter(CibBoolean::isTrue).isEmpty();
+            if (isSpread && !cells.containsKey(name) && !withHistory.contains(name) && cells.containsKey(node)) {
+                nodesOfInstances.put(instance, node);
+            }
+        });
+    }
+
+    /// Returns the node of an instance whose clone belongs to no cell. An exchange of the node's cell exchanges the instance too.
+    Optional<String> nodeOf(String instance) {
+        return Optional.ofNullable(nodesOfInstances.get(instance));
     }
 
     /// Returns the cell of a node or resource.
@@ -103,16 +131,14 @@ final class Symmetry {
         return List.copyOf(members);
     }
 
-    /// Replaces each member by its position. The last entry is the other order in which Pacemaker sorts names.
-    private static List<Object> shape(List<String> members, List<Statement> statements) {
-        Map<String, Object> positions = new HashMap<>();
-        members.forEach(member -> positions.put(member, positions.size()));
-        List<Object> shape = new ArrayList<>();
+    private static Shape shape(List<String> members, List<Statement> statements) {
+        Map<String, String> positions = new HashMap<>();
+        members.forEach(member -> positions.put(member, "member " + positions.size()));
+        List<Statement> anonymous = new ArrayList<>();
         for (Statement statement : statements) {
-            shape.add(statement.form());
-            statement.names().forEach(name -> shape.add(positions.getOrDefault(name, name)));
+            List<String> names = statement.names().stream().map(name -> positions.getOrDefault(name, name)).toList();
+            anonymous.add(new Statement(statement.form(), names));
         }
-        shape.add(members.stream().sorted(NodeNameOrder::compare).map(positions::get).toList());
-        return shape;
+        return new Shape(anonymous, members.stream().sorted(NodeNameOrder::compare).map(positions::get).toList());
     }
 }

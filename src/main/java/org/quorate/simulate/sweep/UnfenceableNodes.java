@@ -1,8 +1,7 @@
 package org.quorate.simulate.sweep;
 
-import java.util.BitSet;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureIndex;
 import org.quorate.analysis.Lazy;
@@ -20,20 +19,22 @@ final class UnfenceableNodes {
     private final List<Node> members;
     private final Lazy<FailureIndex<Node>> withAllMembers;
 
-    UnfenceableNodes(Facts facts, ClusterCondition start, List<Node> targets) {
+    UnfenceableNodes(Facts facts, ClusterCondition start) {
         this.facts = facts;
-        this.targets = targets;
+        targets = facts.nodes().all().stream().filter(node -> node.kind() != Node.Kind.GUEST).toList();
         members = facts.nodes().clusterNodes().stream().filter(node -> start.up().contains(node.name())).toList();
         withAllMembers = new Lazy<>(() -> new FailureIndex<>(facts.faultTree(), targets, (node, outage) -> fails(node, members, outage)));
     }
 
-    /// Returns positions among the targets.
-    ///
+    List<Node> targets() {
+        return targets;
+    }
+
     /// @param executors the nodes of the partition that continues
-    BitSet after(Outage outage, List<Node> executors, PartitionVotes votes) {
-        IntStream failing = executors.size() == members.size() ? withAllMembers.get().positions(outage).stream()
-                : IntStream.range(0, targets.size()).filter(i -> fails(targets.get(i), executors, outage));
-        return failing.filter(i -> isQuorateWithout(targets.get(i), votes)).collect(BitSet::new, BitSet::set, BitSet::or);
+    List<Node> after(Outage outage, List<Node> executors, PartitionVotes votes) {
+        Stream<Node> failing = executors.size() == members.size() ? withAllMembers.get().matching(outage).stream()
+                : targets.stream().filter(target -> fails(target, executors, outage));
+        return failing.filter(target -> isQuorateWithout(target, votes)).toList();
     }
 
     private boolean fails(Node target, List<Node> executors, Outage outage) {

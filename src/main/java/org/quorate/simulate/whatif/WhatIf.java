@@ -16,6 +16,7 @@ import org.quorate.analysis.Gap;
 import org.quorate.analysis.Members;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
+import org.quorate.analysis.Part;
 import org.quorate.analysis.Resources;
 import org.quorate.analysis.WatchdogWait;
 import org.quorate.model.Host;
@@ -99,12 +100,17 @@ public final class WhatIf implements Baseline {
         runningPaths = new RunningPaths(facts, running);
     }
 
+    /// Returns the one with the built-in engine, which is kept with the facts.
     public static WhatIf of(Facts facts) {
-        return of(facts, Engine.BUILT_IN);
+        return facts.keep(WhatIf.class, () -> create(facts, Engine.BUILT_IN));
     }
 
     /// @param engine who places the resources after events; what runs before is always placed by the built-in one
     public static WhatIf of(Facts facts, Engine engine) {
+        return engine == Engine.BUILT_IN ? of(facts) : create(facts, engine);
+    }
+
+    private static WhatIf create(Facts facts, Engine engine) {
         return StartState.of(facts).imported().map(live -> now(facts, engine, live))
                 .orElseGet(() -> {
                     FreshStart fresh = FreshStart.of(facts);
@@ -228,6 +234,18 @@ public final class WhatIf implements Baseline {
         Failures failures = Failures.of(running.withPaths(PathEffects.NONE), outage);
         Membership membership = membershipStage.after(failures);
         return fencingStage.after(failures.withPaths(runningPaths.after(failures, membership)), membership);
+    }
+
+    /// The same after failures and crashes. A monitor that detects a cut path fails, as it does in [#next].
+    public FencingPlan plan(List<Event> events) {
+        List<Part> parts = events.stream().filter(Event.Fail.class::isInstance).map(event -> ((Event.Fail) event).part()).toList();
+        ClusterCondition before = running.withPaths(PathEffects.NONE);
+        Failures failures =
+                parts.size() == events.size() ? Failures.of(before, facts.faultTree().outage(parts)) : outageStage.after(before, events);
+        Membership membership = membershipStage.after(failures);
+        PathEffects paths = runningPaths.after(failures, membership);
+        Failures all = paths.failedMonitors().isEmpty() ? failures.withPaths(paths) : outageStage.after(running.withPaths(paths), events);
+        return fencingStage.after(all, membership);
     }
 
     /// The same after any events.
@@ -356,7 +374,7 @@ public final class WhatIf implements Baseline {
 
     /// The fencing after an outage of the running cluster. Rules share the result.
     public static FencingPlan planAfter(Facts facts, Outage outage) {
-        WhatIf whatIf = facts.keep(WhatIf.class, "", () -> WhatIf.of(facts));
+        WhatIf whatIf = of(facts);
         return facts.keep(FencingPlan.class, outage, () -> whatIf.plan(whatIf.running(), outage));
     }
 }

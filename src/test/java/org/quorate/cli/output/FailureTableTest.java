@@ -18,6 +18,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.simulate.sweep.SweepResult;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
 
 @Tag("wording")
 class FailureTableTest {
@@ -41,8 +42,9 @@ class FailureTableTest {
         Facts facts = designs.facts();
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
-        List<SweepResult.Failure> failures = RACKS.stream().map(rack -> new SweepResult.Failure(List.of(Part.of(Designs.id(rack))), true,
-                unfenced.apply(rack), List.of(), Map.of(), Map.of())).toList();
+        List<SweepResult.Failure> failures =
+                RACKS.stream().map(rack -> new SweepResult.Failure(List.of(new Event.Fail(Part.of(Designs.id(rack)))),
+                        true, unfenced.apply(rack), List.of(), Map.of(), Map.of())).toList();
         new FailureTable(facts, WhatIf.of(facts).words(), Set.of(), new Streams(InputStream.nullInputStream(), out, out, false).text())
                 .print(failures);
         return bytes.toString(StandardCharsets.UTF_8);

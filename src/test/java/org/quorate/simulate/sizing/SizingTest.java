@@ -13,9 +13,9 @@ import org.quorate.analysis.Part;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
 import org.quorate.simulate.Status;
-import org.quorate.simulate.sweep.SingleFailure;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.playback.Snapshot;
 
 class SizingTest {
@@ -59,7 +59,7 @@ class SizingTest {
     @Test
     void connectionsFollowTheStep() {
         Facts facts = cluster();
-        Outcome outcome = SingleFailure.of(WhatIf.of(facts), Part.of(Designs.id("node1"))).outcome();
+        Outcome outcome = WhatIf.of(facts).play(List.of(List.of(new Event.Fail(Part.of(Designs.id("node1")))))).getFirst();
 
         assertThat(Connections.at(Snapshot.of(facts, List.of(outcome), 0)).notConnected()).hasSize(2);
         assertThat(Connections.at(Snapshot.of(facts, List.of(outcome), outcome.settled())).heldBy("node2")).hasSize(2);

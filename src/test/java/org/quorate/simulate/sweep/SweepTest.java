@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.FixedDesigns;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Part;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
 
 class SweepTest {
 
@@ -24,8 +24,8 @@ class SweepTest {
         return Sweep.of(facts, WhatIf.of(facts), all).run(order, (_, _) -> { }, () -> false);
     }
 
-    private static List<String> names(List<List<Part>> sets) {
-        return sets.stream().map(set -> set.stream().map(part -> part.element() + part.suffix()).collect(Collectors.joining("+"))).toList();
+    private static List<String> names(List<List<Event>> sets) {
+        return sets.stream().map(set -> FailureList.parts(set).stream().map(part -> part.element() + part.suffix()).collect(Collectors.joining("+"))).toList();
     }
 
     @Test
@@ -38,7 +38,7 @@ class SweepTest {
         SweepResult result = sweep(three(), 1, false);
 
         assertThat(names(result.fencing().get("node1"))).containsExactly("fence-node1");
-        assertThat(result.failures()).filteredOn(failure -> !failure.isHarmless()).isEmpty();
+        assertThat(result.failures()).filteredOn(failure -> !failure.isHarmless() && !failure.isCrash()).isEmpty();
     }
 
     @Test
@@ -83,15 +83,18 @@ class SweepTest {
     }
 
     @Test
-    void asManySuppliesAsThereAreAreTriedOnRequest() {
-        assertThat(names(sweep(three(), 1, true).failures().stream().map(SweepResult.Failure::failed).toList())).contains("host1/psu2", "host3/psu1");
+    void everySupplyFailsAloneAndInPairsOnRequest() {
+        assertThat(names(sweep(three(), 2, false).failures().stream().map(SweepResult.Failure::events).toList()))
+                .contains("host1/psu2", "host3/psu1").doesNotContain("host1/psu1+host1/psu2");
+        assertThat(names(sweep(three(), 2, true).failures().stream().map(SweepResult.Failure::events).toList()))
+                .contains("host1/psu1+host1/psu2");
     }
 
     @Test
     void sameEffectsAreEvaluatedOnceAndBothCountsAreKnown() {
         SweepResult result = sweep(three(), 2, false);
 
-        assertThat(result.tried()).isEqualTo(10 + 45);
+        assertThat(result.tried()).as("10 parts, 6 supplies and a crash; the pairs of the parts").isEqualTo(17 + 45);
         assertThat(result.distinct()).isLessThan(result.tried());
     }
 
@@ -107,6 +110,6 @@ class SweepTest {
         SweepResult result = Sweep.of(facts, WhatIf.of(facts), false).run(3, (done, _) -> asked[0] = Math.max(asked[0], done), () -> asked[0] >= 20);
 
         assertThat(result.failures()).allMatch(failure -> failure.failed().size() == 1);
-        assertThat(result.tried()).isEqualTo(10);
+        assertThat(result.tried()).isEqualTo(17);
     }
 }

@@ -2,7 +2,6 @@ package org.quorate.simulate.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,7 +66,7 @@ class UnknownFactsTest {
     }
 
     private static Map<String, Integer> spare(Facts facts) {
-        return new SpareCapacity(facts, facts.resources().topLevel().toList()).of(facts.nodes().clusterNodes(), new BitSet(),
-                () -> FreshStart.of(facts).startup().assignment());
+        SpareCapacity capacity = new SpareCapacity(facts, facts.resources().topLevel().toList());
+        return capacity.of(facts.nodes().clusterNodes(), List.of(), capacity.demand(() -> FreshStart.of(facts).startup().assignment()));
     }
 }

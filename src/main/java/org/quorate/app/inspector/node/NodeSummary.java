@@ -20,9 +20,9 @@ import org.quorate.model.FencingLevel;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.sizing.Connection;
 import org.quorate.simulate.sizing.Connections;
-import org.quorate.simulate.sweep.SingleFailure;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.membership.PartitionOutcome;
 import org.quorate.text.Count;
@@ -85,7 +85,7 @@ record NodeSummary(String name, String note, List<Peer> peers, List<Level> level
         if (whatIf.refusal().isPresent()) {
             return List.of(new Effect("mdi2a-alert-octagon", whatIf.refusal().get() + "."));
         }
-        Outcome outcome = SingleFailure.of(whatIf, Part.of(node.machine().orElse(node.element()))).outcome();
+        Outcome outcome = whatIf.next(whatIf.running(), List.of(new Event.Fail(Part.of(node.machine().orElse(node.element())))));
         List<Effect> effects = new ArrayList<>();
         if (node.isClusterNode()) {
             effects.add(new Effect("mdi2s-scale-balance", quorum(facts, outcome)));

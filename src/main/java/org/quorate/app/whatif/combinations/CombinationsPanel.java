@@ -14,7 +14,6 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Part;
 import org.quorate.app.control.Buttons;
 import org.quorate.app.control.Labels;
 import org.quorate.app.dialog.Dialogs;
@@ -50,7 +49,7 @@ public final class CombinationsPanel implements Panel {
     private int size = 2;
 
     /// @param failed empty for a heading
-    private record Entry(String text, List<Part> failed) {
+    private record Entry(String text, List<Event> failed) {
 
         @Override
         public String toString() {
@@ -136,10 +135,9 @@ public final class CombinationsPanel implements Panel {
     }
 
     private void confirmTriples() {
-        long parts = Sweep.of(playthrough.facts(), playthrough.engine().get(), all.isSelected()).candidates().size();
-        long pairs = parts * (parts - 1) / 2;
-        long triples = pairs * (parts - 2) / 3;
-        if (dialogs.confirm("Simulate %,d failure combinations?".formatted(parts + pairs + triples),
+        Sweep sweep = Sweep.of(playthrough.facts(), playthrough.engine().get(), all.isSelected());
+        int parts = sweep.candidates().size();
+        if (dialogs.confirm("Simulate %,d failure combinations?".formatted(sweep.count(3)),
                 "This simulates every combination of up to 3 of %d components. You can cancel it in the status bar.".formatted(parts),
                 "Simulate")) {
             simulate(3);
@@ -154,15 +152,15 @@ public final class CombinationsPanel implements Panel {
         result.services().forEach((service, sets) -> addGroup(service + " is down", sets));
     }
 
-    private void addGroup(String impact, List<List<Part>> sets) {
+    private void addGroup(String impact, List<List<Event>> sets) {
         if (sets.isEmpty()) {
             return;
         }
         EventWords words = playthrough.engine().words();
         TreeItem<Entry> group = new TreeItem<>(new Entry(impact + ": " + Count.of(sets.size(), "combination"), List.of()));
-        for (List<Part> parts : sets) {
-            String names = parts.stream().map(words::of).collect(Collectors.joining(" and "));
-            group.getChildren().add(new TreeItem<>(new Entry(parts.isEmpty() ? "Even without a failure" : names, parts)));
+        for (List<Event> events : sets) {
+            String names = events.stream().map(words::of).collect(Collectors.joining(" and "));
+            group.getChildren().add(new TreeItem<>(new Entry(events.isEmpty() ? "Even without a failure" : names, events)));
         }
         group.setExpanded(sets.size() <= MANY);
         groups.getChildren().add(group);
@@ -171,7 +169,7 @@ public final class CombinationsPanel implements Panel {
     private void playSelected() {
         TreeItem<Entry> item = tree.getSelectionModel().getSelectedItem();
         if (item != null && item.isLeaf()) {
-            playthrough.play(List.of(item.getValue().failed().stream().<Event>map(Event.Fail::new).toList()));
+            playthrough.play(List.of(item.getValue().failed()));
         }
     }
 }

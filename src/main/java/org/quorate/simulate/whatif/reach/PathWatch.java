@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Endpoint;
@@ -68,9 +69,14 @@ public final class PathWatch {
 
     /// @param effects those that hold for any placement
     public boolean mayCut(Outage outage, PathEffects effects) {
-        return needsPlacement || !effects.failedMonitors().isEmpty()
-                || groups.stream()
-                        .anyMatch(group -> !effects.stranded().containsAll(group.users()) && !group.cut().positions(outage).isEmpty());
+        return !effects.failedMonitors().isEmpty() || mayCutElsewhere(outage, effects, Set.of());
+    }
+
+    /// The same without the monitors that are known to fail, and without the paths of some nodes that run nothing any more.
+    public boolean mayCutElsewhere(Outage outage, PathEffects effects, Set<String> abandoned) {
+        return needsPlacement || groups.stream().filter(group -> !effects.stranded().containsAll(group.users()))
+                .flatMap(group -> group.cut().matching(outage).stream())
+                .anyMatch(cut -> !abandoned.contains(cut.nodes().getFirst().name()));
     }
 
     /// Whether a route ends at a resource of this cluster, so that it is known only with a placement.

@@ -1,4 +1,4 @@
-package org.quorate.simulate.goal;
+package org.quorate.simulate.sweep;
 
 import java.util.Comparator;
 import java.util.List;
@@ -51,7 +51,7 @@ public record ServiceEffect(State state, Optional<Downtime> downtime, int instan
         }
     }
 
-    static ServiceEffect of(State state, int instances) {
+    public static ServiceEffect of(State state, int instances) {
         return new ServiceEffect(state, Optional.empty(), instances, List.of(), false, Optional.empty());
     }
 

@@ -1,4 +1,4 @@
-package org.quorate.simulate.goal;
+package org.quorate.simulate.sweep;
 
 import java.util.HashSet;
 import java.util.List;
@@ -19,13 +19,13 @@ import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.simulate.whatif.state.Warning;
 
 /// Finds the top-level resources that can write to one volume twice, or be promoted in two partitions.
-final class TwoWriters {
+public final class TwoWriters {
 
     private TwoWriters() {
     }
 
     /// Returns those that need no failure for it.
-    static Set<String> in(Facts facts, ClusterCondition start) {
+    public static Set<String> in(Facts facts, ClusterCondition start) {
         VolumeWriters writers = new VolumeWriters(facts);
         Stream<VolumeWriters.Writer> conflicting =
                 writers.conflicts().stream().flatMap(List::stream).flatMap(each -> Stream.of(each.first(), each.second()));
@@ -48,7 +48,7 @@ final class TwoWriters {
         return fate.turn() == Turn.MOVED || fate.turn() == Turn.PROMOTED;
     }
 
-    static boolean writesBeforeFencing(Facts facts, Outcome outcome, Fate fate) {
+    public static boolean writesBeforeFencing(Facts facts, Outcome outcome, Fate fate) {
         return !outcome.after().running().problem().requiresFencing(fate.instance())
                 && outcome.fenced().stream().anyMatch(each -> fate.role().after() || fate.from().equals(Optional.of(each.node())))
                 && facts.resources().find(fate.resource()).orElse(null) instanceof Primitive primitive

@@ -1,0 +1,130 @@
+package org.quorate.simulate.sweep;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.analysis.Actions;
+import org.quorate.analysis.Facts;
+import org.quorate.model.Primitive;
+import org.quorate.simulate.schedule.SchedulingProblem;
+import org.quorate.simulate.sweep.ServiceEffect.State;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.impact.ActiveMembers;
+import org.quorate.simulate.whatif.impact.ServiceResult;
+import org.quorate.simulate.whatif.impact.Services;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.reach.Unavailable;
+import org.quorate.simulate.whatif.state.Warning;
+import org.quorate.simulate.whatif.timeline.Downtime;
+
+/// Reads the [ServiceEffect]s from an outcome.
+public final class EffectReader {
+
+    private static final Set<Turn> RESTARTING = Set.of(Turn.MOVED, Turn.RESTARTED, Turn.STARTED);
+
+    private final Facts facts;
+    private final SchedulingProblem problem;
+    private final Set<String> disabled;
+    private final Map<String, Integer> usualInstances = new HashMap<>();
+
+    public EffectReader(WhatIf whatIf) {
+        facts = whatIf.facts();
+        problem = whatIf.running().running().problem();
+        List<Services.Unit> units = Services.of(facts).units();
+        disabled = units.stream().flatMap(this::disabled).map(Primitive::name).collect(Collectors.toSet());
+        Map<String, Long> running = counts(whatIf.running().placement().keySet().stream());
+        units.stream().filter(Services.Unit::isService).forEach(unit -> usualInstances.put(unit.name(), instances(unit, running)));
+    }
+
+    /// Returns the number of instances of a service that run before any failure.
+    public int usualInstances(String service) {
+        return usualInstances.getOrDefault(service, 0);
+    }
+
+    /// Whether the administrator has stopped a primitive.
+    public boolean isDisabled(String primitive) {
+        return disabled.contains(primitive);
+    }
+
+    private Map<String, Long> counts(Stream<String> instances) {
+        return instances.collect(Collectors.groupingBy(new ActiveMembers(problem)::memberOf, Collectors.counting()));
+    }
+
+    private int instances(Services.Unit unit, Map<String, Long> counts) {
+        return (int) unit.members().stream().filter(member -> !disabled.contains(member))
+                .mapToLong(member -> counts.getOrDefault(member, 0L)).min().orElse(0);
+    }
+
+    /// A group's members after a disabled one do not run either.
+    private Stream<Primitive> disabled(Services.Unit unit) {
+        return facts.resources().primitives(unit.resource()).dropWhile(each -> facts.resources()
+                .inherited(each, "target-role", facts.topology().cluster().resourceDefaults()).filter("Stopped"::equalsIgnoreCase)
+                .isEmpty());
+    }
+
+    /// An instance of a cloned group serves once its last member runs.
+    private List<Downtime> restarts(Services.Unit unit, List<Fate> serving, Outcome outcome) {
+        String last = unit.members().stream().filter(member -> !disabled.contains(member)).toList().getLast();
+        ActiveMembers members = new ActiveMembers(problem);
+        return serving.stream().filter(fate -> RESTARTING.contains(fate.turn()) && members.memberOf(fate.instance()).equals(last))
+                .map(fate -> outcome.downtime(fate).orElseGet(outcome::untilStable)).sorted(Comparator.comparingLong(Downtime::typical))
+                .toList();
+    }
+
+    /// Returns the effect on each service that is affected, by its name.
+    public Map<String, ServiceEffect> of(Outcome outcome, List<ServiceResult> results) {
+        Set<String> unavailable = outcome.unavailable().stream().map(Unavailable::instance).collect(Collectors.toSet());
+        List<Fate> serving =
+                outcome.fates().stream().filter(fate -> fate.to().isPresent() && !unavailable.contains(fate.instance())).toList();
+        Map<String, Long> counts = counts(serving.stream().map(Fate::instance));
+        Set<String> twice = TwoWriters.after(facts, outcome);
+        Optional<String> doubt = outcome.warnings().stream().filter(each -> each.danger() == Warning.Danger.CHANCE).findFirst()
+                .map(Warning::text);
+        Optional<String> ofRecovery = unusualConnection(outcome);
+        Map<String, ServiceEffect> effects = new HashMap<>();
+        for (ServiceResult result : results) {
+            int usual = usualInstances(result.name());
+            State state = twice.contains(result.name()) ? State.TWO_WRITERS : state(result);
+            ServiceEffect effect = new ServiceEffect(state, result.downtime().filter(_ -> state == State.SERVES),
+                    instances(result.unit(), counts), usual > 1 ? restarts(result.unit(), serving, outcome) : List.of(),
+                    mayLoseData(result.unit(), outcome), doubt.or(() -> ofRecovery.filter(_ -> result.downtime().isPresent())));
+            if (usual > 0 && !effect.equals(ServiceEffect.of(State.SERVES, usual))) {
+                effects.put(result.name(), effect);
+            }
+        }
+        return effects;
+    }
+
+    /// The simulation always fences a lost remote node, whatever the `on-fail` of its connection.
+    private Optional<String> unusualConnection(Outcome outcome) {
+        return outcome.fenced().stream().flatMap(each -> facts.topology().find(each.element(), Primitive.class).stream())
+                .filter(each -> each.isRemoteConnection() && Actions.monitors(each)
+                        .flatMap(monitor -> facts.actions().onFail(monitor).stream()).anyMatch(Set.of("block", "ignore")::contains))
+                .findFirst().map(Primitive::name)
+                .map("The simulation does not account for on-fail in the monitor of %s, which can prevent the recovery."::formatted);
+    }
+
+    private static State state(ServiceResult result) {
+        return switch (result.state()) {
+            case STOPPED -> State.STOPS;
+            case BLOCKED -> State.BLOCKED;
+            case UNPROMOTED -> State.UNPROMOTED;
+            case HANGING -> State.HANGS;
+            case UNAVAILABLE -> result.cause().filter(cause -> cause.kind() != Unavailable.Kind.UNREACHABLE).isPresent()
+                    ? State.HANGS : State.UNREACHABLE;
+            case INTERRUPTED, STARTED, MIGRATED, CONTINUED, UNAFFECTED, IDLE -> State.SERVES;
+        };
+    }
+
+    private static boolean mayLoseData(Services.Unit unit, Outcome outcome) {
+        return outcome.warnings().stream().anyMatch(warning -> warning.danger() == Warning.Danger.DATA_LOSS
+                && warning instanceof Warning.Replicas replicas && unit.members().contains(replicas.resource()));
+    }
+}

@@ -1,0 +1,156 @@
+package org.quorate.simulate.sweep;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Lazy;
+import org.quorate.analysis.LongWork;
+import org.quorate.analysis.Node;
+import org.quorate.simulate.sweep.SweepResult.Failure;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.fencing.FencingPlan;
+import org.quorate.simulate.whatif.impact.ActiveMembers;
+import org.quorate.simulate.whatif.impact.ServiceImpact;
+import org.quorate.simulate.whatif.impact.ServiceResult;
+import org.quorate.simulate.whatif.impact.Services;
+
+/// Keeps the result of each failure in one start state. [Equivalent failures][EquivalentFailures] share a simulation. Safe for
+/// several threads.
+public final class SingleFailures {
+
+    /// @param demand      the utilization that is placed on the cluster nodes
+    /// @param isShareable whether it holds for equivalent failures. Reasons and doubts contain names, so they prevent that
+    private record Simulation(Footprint footprint, List<String> lost, Map<String, String> unavailable, Map<String, ServiceEffect> effects,
+            Map<String, Integer> demand, RecoveryTimes times, boolean isShareable) {
+    }
+
+    private final WhatIf whatIf;
+    private final List<Services.Unit> units;
+    private final Map<String, Integer> positions = new LinkedHashMap<>();
+    private final EffectReader reader;
+    private final SpareCapacity capacity;
+    private final EquivalentFailures equivalents;
+    private final Map<List<Event>, FencingPlan> plans = new ConcurrentHashMap<>();
+    private final Map<List<Event>, Lazy<Failure>> results = new ConcurrentHashMap<>();
+    private final Map<EquivalentFailures.OutcomeKey, Lazy<Simulation>> shared = new ConcurrentHashMap<>();
+
+    private SingleFailures(WhatIf whatIf) {
+        this.whatIf = whatIf;
+        ActiveMembers running = ActiveMembers.in(whatIf.running());
+        units = Services.of(whatIf.facts()).units().stream().filter(unit -> unit.members().stream().anyMatch(running::runs)).toList();
+        units.forEach(unit -> positions.putIfAbsent(unit.name(), positions.size()));
+        reader = new EffectReader(whatIf);
+        capacity = new SpareCapacity(whatIf.facts(), units.stream().map(Services.Unit::resource).toList());
+        equivalents = new EquivalentFailures(whatIf);
+    }
+
+    /// Returns those of the start state of some facts. They are kept with the facts.
+    public static SingleFailures of(Facts facts) {
+        return facts.keep(SingleFailures.class, () -> new SingleFailures(WhatIf.of(facts)));
+    }
+
+    /// The same for a simulation that can have another start state or engine.
+    public static SingleFailures of(WhatIf whatIf) {
+        return whatIf == WhatIf.of(whatIf.facts()) ? of(whatIf.facts()) : new SingleFailures(whatIf);
+    }
+
+    public WhatIf whatIf() {
+        return whatIf;
+    }
+
+    public EquivalentFailures equivalents() {
+        return equivalents;
+    }
+
+    public List<Event> events() {
+        return FailureList.of(whatIf.facts()).all(whatIf.running(), false);
+    }
+
+    /// Returns the services, guest VMs and supporting resources that run before any failure.
+    public List<String> services() {
+        return List.copyOf(positions.keySet());
+    }
+
+    /// Returns the result of each of the [#events].
+    public List<Failure> all() {
+        return LongWork.mapInParallel("simulating failures", events(), this::result);
+    }
+
+    public Failure result(Event event) {
+        return result(List.of(event));
+    }
+
+    /// The same for the loss of several nodes, which a goal can require, or for no event.
+    public Failure result(List<Event> events) {
+        return results.computeIfAbsent(events, _ -> new Lazy<>(() -> simulate(events, plan(events)))).get();
+    }
+
+    /// Returns the membership and the fencing, which need no simulation of the recovery.
+    public FencingPlan plan(List<Event> events) {
+        return plans.computeIfAbsent(events, whatIf::plan);
+    }
+
+    /// Returns a result without keeping it.
+    Failure simulate(List<Event> events, FencingPlan plan) {
+        Footprint footprint = equivalents.footprint(plan);
+        Lazy<Simulation> own = new Lazy<>(() -> simulation(events, plan, footprint));
+        Simulation simulation = equivalents.outcomeKey(plan).map(key -> shared.computeIfAbsent(key, _ -> own).get())
+                .filter(Simulation::isShareable).orElseGet(own);
+        Map<String, ServiceEffect> effects = new HashMap<>();
+        if (!equivalents.isUneventful(plan)) {
+            simulation.effects().forEach((name, effect) -> effects.put(simulation.footprint().counterpart(name, footprint), effect));
+        }
+        List<String> lost = counterparts(simulation.lost(), simulation.footprint(), footprint);
+        return new Failure(events, plan.isQuorate(), stuck(plan), lost, simulation.unavailable(),
+                capacity.of(survivors(plan), lost, simulation.demand()), Optional.of(simulation.times()), effects);
+    }
+
+    private Simulation simulation(List<Event> events, FencingPlan plan, Footprint footprint) {
+        Outcome outcome = whatIf.next(whatIf.running(), events);
+        ServiceImpact impact = ServiceImpact.of(whatIf, outcome);
+        List<String> lost = new ArrayList<>();
+        Map<String, String> unavailable = new LinkedHashMap<>();
+        for (ServiceResult result : impact.results()) {
+            result.cause().ifPresent(cause -> unavailable.put(result.name(), cause.reason()));
+            if (result.isDown() && result.cause().isEmpty() && positions.containsKey(result.name())) {
+                lost.add(result.name());
+            }
+        }
+        Map<String, ServiceEffect> effects = reader.of(outcome, impact.results());
+        boolean isShareable = unavailable.isEmpty() && effects.values().stream().allMatch(effect -> effect.doubt().isEmpty())
+                && Collections.disjoint(equivalents.abandonedNodes(plan), outcome.after().placement().values());
+        return new Simulation(footprint, lost, unavailable, effects, capacity.demand(() -> outcome.decision().assignment()),
+                RecoveryTimes.of(outcome, impact), isShareable);
+    }
+
+    /// Returns the corresponding services of an equivalent failure, in the order of the design.
+    List<String> counterparts(List<String> services, Footprint from, Footprint to) {
+        return services.stream().map(name -> from.counterpart(name, to)).sorted(Comparator.comparing(positions::get)).toList();
+    }
+
+    List<Services.Unit> units() {
+        return units;
+    }
+
+    SpareCapacity capacity() {
+        return capacity;
+    }
+
+    /// Returns the nodes of the partition that continues.
+    List<Node> survivors(FencingPlan plan) {
+        return plan.isQuorate() ? whatIf.fencingStage().nodes(plan.membership().partitions().get(plan.winner().getAsInt())) : List.of();
+    }
+
+    static List<String> stuck(FencingPlan plan) {
+        return plan.duties().stream().filter(duty -> !duty.isPossible()).map(duty -> duty.target().name()).toList();
+    }
+}
