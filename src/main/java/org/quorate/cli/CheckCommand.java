@@ -80,6 +80,9 @@ final class CheckCommand implements Callable<Integer> {
     @Mixin
     private final PartlyOption partly = new PartlyOption();
 
+    @Mixin
+    private final ExhaustiveOption search = new ExhaustiveOption();
+
     CheckCommand(Streams streams, DesignFiles files) {
         this.streams = streams;
         this.files = files;
@@ -144,7 +147,7 @@ final class CheckCommand implements Callable<Integer> {
         List<Checked> checked = new ArrayList<>();
         for (DesignFiles.Named design : input.designs()) {
             Design said = assuming.in(design.design());
-            Checker checker = design.checkedBy(profiling.checker(rules, said, design.name()));
+            Checker checker = search.apply(design.checkedBy(profiling.checker(rules, said, design.name())));
             Facts facts = Facts.of(said.topology());
             CheckResult ofRules = design.places().withLines(checker.check(said, facts));
             GoalMatrix goals = checker.goals(said, facts, ofRules);

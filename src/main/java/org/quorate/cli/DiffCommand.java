@@ -14,6 +14,7 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.rules.Checker;
 import org.quorate.simulate.Status;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -49,6 +50,9 @@ final class DiffCommand implements Callable<Integer> {
     @Option(names = "-o", paramLabel = "OUT", description = "The output file (default: standard output).")
     private @Nullable String output;
 
+    @Mixin
+    private final ExhaustiveOption search = new ExhaustiveOption();
+
     DiffCommand(Streams streams, DesignFiles files) {
         this.streams = streams;
         this.files = files;
@@ -57,7 +61,7 @@ final class DiffCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Refusal, IOException, UnusableFileException {
         DesignFiles.Pair pair = files.readPair(inputs.get(0), inputs.get(1));
-        Checker checker = ProfileOption.checkerOf(pair.after(), pair.designFile(), streams);
+        Checker checker = search.apply(ProfileOption.checkerOf(pair.after(), pair.designFile(), streams));
         Comparison comparison = Comparison.of(pair.before(), pair.after(), Status.of(pair.status()), checker);
         String name = Optional.ofNullable(output).orElse("-");
         if (format == Format.pcs) {

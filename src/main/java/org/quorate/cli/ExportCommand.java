@@ -56,6 +56,7 @@ import org.quorate.spreadsheet.CsvText;
 import org.quorate.spreadsheet.HostTable;
 import org.quorate.spreadsheet.XlsxWriter;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -136,6 +137,9 @@ final class ExportCommand implements Callable<Integer> {
     /// The values of `--view`.
     enum PictureView { HARDWARE, CLUSTER, SERVICES, GOALS }
 
+    @Mixin
+    private final ExhaustiveOption search = new ExhaustiveOption();
+
     ExportCommand(Streams streams, DesignFiles files) {
         this.streams = streams;
         this.files = files;
@@ -211,7 +215,7 @@ final class ExportCommand implements Callable<Integer> {
     }
 
     private Checker checker(DesignFiles.Named named) {
-        return named.checkedBy(ProfileOption.checkerOf(named.design(), named.name(), streams));
+        return search.apply(named.checkedBy(ProfileOption.checkerOf(named.design(), named.name(), streams)));
     }
 
     private Design targeted(Design design) throws Refusal {

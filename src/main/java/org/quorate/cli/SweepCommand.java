@@ -65,6 +65,9 @@ final class SweepCommand implements Callable<Integer> {
     @Mixin
     private final ProfileOption profile = new ProfileOption();
 
+    @Mixin
+    private final ExhaustiveOption search = new ExhaustiveOption();
+
     SweepCommand(Streams streams, DesignFiles files) {
         this.streams = streams;
         this.files = files;
@@ -76,7 +79,7 @@ final class SweepCommand implements Callable<Integer> {
             throw new Refusal("Invalid value for --order: " + order + ". Use 1, 2 or 3.");
         }
         DesignFiles.Named named = files.usingStatus().readOne(inputs);
-        Checker checker = profile.checkerForPrediction(named.design(), named.name());
+        Checker checker = search.apply(profile.checkerForPrediction(named.design(), named.name()));
         Design design = checker.described(assuming.in(named.design()));
         Facts facts = beginning.facts(design.topology(), named);
         Optional<GuestSize> size = guestSize.in(facts);

@@ -1,6 +1,7 @@
 package org.quorate.app.document;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -19,6 +20,7 @@ import org.quorate.model.Design;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 import org.quorate.rules.GoalSummary;
+import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalMatrix;
 
 /// Computes the goal matrix of a window in the background. It starts after the other findings, with the required kinds of failure.
@@ -41,6 +43,17 @@ public final class GoalTask {
     private boolean isShown;
     private boolean onlyWhileShown;
     private boolean isAmending;
+    /// The findings before those about goals were added.
+    private Optional<CheckResult> ofRules = Optional.empty();
+    private volatile Search search = Search.LIMITED;
+
+    /// An exhaustive search applies to one version of the design.
+    private enum Search {
+        LIMITED, FINISHING, FINISHED
+    }
+
+    private record Checked(GoalMatrix matrix, CheckResult findings) {
+    }
 
     /// The matrix for the view.
     public record Result(GoalOverview overview, boolean hasAllKinds) {
@@ -110,7 +123,7 @@ public final class GoalTask {
 
     public void setShown(boolean shown) {
         isShown = shown;
-        if (!shown && !isPending()) {
+        if (!shown && !isPending() && !isFinishing()) {
             running = null;
         }
         advance();
@@ -119,7 +132,47 @@ public final class GoalTask {
     /// Returns the computation of all kinds for the present design, for any thread.
     public Supplier<GoalOverview> allKinds() {
         Meaning meaning = session.meaning();
-        return () -> GoalOverview.of(checkers.apply(meaning.design()).allGoals(meaning.design(), meaning.facts()), meaning.facts());
+        return () -> GoalOverview.of(checker(meaning.design()).allGoals(meaning.design(), meaning.facts()), meaning.facts());
+    }
+
+    /// Returns the checker that gives the verdicts which the window shows. Any thread may call it.
+    public Checker checker(Design design) {
+        Checker checker = checkers.apply(design);
+        return search == Search.FINISHED ? checker.exhaustive() : checker;
+    }
+
+    /// Returns whether a limit has ended the search for a cell of the present result.
+    public boolean canFinish() {
+        return result.filter(each -> each.overview().matrix().cells().stream().anyMatch(GoalCell::isCutShort)).isPresent();
+    }
+
+    public boolean isFinishing() {
+        return search == Search.FINISHING && isBusy();
+    }
+
+    /// Searches without a limit. The present result stays until that ends.
+    public void finishSearch() {
+        Meaning meaning = session.meaning();
+        CheckResult others = ofRules.or(check::value).orElseThrow();
+        search = Search.FINISHING;
+        start(() -> {
+            Checker checker = checkers.apply(meaning.design()).exhaustive();
+            GoalOverview all = GoalOverview.of(checker.allGoals(meaning.design(), meaning.facts(), others), meaning.facts());
+            return Map.entry(checkRequired(checker, meaning, others), all);
+        }, finished -> {
+            search = Search.FINISHED;
+            result = Optional.of(new Result(finished.getValue(), true));
+            if (isExpected()) {
+                publish(finished.getKey());
+            }
+        });
+        listeners.forEach(Runnable::run);
+    }
+
+    public void stopFinishing() {
+        search = Search.LIMITED;
+        running = null;
+        advance();
     }
 
     private boolean isActive() {
@@ -129,6 +182,8 @@ public final class GoalTask {
     private void restart() {
         if (!isAmending) {
             running = null;
+            search = Search.LIMITED;
+            ofRules = Optional.empty();
             required = Optional.empty();
             result = Optional.empty();
             failure = check.failure().filter(_ -> !check.isStale()).map(Throwable::toString);
@@ -152,21 +207,23 @@ public final class GoalTask {
     }
 
     private void searchRequired(Meaning meaning, CheckResult others) {
-        record Checked(GoalMatrix matrix, CheckResult findings) {
+        ofRules = Optional.of(others);
+        start(() -> checkRequired(checkers.apply(meaning.design()), meaning, others), this::publish);
+    }
+
+    private Checked checkRequired(Checker checker, Meaning meaning, CheckResult others) {
+        GoalMatrix matrix = checker.goals(meaning.design(), meaning.facts(), others);
+        return new Checked(matrix, visible.apply(checker.withGoals(others, meaning.design(), meaning.facts(), matrix)));
+    }
+
+    private void publish(Checked checked) {
+        required = Optional.of(checked.matrix());
+        isAmending = true;
+        try {
+            check.amend(checked.findings());
+        } finally {
+            isAmending = false;
         }
-        start(() -> {
-            Checker checker = checkers.apply(meaning.design());
-            GoalMatrix matrix = checker.goals(meaning.design(), meaning.facts(), others);
-            return new Checked(matrix, visible.apply(checker.withGoals(others, meaning.design(), meaning.facts(), matrix)));
-        }, checked -> {
-            required = Optional.of(checked.matrix());
-            isAmending = true;
-            try {
-                check.amend(checked.findings());
-            } finally {
-                isAmending = false;
-            }
-        });
     }
 
     private <T> void start(Supplier<T> work, Consumer<T> onDone) {

@@ -107,6 +107,9 @@ final class GoalDetails extends VBox {
 
     /// Returns the way to the hardware if there is nothing to simulate, or to the resource whose typical time is missing.
     private Optional<Runnable> missingData(CellFocus focus) {
+        if (focus.cell().isCutShort()) {
+            return Optional.empty();
+        }
         if (focus.trial().isEmpty()) {
             return Optional.of(navigation.editHardware());
         }

@@ -1,8 +1,9 @@
 package org.quorate.app.goals;
 
+import java.util.List;
 import java.util.stream.Collectors;
-import javafx.beans.property.ReadOnlyDoubleProperty;
 import javafx.geometry.Pos;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
@@ -11,6 +12,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.quorate.app.control.Labels;
+import org.quorate.app.document.GoalTask;
 import org.quorate.app.finding.Verdicts;
 import org.quorate.drawing.goals.GoalOverview;
 import org.quorate.model.FailureKind;
@@ -24,15 +26,24 @@ final class GoalsHeader extends VBox {
     private final Label headline = Labels.wrapped("");
     private final Label causes = Labels.wrapped("", "muted");
     private final ProgressBar progress = new ProgressBar();
+    private final GoalTask task;
+    private final Button finish;
+    private final Button stop;
 
-    GoalsHeader(GoalEditing editing, ReadOnlyDoubleProperty share) {
+    GoalsHeader(GoalEditing editing, GoalTask task) {
         super(4);
+        this.task = task;
+        finish = GoalControls.button("goals-finish", "Finish the search", task::finishSearch);
+        stop = GoalControls.button("goals-stop", "Stop", task::stopFinishing);
+        for (Button button : List.of(finish, stop)) {
+            button.managedProperty().bind(button.visibleProperty());
+        }
         headline.setId("goals-headline");
         headline.setMaxWidth(Double.MAX_VALUE);
         causes.setId("goals-causes");
         progress.setId("goals-progress");
         progress.setAccessibleText("Simulating failures");
-        progress.progressProperty().bind(share);
+        progress.progressProperty().bind(task.progressProperty());
         MenuButton edit = new MenuButton("Edit goals", null, new MenuItem());
         edit.setId("goals-edit");
         edit.setMinWidth(USE_PREF_SIZE);
@@ -41,7 +52,7 @@ final class GoalsHeader extends VBox {
                     .setAll(editing.session().design().goals().stream().map(goal -> item(text(goal), () -> editing.edit(goal))).toList());
             edit.getItems().add(item("Cluster-wide goals…", editing::editIntentions));
         });
-        HBox line = new HBox(8, headline, progress, edit, GoalControls.button("goals-add", "Add goal…", editing::add));
+        HBox line = new HBox(8, headline, progress, finish, stop, edit, GoalControls.button("goals-add", "Add goal…", editing::add));
         line.setAlignment(Pos.CENTER_LEFT);
         HBox.setHgrow(headline, Priority.ALWAYS);
         setMinHeight(USE_PREF_SIZE);
@@ -65,7 +76,9 @@ final class GoalsHeader extends VBox {
     void showState(boolean isStale, boolean isComputing) {
         headline.setDisable(isStale);
         causes.setDisable(isStale);
-        progress.setVisible(isComputing);
+        progress.setVisible(isComputing || task.isFinishing());
+        finish.setVisible(task.canFinish() && !task.isFinishing());
+        stop.setVisible(task.isFinishing());
     }
 
     private static String text(ServiceGoal goal) {

@@ -46,7 +46,7 @@ final class GoalsPage extends BorderPane {
         this.editing = editing;
         this.navigation = navigation;
         this.details = details;
-        header = new GoalsHeader(editing, task.progressProperty());
+        header = new GoalsHeader(editing, task);
         footer = new GoalsFooter(details, navigation.editHardware());
         VBox main = new VBox(header, grid, Labels.wrapped(GoalTable.NOTE + "; press Space to require or release one.", "muted"), footer);
         main.setId("goals-main");
@@ -100,7 +100,7 @@ final class GoalsPage extends BorderPane {
             if (getScene() != null && WindowFrame.isWithin(getScene().getFocusOwner(), details)) {
                 requestFocus();
             }
-        } else if (!result.map(GoalTask.Result::hasAllKinds).equals(shown.map(GoalTask.Result::hasAllKinds))) {
+        } else if (!result.equals(shown)) {
             show(result.get());
         }
         details.setDisable(result.isEmpty());
@@ -124,7 +124,7 @@ final class GoalsPage extends BorderPane {
 
     private void show(GoalTask.Result result) {
         Optional<String> service = row().map(row -> row.services().getFirst().name());
-        Optional<Object> explained = explained();
+        Optional<Object> explained = explained().filter(_ -> focus().filter(focus -> focus.cell().isCutShort()).isEmpty());
         GoalOverview overview = result.overview();
         shown = Optional.of(result);
         table = Optional.of(table.map(overview.table()::completedFrom).orElse(overview.table()));

@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.model.FailureKind;
 import org.quorate.simulate.goal.ClusterRows;
 import org.quorate.simulate.goal.GoalCause;
 import org.quorate.simulate.goal.GoalCell;
@@ -21,6 +22,7 @@ import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
+import org.quorate.text.Names;
 import org.quorate.text.Ranges;
 
 /// Prints the matrix of services and kinds of failure. Columns that do not fit continue in a further table.
@@ -138,6 +140,12 @@ record GoalMatrixText(Facts facts, GoalMatrix matrix, TextOutput out) {
         matrix.cells().stream().filter(cell -> cell.is(GoalVerdict.UNKNOWN)).flatMap(cell -> cell.gap().stream())
                 .collect(Collectors.toMap(GoalGap::label, GoalGap::text, (first, _) -> first, LinkedHashMap::new)).values()
                 .forEach(text -> out.field("Unknown: ", text));
+        List<GoalCell> partial = matrix.cells().stream().filter(cell -> cell.isCutShort() && cell.verdict().isEmpty()).toList();
+        if (!partial.isEmpty()) {
+            List<String> kinds = partial.stream().map(GoalCell::kind).distinct().sorted().map(FailureKind::word).toList();
+            out.field("Incomplete: ",
+                    "The search for %s failures reached its limit. Use --exhaustive to finish it.".formatted(Names.listed(kinds)));
+        }
     }
 
     /// A recovery whose time is partly unknown may be slower than the slowest.

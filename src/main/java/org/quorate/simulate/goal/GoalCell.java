@@ -24,6 +24,11 @@ public record GoalCell(GoalService service, FailureKind kind, Optional<Requireme
         return new GoalCell(service, kind, requirement, Optional.of(GoalVerdict.UNKNOWN), worst, misses, trials, Optional.of(reason));
     }
 
+    /// Whether the search ended before it had tried everything for this cell.
+    public boolean isCutShort() {
+        return gap.filter(GoalGap::isCutShort).isPresent();
+    }
+
     public boolean mayLoseData() {
         return trials.stream().anyMatch(trial -> trial.effect().mayLoseData());
     }
@@ -31,7 +36,7 @@ public record GoalCell(GoalService service, FailureKind kind, Optional<Requireme
     /// Returns the first line of the cell: `41 s`, `12 s + ?`, `39 of 40`, `Stops`, `No outage`.
     public String value() {
         if (worst.isEmpty()) {
-            return gap.isPresent() ? "Unknown" : ServiceEffect.State.SERVES.label();
+            return gap.isPresent() && !isCutShort() ? "Unknown" : ServiceEffect.State.SERVES.label();
         }
         ServiceEffect effect = worst.get().effect();
         boolean isTooFew = effect.instances() < requirement.map(Requirement::instances).orElse(1);
@@ -46,7 +51,7 @@ public record GoalCell(GoalService service, FailureKind kind, Optional<Requireme
         if (is(GoalVerdict.ACCEPTED)) {
             return GoalVerdict.ACCEPTED.text();
         }
-        return gap.filter(_ -> worst.isEmpty() || is(GoalVerdict.UNKNOWN)).map(GoalGap::label)
+        return gap.filter(_ -> worst.isEmpty() || is(GoalVerdict.UNKNOWN) || isCutShort()).map(GoalGap::label)
                 .or(() -> worst.map(trial -> trial.failure().events().isEmpty() ? "without failure" : trial.failure().label())).orElse("");
     }
 }

@@ -30,7 +30,8 @@ enum SearchExtent {
         if (this == COMPLETE) {
             return Optional.empty();
         }
-        String text = "%s %s. The search reached its limit before it tried every %s. An exhaustive search (--exhaustive) tries the rest."
+        String text = ("%s %s. The search reached its limit before it tried every %s. "
+                + "Use --exhaustive, or Finish the search in the Goals view.")
                 .formatted(holds ? "The goal holds" : "This is the result", simulated, omitted);
         return Optional.of(new GoalGap(label, text, true));
     }

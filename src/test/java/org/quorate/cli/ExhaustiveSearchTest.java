@@ -1,0 +1,22 @@
+package org.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.quorate.designfile.DesignText;
+import org.quorate.designfile.yaml.Comments;
+import org.quorate.simulate.goal.Fleets;
+
+@Tag("full")
+class ExhaustiveSearchTest {
+
+    @Test
+    void theOptionFinishesASearchThatReachesItsLimit() {
+        String design = DesignText.write(Fleets.beyondTheLimit(), Comments.NONE);
+
+        assertThat(GoalCases.verdicts(CheckAnswer.typing(design))).hasSize(20).allMatch(verdict -> verdict.endsWith(" host unknown"));
+        assertThat(GoalCases.verdicts(CheckAnswer.typing(design, "--exhaustive"))).hasSize(20)
+                .allMatch(verdict -> verdict.endsWith(" host met"));
+    }
+}
