@@ -71,6 +71,16 @@ class RequirementRuleTest {
     }
 
     @ParameterizedTest(name = "{0}")
+    @MethodSource("errors")
+    void anAcceptedRiskCausesNoError(String rule, Design withGoal) {
+        Settings.Waiver risk = new Settings.Waiver("GOAL-01", Optional.of(Designs.id("web")), "Test cluster", "", Optional.empty(),
+                Optional.empty());
+
+        assertThat(checker.check(withGoal.withSettings(Settings.DEFAULT.withWaivers(List.of(risk)))).findings())
+                .noneMatch(finding -> finding.rule().equals(rule) && finding.severity() == Severity.ERROR);
+    }
+
+    @ParameterizedTest(name = "{0}")
     @MethodSource({"errors", "others"})
     void aGoalCountsLikeItsIntention(String rule, Design withGoal, Design withIntention) {
         // the window keeps the facts when only a goal changes

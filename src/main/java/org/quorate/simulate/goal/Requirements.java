@@ -18,6 +18,7 @@ import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Intentions;
 import org.quorate.model.ServiceGoal;
+import org.quorate.model.Settings;
 import org.quorate.simulate.whatif.impact.Services;
 
 /// Derives from `goals` and `intentions` what each service must survive.
@@ -26,14 +27,22 @@ public final class Requirements {
     private final List<ServiceGoal> goals;
     private final Intentions intentions;
     private final List<Set<String>> named;
+    /// Those whose goals concern the whole cluster. If a risk is accepted for a service, only its verdict can tell what is still required.
     private final Set<String> services;
 
     public Requirements(Facts facts, Design design) {
         goals = design.goals();
         intentions = design.topology().intentions();
-        services = goals.isEmpty() ? Set.of() : Services.of(facts).names();
+        services = goals.isEmpty() ? Set.of() : withoutAcceptedRisks(facts, design);
         named = goals.stream()
                 .map(goal -> goal.services().stream().flatMap(name -> services(facts, name).stream()).collect(Collectors.toSet())).toList();
+    }
+
+    private static Set<String> withoutAcceptedRisks(Facts facts, Design design) {
+        List<Settings.Waiver> risks = design.settings().waivers().stream().filter(each -> each.rule().equals(GoalMiss.RULE)).toList();
+        return Services.of(facts).units().stream().filter(Services.Unit::isService)
+                .filter(unit -> risks.stream().noneMatch(risk -> risk.covers(unit.resource().id()))).map(Services.Unit::name)
+                .collect(Collectors.toSet());
     }
 
     /// Returns the services that a name in a goal means: the one that contains a resource, or those of a tag.
