@@ -1,20 +1,20 @@
 package org.quorate.analysis;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
+import org.quorate.model.Primitive;
 
 /// Keeps the route of a flow, and builds another for each placement of the resources at its ends.
 public final class CachedRoute {
 
-    private record Location(List<Part> needs, boolean isStopped) {}
-
     private final Facts facts;
     private final Route unplaced;
     private final boolean moves;
-    private final Map<List<Location>, Route> placed = new ConcurrentHashMap<>();
+    /// by the nodes that [#addNodes] lists
+    private final Map<List<String>, Route> placed = new ConcurrentHashMap<>();
 
     public CachedRoute(Facts facts, Flow flow) {
         this.facts = facts;
@@ -28,9 +28,24 @@ public final class CachedRoute {
             return unplaced;
         }
         Flow flow = unplaced.flow();
-        List<Location> locations = Stream.concat(Stream.of(flow.source()), flow.destinations().stream())
-                .map(each -> facts.endpoints().placed(each, placement.get()))
-                .map(each -> new Location(each.needs(), each.resource().isPresent())).toList();
-        return placed.computeIfAbsent(locations, _ -> facts.routes().of(flow, placement.get()));
+        List<String> nodes = new ArrayList<>();
+        addNodes(flow.source(), placement.get(), nodes);
+        for (Endpoint destination : flow.destinations()) {
+            addNodes(destination, placement.get(), nodes);
+        }
+        Route known = placed.get(nodes);
+        return known != null ? known : placed.computeIfAbsent(nodes, _ -> facts.routes().of(flow, placement.get()));
+    }
+
+    /// Adds the node of an endpoint's resource, and the nodes on which that one runs. A stopped resource has an empty name.
+    private void addNodes(Endpoint endpoint, Map<String, String> placement, List<String> nodes) {
+        List<String> visited = new ArrayList<>();
+        Optional<Primitive> resource = endpoint.resource();
+        while (resource.isPresent() && !visited.contains(resource.get().name())) {
+            visited.add(resource.get().name());
+            Optional<Node> node = facts.nodes().find(placement.getOrDefault(resource.get().name(), ""));
+            nodes.add(node.map(Node::name).orElse(""));
+            resource = node.isPresent() ? facts.endpoints().of(node.get()).resource() : Optional.empty();
+        }
     }
 }

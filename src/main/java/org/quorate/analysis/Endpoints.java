@@ -51,7 +51,8 @@ public final class Endpoints {
     }
 
     public Endpoint of(Node node) {
-        return nodes.computeIfAbsent(node, _ -> {
+        Endpoint known = nodes.get(node);
+        return known != null ? known : nodes.computeIfAbsent(node, _ -> {
             Endpoint machine = of(Part.of(node.machine().orElse(node.element()))).withName(node.name());
             return switch (node.kind()) {
                 case CLUSTER -> withLinkNetworks(machine, node).needing(Part.of(node.element()));

@@ -21,13 +21,14 @@ public final class StorageUse {
     public record Volume(SharedStorage storage, Lun lun) {}
 
     private final Facts facts;
+    private final Lazy<List<Primitive>> unlinked = new Lazy<>(this::findUnlinked);
 
     private StorageUse(Facts facts) {
         this.facts = facts;
     }
 
     public static StorageUse of(Facts facts) {
-        return new StorageUse(facts);
+        return facts.keep(StorageUse.class, () -> new StorageUse(facts));
     }
 
     /// The resources whose device is a volume of a storage, a mirror on it, or a partition of either.
@@ -64,6 +65,10 @@ public final class StorageUse {
 
     /// The file systems, pools and virtual machines that are linked to no storage. Any storage may hold their data.
     public List<Primitive> unlinked() {
+        return unlinked.get();
+    }
+
+    private List<Primitive> findUnlinked() {
         return facts.topology().all(Primitive.class).filter(each -> {
             AgentBehaviour agent = facts.agent(each);
             return agent.is(AgentTrait.MACHINE) || (agent.is(AgentTrait.STORAGE) && agent.is(AgentTrait.EXCLUSIVE) && !isReplicated(each));

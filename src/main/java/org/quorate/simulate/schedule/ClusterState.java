@@ -285,7 +285,7 @@ public final class ClusterState {
         for (SchedulerNode node : nodesWithFailures()) {
             Map<String, String> attributes = node(node.index()).attributes();
             String name = node.name();
-            if (!inService.test(name)) {
+            if (attributes.keySet().stream().noneMatch(attribute -> attribute.endsWith("#start_0")) || !inService.test(name)) {
                 continue;
             }
             problem.items.stream().filter(item -> item.isPrimitive() && attributes.containsKey("fail-count-" + (item.unique ? item.id : item.base) + "#start_0"))

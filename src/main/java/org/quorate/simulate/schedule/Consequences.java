@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.quorate.model.CibBoolean;
 
 /// What a change of nodes or of what runs means for the rest, as the scheduler would read it from a status: histories of nodes
@@ -20,7 +21,7 @@ final class Consequences {
     private final NodeState[] nodes;
     private final Activity[] activities;
     /// The items that ran on each node at first. It is filled when a node is down or has failed.
-    private final Map<Integer, List<Integer>> itemsByNode = new HashMap<>();
+    private @Nullable Map<Integer, List<Integer>> itemsByNode;
 
     Consequences(SchedulingProblem problem, List<NodeState> nodes, List<Activity> activities) {
         this.problem = problem;
@@ -58,7 +59,8 @@ final class Consequences {
     }
 
     private List<Integer> itemsOn(int node) {
-        if (itemsByNode.isEmpty()) {
+        if (itemsByNode == null) {
+            itemsByNode = new HashMap<>();
             for (int item = 0; item < activities.length; item++) {
                 for (Integer each : activities[item].nodes()) {
                     itemsByNode.computeIfAbsent(each, _ -> new ArrayList<>()).add(item);

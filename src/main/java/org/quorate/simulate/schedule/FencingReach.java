@@ -1,6 +1,6 @@
 package org.quorate.simulate.schedule;
 
-import java.util.stream.Stream;
+import java.util.BitSet;
 
 /// What can be fenced, and what stays where it is because its node cannot be. Where all devices of a lost node fail, the scheduler does not know: it plans
 /// its fencing again and again, and what needs no fencing goes on meanwhile.
@@ -10,10 +10,17 @@ final class FencingReach {
 
     private final Work work;
     private final Feasibility feasibility;
+    /// the nodes that run a primitive
+    private final BitSet inUse = new BitSet();
 
     FencingReach(Work work, Feasibility feasibility) {
         this.work = work;
         this.feasibility = feasibility;
+        for (Rsc rsc : work.rscs) {
+            if (rsc.item.isPrimitive() && rsc.isActive()) {
+                inUse.set(rsc.runningOn[0]);
+            }
+        }
     }
 
     /// A node where the resource may still run and that cannot be fenced; -1: none.
@@ -64,7 +71,7 @@ final class FencingReach {
         }
         Rsc connection = work.rsc(item);
         return connection.assigned < 0 && connection.isActive() && work.standing.unclean[connection.runningOn[0]]
-                && Stream.of(work.rscs).anyMatch(rsc -> rsc.item.isPrimitive() && rsc.isActive() && rsc.runningOn[0] == node);
+                && inUse.get(node);
     }
 
     boolean canFence(int node) {

@@ -77,14 +77,21 @@ final class NodeChoice {
         int count = 0;
         for (int place = 0; place < open.length; place++) {
             int score = table.atPlace(place);
-            if (score >= highest && work.standing.isAvailable(open[place])) {
+            if (score >= highest && score > -Scores.INFINITY && work.standing.isAvailable(open[place])) {
                 count = score > highest ? 0 : count;
                 highest = score;
                 found[count++] = open[place];
             }
         }
         // with nothing to choose from, what is ruled out is as good as what is down
-        return highest > -Scores.INFINITY ? Arrays.copyOf(found, count) : IntStream.range(0, work.nodes).toArray();
+        return highest > -Scores.INFINITY || !isLastResortRelevant(table) ? Arrays.copyOf(found, count)
+                : IntStream.range(0, work.nodes).toArray();
+    }
+
+    /// Whether the best of the unusable nodes matters: a guest node can be used while it is down, and balancing can become uncertain.
+    private boolean isLastResortRelevant(Table table) {
+        return work.options.strategy() == ClusterOptions.Strategy.BALANCED
+                || IntStream.of(table.open()).anyMatch(node -> work.standing.isGuest(node) && table.at(node) >= 0);
     }
 
     /// Where free capacity is compared nodes may beat each other in a circle. Then the scheduler's choice depends on the order in

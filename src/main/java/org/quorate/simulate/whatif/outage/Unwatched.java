@@ -73,6 +73,9 @@ final class Unwatched {
             }
         });
         Set<String> connections = silent.stream().filter(this::isConnection).collect(Collectors.toSet());
+        if (connections.isEmpty()) {
+            return silent;
+        }
         before.placement().forEach((instance, holder) -> {
             if (connections.contains(holder)) {
                 silent.add(instance);

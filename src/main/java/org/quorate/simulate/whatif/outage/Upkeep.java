@@ -81,7 +81,8 @@ public final class Upkeep {
 
     /// The machines of the guest nodes among some nodes: to fence a guest is to start its machine anew.
     Set<String> machinesOf(Set<String> nodes) {
-        return machines.stream().filter(machine -> machine.guestNode().filter(nodes::contains).isPresent()).map(Primitive::name).collect(Collectors.toSet());
+        return nodes.isEmpty() ? Set.of() : machines.stream().filter(machine -> machine.guestNode().filter(nodes::contains).isPresent())
+                .map(Primitive::name).collect(Collectors.toSet());
     }
 
     /// What a part that crashes is for the scheduler: the resource itself, or that of a virtual machine.

@@ -1,7 +1,9 @@
 package org.quorate.simulate.whatif.reach;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,7 +14,6 @@ import org.quorate.analysis.Flow.Purpose;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Route;
-import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.whatif.reach.Unavailable.Kind;
@@ -28,6 +29,8 @@ public final class Availability {
     /// The failed instances that the cluster leaves in place. Only their dependents are reported.
     private final Set<String> silent;
     private final Map<String, Unavailable> found = new HashMap<>();
+    /// The primitives of the found instances.
+    private final Set<String> affected = new HashSet<>();
     /// The running instances by primitive and node. It is filled only if something is unavailable.
     private final Map<List<String>, List<String>> located = new HashMap<>();
 
@@ -41,7 +44,7 @@ public final class Availability {
             String node = placement.get(instance);
             String resource = Assignment.resource(instance);
             if (node != null) {
-                found.put(instance, new Unavailable(instance, node, Kind.DEPENDENCY, resource,
+                add(new Unavailable(instance, node, Kind.DEPENDENCY, resource,
                         "%s has failed on %s and is not recovered".formatted(resource, node)));
             }
         }
@@ -53,23 +56,29 @@ public final class Availability {
     }
 
     private List<Unavailable> find(Outage outage) {
-        Consumer<Unavailable> add = each -> found.putIfAbsent(each.instance(), each);
+        Consumer<Unavailable> add = this::add;
         placement.forEach((instance, node) -> own(instance, node, outage).ifPresent(add));
         if (found.isEmpty()) {
             return List.of();
         }
         placement.forEach((instance, node) -> located.computeIfAbsent(List.of(Assignment.resource(instance), node), _ -> new ArrayList<>())
                 .add(instance));
+        ResourceNeeds needs = ResourceNeeds.of(facts);
         int known = 0;
         while (found.size() > known) {
             known = found.size();
             placement.forEach((instance, node) -> {
-                if (!found.containsKey(instance)) {
-                    inherited(instance, node).ifPresent(cause -> found.put(instance, cause.passedTo(instance, node)));
+                if (!found.containsKey(instance) && mayInherit(instance, node, needs)) {
+                    inherited(instance, node, needs).ifPresent(cause -> add(cause.passedTo(instance, node)));
                 }
             });
         }
         return placement.keySet().stream().filter(each -> found.containsKey(each) && !silent.contains(each)).map(found::get).toList();
+    }
+
+    private void add(Unavailable unavailable) {
+        found.putIfAbsent(unavailable.instance(), unavailable);
+        affected.add(Assignment.resource(unavailable.instance()));
     }
 
     private Optional<Unavailable> own(String instance, String node, Outage outage) {
@@ -90,9 +99,15 @@ public final class Availability {
         return Optional.empty();
     }
 
-    private Optional<Unavailable> inherited(String instance, String node) {
+    /// Rules out most instances of a large cluster quickly.
+    private boolean mayInherit(String instance, String node, ResourceNeeds needs) {
         String primitive = Assignment.resource(instance);
-        ResourceNeeds needs = ResourceNeeds.of(facts);
+        return found.containsKey(problem.container(node).orElse("")) || !Collections.disjoint(affected, needs.needed(primitive))
+                || !Collections.disjoint(affected, needs.addresses(primitive)) || !reach.storageCopies(primitive).isEmpty();
+    }
+
+    private Optional<Unavailable> inherited(String instance, String node, ResourceNeeds needs) {
+        String primitive = Assignment.resource(instance);
         return problem.container(node).map(found::get)
                 .or(() -> needs.needed(primitive).stream().flatMap(needed -> ofAll(nearest(needed, node)).stream()).findFirst())
                 .or(() -> ofAll(needs.addresses(primitive).stream().flatMap(address -> on(address, node).stream()).toList())
@@ -102,9 +117,8 @@ public final class Availability {
 
     /// A VM or service of this cluster that has lost its own storage serves none.
     private Optional<Unavailable> ofStorageServer(String instance) {
-        return reach.user(instance).stream().flatMap(user -> user.example().stream()).filter(flow -> flow.purpose() == Purpose.STORAGE)
-                .map(flow -> flow.destinations().stream().map(copy -> copy.resource().map(Primitive::name).orElse("")).toList())
-                .flatMap(servers -> ofAll(servers).stream()).filter(cause -> cause.kind() == Kind.STORAGE).findFirst();
+        return reach.storageCopies(instance).stream().flatMap(servers -> ofAll(servers).stream())
+                .filter(cause -> cause.kind() == Kind.STORAGE).findFirst();
     }
 
     /// Returns the instances of a primitive on a node, or else all that run.

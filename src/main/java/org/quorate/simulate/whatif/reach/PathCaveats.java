@@ -53,8 +53,12 @@ public final class PathCaveats {
             if (networks.isEmpty() && ports.isEmpty() && !isLinkDown) {
                 continue;
             }
+            Reach reach = Reach.of(facts);
             condition.placement().forEach((instance, node) -> {
-                for (Route route : Reach.of(facts).routes(instance, node, condition.placement())) {
+                for (Route route : reach.routes(instance, node, condition.placement())) {
+                    if (route.paths().stream().allMatch(path -> path.assumptions().isEmpty())) {
+                        continue;
+                    }
                     boolean isAffected = mayUse(facts, route, networks)
                             || mayUse(facts, route, networksOf(facts, ports.stream().filter(port -> isAtEnd(route, port))));
                     route.state(outage).assumptions().stream()

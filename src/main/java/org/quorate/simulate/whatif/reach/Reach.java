@@ -29,6 +29,7 @@ public final class Reach {
         private final Primitive primitive;
         private final Optional<Remote> remote;
         private final List<Flow> example;
+        private final List<List<String>> storageCopies;
         private final List<String> storageServers;
         private final Set<Purpose> purposes = EnumSet.noneOf(Purpose.class);
         private final Map<String, List<CachedRoute>> routes = new ConcurrentHashMap<>();
@@ -38,8 +39,10 @@ public final class Reach {
             this.primitive = primitive;
             this.remote = remote;
             this.example = example;
-            storageServers = example.stream().filter(flow -> flow.purpose() == Purpose.STORAGE && flow.destinations().size() == 1)
-                    .flatMap(flow -> flow.destinations().getFirst().resource().stream()).map(Primitive::name).toList();
+            storageCopies = example.stream().filter(flow -> flow.purpose() == Purpose.STORAGE).map(Flow::destinations)
+                    .filter(copies -> copies.stream().allMatch(copy -> copy.resource().isPresent()))
+                    .map(copies -> copies.stream().map(copy -> copy.resource().orElseThrow().name()).toList()).toList();
+            storageServers = storageCopies.stream().filter(copies -> copies.size() == 1).map(List::getFirst).toList();
             example.forEach(flow -> purposes.add(flow.purpose()));
             remote.ifPresent(_ -> purposes.add(Purpose.REMOTE_CONNECTION));
         }
@@ -115,6 +118,11 @@ public final class Reach {
             flows.addAll(facts.flows().sbdOfRemote(remote.node()));
         });
         return flows.stream().map(flow -> new CachedRoute(facts, flow)).toList();
+    }
+
+    /// Returns the servers of each volume or share of a primitive that only resources of this cluster serve.
+    List<List<String>> storageCopies(String primitive) {
+        return user(primitive).map(user -> user.storageCopies).orElse(List.of());
     }
 
     /// Returns the resources of this cluster that alone serve a volume or share of a primitive.
