@@ -23,7 +23,6 @@ import org.quorate.simulate.prevention.Suggestion;
 import org.quorate.simulate.schedule.CrmSimulate;
 import org.quorate.simulate.sweep.Sweep;
 import org.quorate.simulate.sweep.SweepResult;
-import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.UnclearEventException;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.impact.ImpactStage;
@@ -294,7 +293,7 @@ class ResourcePathsTest {
         for (Design design : List.of(twoSwitches, ownServer(), design("gateway"), design("client-switch"), design("guest-net"))) {
             WhatIf whatIf = Play.engine(design);
             for (SweepResult.Failure failure : Sweep.of(whatIf.facts(), whatIf, false).run(2, (_, _) -> {}, () -> false).failures()) {
-                Outcome outcome = whatIf.next(whatIf.running(), failure.failed().stream().<Event>map(Event.Fail::new).toList());
+                Outcome outcome = whatIf.next(whatIf.running(), failure.events());
                 assertThat(failure.down()).as("%s", failure.failed()).containsExactlyInAnyOrderElementsOf(
                         ImpactStage.after(whatIf, outcome).stream().filter(ServiceResult::isDown).map(ServiceResult::name).toList());
             }
