@@ -12,9 +12,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAvailability.Outlook;
 import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Node;
 import org.quorate.model.FailureKind;
+import org.quorate.model.FencingLevel;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.simulate.schedule.Assignment;
@@ -74,7 +76,8 @@ final class Shortcuts {
         SearchContext context = failures.context();
         boolean duringMaintenance = failures.duringMaintenance();
         Facts facts = context.whatIf().facts();
-        if (context.paths().needsPlacement() || facts.topology().all(Primitive.class).anyMatch(facts.actions()::neverStops)
+        if (context.statements().readsSpelling() || context.paths().needsPlacement()
+                || facts.topology().all(Primitive.class).anyMatch(facts.actions()::neverStops)
                 || context.places().movable().stream().anyMatch(resource -> drifts(context, resource))) {
             return Optional.empty();
         }
@@ -127,18 +130,27 @@ final class Shortcuts {
         return all;
     }
 
-    /// Two losses at once can wait for one fence device. While a cluster node is down, any path of another one can decide quorum.
+    /// Of two losses, one can take the only node that can fence the other, or both can wait for one fence device. While a cluster node
+    /// is down, any path of another one can decide quorum.
     private static List<Statement> sharedWithOtherLosses(SearchContext context, GoalFailure failure, boolean duringMaintenance) {
         String subject = FailureScope.subject(failure);
         List<Statement> statements = new ArrayList<>();
         if (failure.events().getFirst() instanceof Event.Crash) {
             return statements;
         }
-        for (FencingPlan.Duty duty : context.runner().plan(failure).duties()) {
-            context.whatIf().fencingStage().result(duty).devices()
-                    .forEach(device -> statements.add(new Statement("is fenced by", List.of(subject, device))));
+        Facts facts = context.whatIf().facts();
+        FencingPlan plan = context.runner().plan(failure);
+        for (FencingPlan.Duty duty : plan.duties()) {
+            duty.outlook().devices().forEach(device -> statements.add(new Statement("is fenced by", List.of(subject, device))));
+            for (Node executor : facts.nodes().clusterNodes()) {
+                Outlook alone = facts.fenceAvailability().outlookAmong(duty.target(), List.of(executor), plan.failures().outage());
+                if (!executor.equals(duty.target()) && !(alone.possible() && alone.devices().equals(duty.outlook().devices()))) {
+                    String form = "alone, fences %s at level %s".formatted(alone.possible(), alone.level().map(FencingLevel::index));
+                    statements.add(new Statement(form, List.of(subject, duty.target().name(), executor.name())));
+                }
+            }
         }
-        Optional<Node> owner = context.whatIf().facts().nodes().on(failure.parts().getFirst().element());
+        Optional<Node> owner = facts.nodes().on(failure.parts().getFirst().element());
         if (duringMaintenance && owner.isEmpty()) {
             statements.add(new Statement(subject, List.of(subject)));
         } else if (duringMaintenance) {

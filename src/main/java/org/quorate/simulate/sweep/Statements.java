@@ -66,7 +66,12 @@ public final class Statements {
 
     /// Returns the statements that depend neither on where resources run, nor on their sizes and those of the nodes.
     public List<Statement> withoutUtilization() {
-        return readsSpelling ? List.of() : all.subList(0, configured);
+        return all.subList(0, configured);
+    }
+
+    /// Whether a rule depends on the spelling of names.
+    public boolean readsSpelling() {
+        return readsSpelling;
     }
 
     private void scan(XmlElement element) {

@@ -86,6 +86,16 @@ class LargeSearchTest {
     }
 
     @Test
+    void aNodeThatOnlyOneOtherCanFenceIsLikeNoOther() {
+        Designs designs = Designs.cluster().hosts(7).fenceEach().resourceDefault("resource-stickiness", "100").resource("app").survive(2);
+        for (int number = 1; number <= 7; number++) {
+            designs.confine("fence-node" + number, "node" + ((number + 2) % 7 + 1));
+        }
+
+        assertThat(matrix(designs.design(), new SearchLimits(0, 50_000)).verdict()).contains(GoalVerdict.NOT_MET);
+    }
+
+    @Test
     void anAcceptedRiskNeedsNoSearchWithoutShortcuts() {
         Design design = Fleets.surviving(Fleets.unlike(12, 40).remote("unfenced").entry("unfenced", "cpu", "20"), HOST);
         SearchLimits limits = new SearchLimits(0, 20_000);
