@@ -44,7 +44,8 @@ final class SweepCommand implements Callable<Integer> {
     @Option(names = "--order", defaultValue = "1", description = "Maximum number of simultaneous failures: 1, 2 or 3 (default: ${DEFAULT-VALUE}).")
     private int order = 1;
 
-    @Option(names = "--all", description = "Also fail whole networks and Corosync links, and combine ports and power supplies with other failures.")
+    @Option(names = "--all",
+            description = "Also fail whole networks and Corosync links, and combine ports and power supplies with other failures.")
     private boolean all;
 
     @Option(names = "--returns", description = "Also list the resources that are interrupted when a failed node returns.")

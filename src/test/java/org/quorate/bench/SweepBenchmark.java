@@ -31,18 +31,17 @@ public final class SweepBenchmark {
         Design design = Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of());
         Path cib = Files.writeString(Files.createTempFile("reference", ".xml"), new CibExporter().export(design, ExportOptions.DEFAULT).text());
         Facts facts = Facts.of(design.topology());
-        WhatIf whatIf = WhatIf.of(facts);
-        int candidates = Sweep.of(facts, whatIf, false).candidates().size();
+        Sweep counted = Sweep.of(facts, WhatIf.of(facts), false);
         List<Double> singles = new ArrayList<>();
         for (int i = 0; i < WARM_UP + RUNS; i++) {
-            double time = sweep(facts, whatIf, 1);
+            double time = sweep(design, 1);
             if (i >= WARM_UP) {
                 singles.add(time);
             }
         }
         List<Double> pairs = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
-            pairs.add(sweep(facts, whatIf, 2));
+            pairs.add(sweep(design, 2));
         }
         List<Double> theirs = new ArrayList<>();
         for (int node = 1; node <= 16; node++) {
@@ -54,15 +53,18 @@ public final class SweepBenchmark {
             theirPairs.add(process("-d", name(1 + random.nextInt(8)), "-d", name(9 + random.nextInt(8)), "-q", "1", "-R", "-x", cib.toString()));
         }
         Files.delete(cib);
-        line("all single failures, 16/64/64", median(singles), candidates, median(theirs));
-        line("all singles and pairs, 16/64/64", median(pairs), candidates + candidates * (candidates - 1) / 2, median(theirPairs));
+        line("all single failures, 16/64/64", median(singles), (int) counted.count(1), median(theirs));
+        line("all singles and pairs, 16/64/64", median(pairs), (int) counted.count(2), median(theirPairs));
     }
 
     private static String name(int node) {
         return "node%02d".formatted(node);
     }
 
-    private static double sweep(Facts facts, WhatIf whatIf, int order) {
+    /// Results are kept with the facts, so each run gets its own.
+    private static double sweep(Design design, int order) {
+        Facts facts = Facts.of(design.topology());
+        WhatIf whatIf = WhatIf.of(facts);
         long start = System.nanoTime();
         Sweep.of(facts, whatIf, false).run(order, (_, _) -> { }, () -> false);
         return (System.nanoTime() - start) / 1e6;

@@ -402,7 +402,7 @@ class CommandsTest {
 
         assertThat(outcome.code()).isZero();
         assertThat(outcome.out()).startsWith("1 of 2 scenarios is not as expected.").contains("""
-                0 of 4 single failures leave services stopped.
+                1 of 5 single failures leaves services stopped.
                 4 combinations of failures stop further services or lose quorum.
                 """).contains("""
                 IMPACT        CAUSED BY ANY OF

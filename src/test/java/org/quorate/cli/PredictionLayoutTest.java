@@ -71,17 +71,19 @@ class PredictionLayoutTest {
                 Slowest failover: about 171 s (web-2, if rack-a fails).
                 Possibly slower: about 171 s plus the database's own recovery (db-3, if rack-b fails).
 
-                7 of 39 single failures leave services stopped. 1 also causes loss of quorum.
-                6 single failures interrupt services during failover.
+                9 of 77 single failures leave services stopped. 1 also causes loss of quorum.
+                18 single failures interrupt services during failover.
                 Assumption: Pacemaker cannot verify sbd and the watchdog on remote1 and remote2: assuming that both
                             work. Otherwise, resources can run twice.
 
-                FAILURE                 QUORUM  STOPPED RESOURCES
-                hall-1                  LOST    all 4 VMs, all 6 services
-                san-1                   kept    all 4 VMs, web-1, web-2, db-3, mail-4
-                sw-1                    kept    backup-1, backup-2
-                rack-a or host:remote1  kept    backup-1
-                rack-b or host:remote2  kept    backup-2
+                FAILURE  QUORUM  STOPPED RESOURCES
+                hall-1   LOST    all 4 VMs, all 6 services
+                san-1    kept    all 4 VMs, web-1, web-2, db-3, mail-4
+                sw-1     kept    backup-1, backup-2
+                rack-a or host:remote1 or host:remote1/port1
+                         kept    backup-1
+                rack-b or host:remote2 or host:remote2/port1
+                         kept    backup-2
                 Not counted: a destroyed VM cannot restart (guest1 to guest4).
 
                 Quorum:   3 votes, 2 required. Tolerates the loss of 1 cluster node.

@@ -24,9 +24,9 @@ class UnavailableServicesTest {
         assertThat(outcome.path("unavailable").findValuesAsText("reason")).allMatch(reason -> reason.contains("sw-public"));
 
         JsonNode sweep = JsonAnswers.parse(JsonAnswers.run("", List.of("sweep"), DESIGN));
-        assertThat(sweep.path("failures").findValuesAsText("resource")).containsExactly("shop");
+        assertThat(sweep.path("failures").findValuesAsText("resource")).containsExactly("shop", "shop");
         assertThat(sweep.path("failures").findValues("lost")).allMatch(JsonNode::isEmpty);
-        assertThat(sweep.at("/cutSets/service/shop")).hasToString("[[\"sw-public\"]]");
+        assertThat(sweep.at("/cutSets/service/shop")).hasToString("[[\"sw-public\"],[\"host:n1/port3\"]]");
     }
 
     @Test
@@ -35,7 +35,7 @@ class UnavailableServicesTest {
         assertThat(Answer.to("simulate", DESIGN, "--fail", "n1/port3").out()).contains("shop runs, but is unreachable",
                 "Add a location rule that keeps vip on nodes that can ping the gateway of public");
         assertThat(Answer.to("simulate", DESIGN, "--fail", "sw-public").out()).doesNotContain("Fix:");
-        assertThat(Answer.to("sweep", DESIGN).out()).contains("leaves services stopped or unavailable", "shop (running, but unavailable)");
+        assertThat(Answer.to("sweep", DESIGN).out()).contains("leave services stopped or unavailable", "shop (running, but unavailable)");
         Answer.to("export", DESIGN, "--format", "report", "-o", folder.resolve("report.html").toString());
         assertThat(folder.resolve("report.html")).content().contains("shop is unreachable");
         String earlier = Files.readString(Path.of(DESIGN)).replace("192.0.2.80", "198.51.100.80");

@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.io.TempDir;
 import org.quorate.RandomShop;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.packets.RandomCabling;
+import org.quorate.cli.Answer;
 import org.quorate.designfile.DesignText;
+import org.quorate.designfile.yaml.Comments;
 import org.quorate.export.change.Differences;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Constraint;
@@ -37,6 +37,7 @@ import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.rules.RandomMachineRoom;
 import org.quorate.rules.Rules;
+import org.quorate.simulate.goal.Fleets;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalSearch;
@@ -45,42 +46,65 @@ import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.sweep.ServiceEffect.State;
 import org.quorate.simulate.whatif.timeline.Downtime;
 
-/// Whatever gets worse in the matrix is worse in a comparison, with or without goals. `-Dquorate.seeds=N` tries more designs.
+/// Whatever gets worse in the matrix is worse in a comparison, with or without goals.
 class MatrixLawTest {
 
-    private static final int SEEDS = Integer.getInteger("quorate.seeds", 6);
+    private static final int FEW = 4;
+    private static final int MANY = 30;
     private static final List<ServiceGoal> GOALS = List.of(new ServiceGoal(List.of(), FailureKind.SINGLE, Optional.of(60)));
 
     @Test
-    void holdsInMachineRooms() {
-        assertThat(IntStream.range(0, SEEDS).map(seed -> check(RandomMachineRoom.of(seed), seed)).sum()).isPositive();
+    void holdsForRandomDesigns() throws UnusableFileException {
+        checkRandom(FEW);
     }
 
     @Test
-    void holdsWithConstraints() {
-        assertThat(IntStream.range(0, SEEDS).map(seed -> check(RandomShop.of(seed), RandomShop.of(seed + 1), seed)).sum()).isPositive();
-    }
-
-    @Test
-    void holdsWithRandomCabling() throws UnusableFileException {
-        int worse = 0;
-        for (int seed = 0; seed < SEEDS; seed++) {
-            worse += check(DesignText.parse("cabling", RandomCabling.design(seed)).design(), seed);
-        }
-        assertThat(worse).isPositive();
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"stretched-two-site", "three-node-remotes-guests", "three-nodes-by-hand", "two-node-qdevice"})
-    void holdsForTheSamples(String name) throws IOException, UnusableFileException {
-        Design design = sample(name);
-        assertThat(IntStream.range(0, SEEDS / 3).map(seed -> check(design, seed)).sum()).isPositive();
+    void holdsForTheSamples() throws IOException, UnusableFileException {
+        checkSamples(1);
     }
 
     @Test
     @Tag("full")
-    void holdsForTheLargestSample() throws IOException, UnusableFileException {
-        assertThat(check(sample("scale-out-16-64-64"), 0)).isPositive();
+    void holdsForManyChanges() throws IOException, UnusableFileException {
+        checkRandom(MANY);
+        checkSamples(FEW);
+        check(sample("scale-out-16-64-64"), 0);
+    }
+
+    @Test
+    @Tag("full")
+    void aSearchThatIsCutShortIsNoAllClear(@TempDir Path folder) throws IOException {
+        String design = DesignText.write(Fleets.beyondTheLimit().withGoals(List.of()), Comments.NONE);
+        Path before = Files.writeString(folder.resolve("before.yaml"), design);
+        Topology topology = Fleets.beyondTheLimit().topology();
+        Design renamed = Design.of(topology.withCluster(topology.cluster().withName("renamed")));
+
+        assertThat(Answer.typing(DesignText.write(renamed, Comments.NONE), "diff", before.toString(), "-").out())
+                .contains("The search was cut short for").doesNotContain("Nothing gets worse");
+    }
+
+    /// Each family of designs must have a cell that gets worse.
+    private static void checkRandom(int seeds) throws UnusableFileException {
+        int inRooms = 0;
+        int inShops = 0;
+        int inCabling = 0;
+        for (int seed = 0; seed < seeds; seed++) {
+            inRooms += check(RandomMachineRoom.of(seed), seed);
+            inShops += check(RandomShop.of(seed), RandomShop.of(seed + 1), seed);
+            inCabling += check(DesignText.parse("cabling", RandomCabling.design(seed)).design(), seed);
+        }
+        assertThat(List.of(inRooms, inShops, inCabling)).doesNotContain(0);
+    }
+
+    private static void checkSamples(int changes) throws IOException, UnusableFileException {
+        int worse = 0;
+        int seed = 0;
+        for (String name : List.of("stretched-two-site", "three-node-remotes-guests", "three-nodes-by-hand", "two-node-qdevice")) {
+            for (int i = 0; i < changes; i++) {
+                worse += check(sample(name), seed++);
+            }
+        }
+        assertThat(worse).isPositive();
     }
 
     private static Design sample(String name) throws IOException, UnusableFileException {

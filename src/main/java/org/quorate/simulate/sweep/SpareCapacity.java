@@ -38,7 +38,8 @@ final class SpareCapacity {
             capacity.vms().forEach(vm -> others.remove(vm.name()));
             others.values().removeIf(Map::isEmpty);
         }
-        asks = capacity.vms().filter((Primitive vm) -> owners.containsKey(vm.name())).map(vm -> new Ask(owners.get(vm.name()), capacity.demand(vm))).toList();
+        asks = capacity.vms().filter((Primitive vm) -> owners.containsKey(vm.name()))
+                .map(vm -> new Ask(owners.get(vm.name()), capacity.demand(vm))).toList();
     }
 
     /// By the name of what is offered, memory in MiB; empty: not known.

@@ -2,6 +2,9 @@ package org.quorate.simulate.safety;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -9,7 +12,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.Designs;
 import org.quorate.FixedDesigns;
+import org.quorate.designfile.DesignText;
 import org.quorate.finding.Finding;
+import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
@@ -153,5 +158,17 @@ class ChangeGuardTest {
 
         assertThat(ChangeGuard.ofFix(before, after).prices()).isEmpty();
         assertThat(ChangeGuard.ofSuggestion(before, after, () -> false).objection()).map(Price::kind).contains(Kind.WORSE_FAILURE);
+    }
+
+    @Test
+    void aSuggestionMustNotMakeTheFailureOfAPortWorse() throws IOException, UnusableFileException {
+        CheckedDesign before = DesignCheck.of(new Checker(Rules.standard()), saved("one-port-ping"));
+
+        assertThat(ChangeGuard.ofSuggestion(before, before.after(saved("one-port")), () -> false).prices()).extracting(Price::kind)
+                .contains(Kind.WORSE_FAILURE);
+    }
+
+    private static Design saved(String name) throws IOException, UnusableFileException {
+        return DesignText.parse(name, Files.readString(Path.of("src/test/resources/cases", name + ".yaml"))).design();
     }
 }

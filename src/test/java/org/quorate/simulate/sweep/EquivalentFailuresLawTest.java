@@ -127,7 +127,9 @@ class EquivalentFailuresLawTest {
                   networks: [{name: lan, purpose: cluster, subnet: 10.0.0.0/16}]
                   switches: [{name: sw0, networks: [lan]}, {name: sw1, networks: [lan]}, {name: sw2, networks: [lan]}]
                   hosts:
-                    - {name: head1..head3, controller: {address: "10.9.0.{n}"}, ports: [{network: lan, through: sw0, address: "10.0.0.{n}"}]}
+                    - name: head1..head3
+                      controller: {address: "10.9.0.{n}"}
+                      ports: [{network: lan, through: sw0, address: "10.0.0.{n}"}]
                 %scluster:
                   name: far
                   nodes: [{node: head1..head3}]

@@ -2,6 +2,7 @@ package org.quorate.simulate.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -9,6 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.FixedDesigns;
 import org.quorate.analysis.Facts;
+import org.quorate.model.Design;
+import org.quorate.model.FailureKind;
+import org.quorate.simulate.goal.GoalSearch;
+import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 
@@ -25,7 +30,8 @@ class SweepTest {
     }
 
     private static List<String> names(List<List<Event>> sets) {
-        return sets.stream().map(set -> FailureList.parts(set).stream().map(part -> part.element() + part.suffix()).collect(Collectors.joining("+"))).toList();
+        return sets.stream().map(FailureList::parts)
+                .map(set -> set.stream().map(part -> part.element() + part.suffix()).collect(Collectors.joining("+"))).toList();
     }
 
     @Test
@@ -96,6 +102,17 @@ class SweepTest {
 
         assertThat(result.tried()).as("10 parts, 6 supplies and a crash; the pairs of the parts").isEqualTo(17 + 45);
         assertThat(result.distinct()).isLessThan(result.tried());
+    }
+
+    @Test
+    void aSweepAndTheGoalsShareOneResultForEachFailure() {
+        Design design = three().design();
+        Facts facts = Facts.of(design.topology());
+        GoalTrial trial = GoalSearch.of(facts).all(design, LocalDate.EPOCH).cell("web", FailureKind.CRASH).orElseThrow().worst().orElseThrow();
+
+        assertThat(Sweep.of(facts, WhatIf.of(facts), false).run(1, (_, _) -> { }, () -> false).failures())
+                .filteredOn(SweepResult.Failure::isCrash).singleElement().extracting(crash -> crash.effects().get("web"))
+                .isSameAs(trial.effect());
     }
 
     @Test
