@@ -15,8 +15,8 @@ class ExhaustiveSearchTest {
     void theOptionFinishesASearchThatReachesItsLimit() {
         String design = DesignText.write(Fleets.beyondTheLimit(), Comments.NONE);
 
-        assertThat(GoalCases.verdicts(CheckAnswer.typing(design))).hasSize(20).allMatch(verdict -> verdict.endsWith(" host unknown"));
-        assertThat(GoalCases.verdicts(CheckAnswer.typing(design, "--exhaustive"))).hasSize(20)
+        assertThat(GoalCases.verdicts(CheckAnswer.typing(design))).hasSize(14).allMatch(verdict -> verdict.endsWith(" host unknown"));
+        assertThat(GoalCases.verdicts(CheckAnswer.typing(design, "--exhaustive"))).hasSize(14)
                 .allMatch(verdict -> verdict.endsWith(" host met"));
     }
 }

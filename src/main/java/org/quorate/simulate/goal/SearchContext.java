@@ -18,7 +18,7 @@ import org.quorate.simulate.whatif.timeline.When;
 final class SearchContext {
 
     /// The part of a simulation's work that does not grow with the cluster.
-    private static final int LEAST_WORK = 40;
+    private static final int LEAST_WORK = 400;
 
     private final WhatIf whatIf;
     private final ServiceEffects effects;

@@ -21,17 +21,17 @@ class FinishSearchTest {
         window.run(Command.VIEW_GOALS);
         window.settle();
         Label headline = window.lookup("#goals-headline").queryAs(Label.class);
-        assertThat(headline.getText()).isEqualTo("The verdict is unknown for 20 of 20 services");
+        assertThat(headline.getText()).isEqualTo("The verdict is unknown for 14 of 14 services");
 
         window.fire("#goals-finish");
         assertThat(window.lookup("#goals-progress").query().isVisible()).isTrue();
         window.fire("#goals-stop");
         window.settle();
-        assertThat(headline.getText()).isEqualTo("The verdict is unknown for 20 of 20 services");
+        assertThat(headline.getText()).isEqualTo("The verdict is unknown for 14 of 14 services");
 
         window.fire("#goals-finish");
         window.settle();
-        assertThat(headline.getText()).isEqualTo("20 of 20 services meet their goals");
+        assertThat(headline.getText()).isEqualTo("14 of 14 services meet their goals");
         assertThat(window.lookup("#goals-finish").query().isVisible()).isFalse();
     }
 }

@@ -28,10 +28,12 @@ public final class Fleets {
 
     /// Each service has a timeout of its own, so that no two moves are alike. The default search reaches its limit shortly before its end.
     public static Design beyondTheLimit() {
-        int count = 20;
+        int count = 14;
         Designs designs = unlike(count, 2 * count);
+        List.of("node1", "node2", "node3").forEach(node -> designs.capacity(node, "cpu", "0"));
         for (int number = 1; number <= count; number++) {
-            designs.operation("app" + number, "start", "0s", "timeout", (60 + number) + "s");
+            designs.operation("app" + number, "start", "0s", "timeout", (60 + number) + "s").operation("app" + number, "monitor", "30s")
+                    .operation("worker" + number, "monitor", "30s").param("worker" + number, "reconnect_interval", "300s");
         }
         return surviving(designs, FailureKind.HOST);
     }

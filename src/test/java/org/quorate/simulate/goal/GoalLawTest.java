@@ -39,8 +39,8 @@ class GoalLawTest {
 
     private static final LocalDate TODAY = LocalDate.of(2030, 1, 1);
     /// Makes a small design take the shortcuts of a large one.
-    private static final SearchLimits WITH_SHORTCUTS = new SearchLimits(0, SearchLimits.DEFAULT.most());
-    private static final SearchLimits CUT_SHORT = new SearchLimits(0, 1500);
+    private static final SearchLimits WITH_SHORTCUTS = new SearchLimits(0, Long.MAX_VALUE);
+    private static final SearchLimits CUT_SHORT = new SearchLimits(0, 10_000);
     private static final int IDLE_NODES = 20;
 
     enum Family {

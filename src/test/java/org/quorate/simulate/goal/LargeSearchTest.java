@@ -19,7 +19,7 @@ import org.quorate.model.Settings;
 /// Checks the shortcuts and the limit of the search on designs that are too large to try everything.
 class LargeSearchTest {
 
-    private static final SearchLimits FEW_SIMULATIONS = new SearchLimits(0, 8000);
+    private static final SearchLimits FEW_SIMULATIONS = new SearchLimits(0, 30_000);
 
     private static GoalMatrix matrix(Design design, SearchLimits limits) {
         return GoalSearch.of(Facts.of(design.topology()), limits).required(design, LocalDate.EPOCH);
@@ -56,7 +56,7 @@ class LargeSearchTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, start state only", "30000, failover nodes only"})
+    @CsvSource({"0, start state only", "120000, failover nodes only"})
     void aSearchThatEndsEarlySaysWhatHolds(long work, String detail) {
         Design drifting = Fleets.surviving(Fleets.unlike(10, 40).resourceDefault("resource-stickiness", "0").resource("loose"), HOST);
 
@@ -79,7 +79,7 @@ class LargeSearchTest {
     void eachOfManyAlikeServicesGetsItsOwnCounterexample() {
         Designs designs = Fleets.unlike(8, 40).remote("unfenced").entry("unfenced", "cpu", "20");
 
-        GoalMatrix matrix = matrix(Fleets.surviving(designs, HOST), new SearchLimits(0, 20_000));
+        GoalMatrix matrix = matrix(Fleets.surviving(designs, HOST), new SearchLimits(0, 80_000));
 
         assertThat(matrix.cells()).hasSize(8).allSatisfy(cell -> assertThat(cell.worst().orElseThrow().replay()).containsExactly("--do",
                 "move:%s@unfenced".formatted(cell.service().name()), "--then", "unfenced-host"));
@@ -92,13 +92,13 @@ class LargeSearchTest {
             designs.confine("fence-node" + number, "node" + ((number + 2) % 7 + 1));
         }
 
-        assertThat(matrix(designs.design(), new SearchLimits(0, 50_000)).verdict()).contains(GoalVerdict.NOT_MET);
+        assertThat(matrix(designs.design(), new SearchLimits(0, 400_000)).verdict()).contains(GoalVerdict.NOT_MET);
     }
 
     @Test
     void anAcceptedRiskNeedsNoSearchWithoutShortcuts() {
         Design design = Fleets.surviving(Fleets.unlike(12, 40).remote("unfenced").entry("unfenced", "cpu", "20"), HOST);
-        SearchLimits limits = new SearchLimits(0, 20_000);
+        SearchLimits limits = new SearchLimits(0, 80_000);
         List<Settings.Waiver> waivers =
                 matrix(design, limits).misses().stream().map(miss -> miss.acceptance("Test node", "", Optional.empty())).toList();
 
