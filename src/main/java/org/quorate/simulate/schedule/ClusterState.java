@@ -108,7 +108,16 @@ public final class ClusterState {
         }
         List<NodeState> changed = new ArrayList<>(nodes);
         changes.forEach((name, change) -> problem.node(name).ifPresent(node -> changed.set(node.index(), change.apply(changed.get(node.index())))));
+        if (isComplete && changes.keySet().stream().allMatch(name -> keepsAllButAttributes(name, changed))) {
+            return new ClusterState(problem, quorum, changed, activities, granted, standbyTickets, true, Set.of(), true, limits);
+        }
         return hasRun ? consistent(changed, activities) : new ClusterState(problem, quorum, changed, activities, granted, standbyTickets, false, Set.of(), false, limits);
+    }
+
+    /// Nothing follows from the attributes of an online node.
+    private boolean keepsAllButAttributes(String name, List<NodeState> changed) {
+        return problem.node(name).map(SchedulerNode::index)
+                .filter(index -> node(index).online() && changed.get(index).with(node(index).attributes()).equals(node(index))).isPresent();
     }
 
     /// Cluster nodes vanish: where fencing is enabled they have to be fenced.

@@ -203,7 +203,7 @@ final class NodeChoice {
             }
         }
         return FailCounts.reachedAnywhere(work, rsc) ? Reason.FAILED : hindering(work, rsc).isPresent() ? Reason.GROUP
-                : work.problem.nodes.stream().anyMatch(node -> work.standing.isAvailable(node.index())) ? Reason.BANNED : Reason.NO_NODE;
+                : work.standing.isAnyAvailable() ? Reason.BANNED : Reason.NO_NODE;
     }
 
     /// The member of its group before it that does not run, or another one that has failed where they would have to run together.

@@ -50,7 +50,10 @@ final class ResourceOrder {
 
     private Rank rank(Rsc rsc) {
         Table merged = merge.merge(rsc, null, null, 1, ScoreMerge.THIS_WITH);
-        int[] open = merged == null ? new int[0] : merged.open();
+        if (merged == null) {
+            return new Rank(rsc, -Scores.INFINITY, work.nodes, new int[0]);
+        }
+        int[] open = merged.open();
         int from = work.nodes;
         int last = -1;
         for (int place = 0; place < open.length; place++) {

@@ -48,6 +48,15 @@ final class Standing {
         return online[node] && !shutdown[node] && !unclean[node] && !resting[node];
     }
 
+    boolean isAnyAvailable() {
+        for (int node = 0; node < online.length; node++) {
+            if (isAvailable(node)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     boolean isGuest(int node) {
         Item connection = problem.connections[node];
         return connection != null && connection.container != null;

@@ -117,7 +117,10 @@ public final class PlacementStage {
     /// Marks the lost parts of each bundle replica whose container is lost.
     private List<Fate> withLostReplicas(List<Fate> fates) {
         Set<String> lost = fates.stream().filter(fate -> fate.turn() == Turn.LOST).map(Fate::instance).collect(Collectors.toSet());
-        return lost.isEmpty() ? fates : fates.stream().map(fate -> Optional.of(fate.instance()).filter(lost::contains).flatMap(problem::replicaOf)
+        if (lost.isEmpty()) {
+            return fates;
+        }
+        return fates.stream().map(fate -> Optional.of(fate.instance()).filter(lost::contains).flatMap(problem::replicaOf)
                 .filter(replica -> lost.contains(replica.container())).map(fate::partOf).orElse(fate)).toList();
     }
 

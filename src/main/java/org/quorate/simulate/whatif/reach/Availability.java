@@ -93,7 +93,8 @@ public final class Availability {
         for (Route route : reach.routes(user, present, Optional.of(placement))) {
             if (!route.isOpen(outage)) {
                 Kind kind = route.flow().purpose() == Purpose.STORAGE ? Kind.STORAGE : Kind.UNREACHABLE;
-                return Optional.of(new Unavailable(instance, node, kind, user.name(), CutText.of(facts).chain(user.primitive(), route, outage)));
+                String reason = CutText.of(facts).chain(user.primitive(), route, outage);
+                return Optional.of(new Unavailable(instance, node, kind, user.name(), reason));
             }
         }
         return Optional.empty();
