@@ -33,8 +33,8 @@ import org.quorate.simulate.whatif.impact.Services;
 final class Failures {
 
     private static final int MOST_PAIRS = 2000;
-    /// The limit for the pairs times the objects of the design.
-    private static final int MOST_WORK = 300_000;
+    /// The limit for the pairs times the square of the design's objects, with which the work of a placement can grow.
+    private static final int MOST_WORK = 100_000_000;
 
     private final SingleFailures singles;
     private final CombinedFailures combined;
@@ -142,7 +142,8 @@ final class Failures {
     List<Pair> pairs(Failures after, Set<ElementId> changed) {
         List<String> names =
                 FailureList.of(singles.whatIf().facts()).combinable(false).stream().map(this::name).filter(after::has).toList();
-        int most = Math.min(MOST_PAIRS, MOST_WORK / Math.max(1, topology.elements().size()));
+        int size = Math.max(1, topology.elements().size());
+        int most = Math.min(MOST_PAIRS, MOST_WORK / size / size);
         boolean all = names.size() * (names.size() - 1) / 2 <= most;
         BitSet wanted = new BitSet();
         IntStream.range(0, names.size()).filter(i -> all || changed.contains(element(names.get(i)))).forEach(wanted::set);

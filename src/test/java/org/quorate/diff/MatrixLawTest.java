@@ -33,6 +33,7 @@ import org.quorate.model.FencingLevel;
 import org.quorate.model.Host;
 import org.quorate.model.ServiceGoal;
 import org.quorate.model.Topology;
+import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.rules.RandomMachineRoom;
@@ -74,12 +75,11 @@ class MatrixLawTest {
     @Test
     @Tag("full")
     void aSearchThatIsCutShortIsNoAllClear(@TempDir Path folder) throws IOException {
-        String design = DesignText.write(Fleets.beyondTheLimit().withGoals(List.of()), Comments.NONE);
-        Path before = Files.writeString(folder.resolve("before.yaml"), design);
-        Topology topology = Fleets.beyondTheLimit().topology();
-        Design renamed = Design.of(topology.withCluster(topology.cluster().withName("renamed")));
+        Design design = Fleets.beyondTheLimit().withGoals(List.of());
+        Path before = Files.writeString(folder.resolve("before.yaml"), DesignText.write(design, Comments.NONE));
+        Design changed = Changes.property(design, "batch-limit", Optional.of("500"));
 
-        assertThat(Answer.typing(DesignText.write(renamed, Comments.NONE), "diff", before.toString(), "-").out())
+        assertThat(Answer.typing(DesignText.write(changed, Comments.NONE), "diff", before.toString(), "-").out())
                 .contains("The search was cut short for").doesNotContain("Nothing gets worse");
     }
 
