@@ -38,7 +38,7 @@ record FailureScope(Set<Node> nodes, Set<String> resources, List<Statement> stat
             return builder.build(true);
         }
         FencingPlan plan = context.runner().plan(failure);
-        boolean isEventful = context.isEventful(plan, context.runner().plan(GoalFailure.NONE));
+        boolean isEventful = !context.runner().equivalents().isUneventful(plan);
         if (isEventful) {
             builder.addNodes(plan);
             builder.addResources(plan.situation());

@@ -86,7 +86,7 @@ final class MoveSearch {
             return SearchExtent.SINGLE_FAILURES;
         }
         List<Event.Move> failovers = new ArrayList<>();
-        if (workWithoutShortcuts(failures) > remainingWork && !tryFailovers(failovers)) {
+        if (expectedWork() > remainingWork && !tryFailovers(failovers)) {
             return SearchExtent.START_STATE;
         }
         Set<Event.Move> moves = new LinkedHashSet<>(shortcuts.map(Shortcuts::moves).orElseGet(context.places()::moves));
@@ -104,6 +104,15 @@ final class MoveSearch {
 
     boolean hasReachedLimit() {
         return remainingWork < 0;
+    }
+
+    /// With shortcuts this is an estimate: a move sets a few failures apart from the others of their colour.
+    private double expectedWork() {
+        if (shortcuts.isEmpty() || failures.duringMaintenance() || failures.mostAtOnce() > 1) {
+            return workWithoutShortcuts(failures);
+        }
+        int classes = shortcuts.get().distinct(failures.singles(), shortcuts.get().start()).size();
+        return (double) shortcuts.get().moves().size() * (SIMULATIONS_OF_A_MOVE + 4 * classes) * context.simulationWork();
     }
 
     private boolean tryFailovers(List<Event.Move> tried) {
@@ -213,7 +222,7 @@ final class MoveSearch {
 
     private Map<String, ServiceEffect> effects(StableState state, FencingPlan unchanged, GoalFailure failure) {
         boolean isEventful = failure.events().isEmpty() || (!failures.duringMaintenance() && failures.isEventfulAtStart(failure))
-                || context.isEventful(whatIf.plan(state.condition(), failure.events()), unchanged);
+                || !context.runner().equivalents().isUneventful(whatIf.plan(state.condition(), failure.events()), unchanged.situation());
         return isEventful ? context.effects().of(whatIf.next(state.condition(), failure.events())) : Map.of();
     }
 

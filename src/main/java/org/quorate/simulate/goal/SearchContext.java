@@ -6,13 +6,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
 import org.quorate.simulate.schedule.Loads;
+import org.quorate.simulate.sweep.EquivalentFailures;
 import org.quorate.simulate.sweep.Statements;
 import org.quorate.simulate.whatif.WhatIf;
-import org.quorate.simulate.whatif.fencing.FencingOrder;
-import org.quorate.simulate.whatif.fencing.FencingPlan;
 import org.quorate.simulate.whatif.reach.PathWatch;
-import org.quorate.simulate.whatif.timeline.FencingSteps;
-import org.quorate.simulate.whatif.timeline.When;
 
 /// The parts of a search that all kinds of failure share. Each is computed on first use. Safe for several threads.
 final class SearchContext {
@@ -95,18 +92,9 @@ final class SearchContext {
                 : failure.events().stream().map(event -> failures.failure(List.of(event))).toList();
     }
 
-    /// Whether the cluster must react to a failure, or a path of a service may be cut.
-    ///
-    /// @param unchanged the plan for no failure in the same state
-    boolean isEventful(FencingPlan plan, FencingPlan unchanged) {
-        return !plan.situation().equals(unchanged.situation()) || !plan.duties().isEmpty() || !plan.warnings().isEmpty()
-                || runner.changesPaths(plan);
-    }
-
     /// Returns the typical time that fencing takes after a failure in the start state, in ms.
     long fencingTime(GoalFailure failure) {
-        FencingPlan plan = runner.plan(failure);
-        return new FencingSteps(whatIf.facts(), new FencingOrder(whatIf.facts())).after(When.EVENTS, plan, plan.duties()).end().typical();
+        return runner.signature(failure).times().stream().mapToLong(EquivalentFailures.FencingTime::typical).max().orElse(0);
     }
 
     /// Returns the work of one simulation, in the unit of [SearchLimits].

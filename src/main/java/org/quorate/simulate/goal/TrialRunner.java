@@ -40,8 +40,8 @@ final class TrialRunner {
                 singles.equivalents().fencingTimes(plan));
     }
 
-    boolean changesPaths(FencingPlan plan) {
-        return singles.equivalents().changesPaths(plan);
+    EquivalentFailures equivalents() {
+        return singles.equivalents();
     }
 
     /// Returns a trial for each failure and each service that it affects.

@@ -148,11 +148,18 @@ public final class EquivalentFailures {
     }
 
     /// Whether the cluster has nothing to react to, as after the loss of a redundant power supply.
-    boolean isUneventful(FencingPlan plan) {
-        return plan.situation().equals(unchanged) && plan.duties().isEmpty() && plan.warnings().isEmpty() && !changesPaths(plan);
+    public boolean isUneventful(FencingPlan plan) {
+        return isUneventful(plan, unchanged);
     }
 
-    public boolean changesPaths(FencingPlan plan) {
+    /// The same in another state.
+    ///
+    /// @param without the situation there if nothing fails
+    public boolean isUneventful(FencingPlan plan, Situation without) {
+        return plan.situation().equals(without) && plan.duties().isEmpty() && plan.warnings().isEmpty() && !changesPaths(plan);
+    }
+
+    private boolean changesPaths(FencingPlan plan) {
         return limitsPlacement(plan.failures().condition().paths()) || mayCutPaths(plan);
     }
 

@@ -62,6 +62,9 @@ final class Unwatched {
     /// @param inPlace whether a node is there and keeps what it runs
     Set<String> silent(ClusterCondition before, Set<String> dead, Predicate<Node> inPlace) {
         Set<String> silent = new LinkedHashSet<>();
+        if (before.silent().isEmpty() && dead.stream().noneMatch(instance -> mayGoUnnoticed(before, instance))) {
+            return silent;
+        }
         before.placement().forEach((instance, holder) -> {
             boolean died = dead.contains(instance) && (before.isBlocked(instance)
                     || (before.running().isPromoted(instance, holder) ? whenPromoted : names).contains(Assignment.resource(instance)))
@@ -82,6 +85,11 @@ final class Unwatched {
             }
         });
         return silent;
+    }
+
+    private boolean mayGoUnnoticed(ClusterCondition before, String instance) {
+        String resource = Assignment.resource(instance);
+        return names.contains(resource) || whenPromoted.contains(resource) || before.isBlocked(instance);
     }
 
     private boolean isConnection(String instance) {
