@@ -225,7 +225,7 @@ class DiffCommandTest {
         JsonNode report = new ObjectMapper().readTree(Answer.to("diff", SAMPLE, changed, "--format", "json").out());
 
         assertThat(report.fieldNames()).toIterable().containsExactly("same", "elsewhere", "changes", "besides", "resources", "consequences",
-                "unsafe");
+                "cutShort", "unsafe");
         assertThat(report.at("/changes/0/object").asText()).isEqualTo("resource vm-guest1");
         assertThat(report.at("/changes/0/values/0/after").asText()).isEqualTo("600s");
     }

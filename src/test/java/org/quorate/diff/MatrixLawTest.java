@@ -137,7 +137,7 @@ class MatrixLawTest {
             String failure = Consequence.OF_SINGLE + cell.worst().orElseThrow().failure().name();
             assertThat(reported).as("seed %d: %s, %s: %s", seed, cell.service().name(), cell.kind(), cell.value())
                     .anyMatch(each -> each.key().equals(failure) || each.key().equals("start")
-                            || (each.isOfGoals() || each.isOfResults()) && each.subjects().contains(cell.service().resource().id()));
+                            || ((each.isOfGoals() || each.isOfResults()) && each.subjects().contains(cell.service().resource().id())));
         }
         return worse.size();
     }

@@ -69,7 +69,7 @@ public final class FailureList {
         if (kind == FailureKind.CRASH) {
             return crashes(condition);
         }
-        return failing(part -> kinds.get(part).equals(Optional.of(kind)));
+        return failing(part -> Optional.of(kind).equals(kinds.get(part)));
     }
 
     /// Returns the failures of all kinds, and those of BMCs, fence devices, cloud APIs and managed VMs.
