@@ -12,6 +12,7 @@ import org.quorate.rules.GoalSummary;
 import org.quorate.simulate.goal.GoalGap;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.quorum.VoteRules;
+import org.quorate.simulate.sweep.SingleFailures;
 
 /// Compares the matrices of two designs: their verdicts, and their results with or without goals. Each search runs on demand.
 final class GoalComparison {
@@ -20,6 +21,7 @@ final class GoalComparison {
     private final Alignment designs;
     private final Lazy<GoalMatrix> before;
     private final Lazy<GoalMatrix> after;
+    private final Lazy<GoalMatrix> earlierResults;
     private final Lazy<CheckResult> findings;
     /// Whether both clusters start, and differ in more than their goals and settings.
     private final boolean comparesResults;
@@ -27,8 +29,10 @@ final class GoalComparison {
     GoalComparison(Checker checker, Alignment designs, Verdicts old, Verdicts now) {
         this.checker = checker;
         this.designs = designs;
-        before = new Lazy<>(() -> checker.allGoals(designs.before(), old.facts(), old.checked()));
+        before = new Lazy<>(() -> checker.goals(designs.before(), old.facts(), old.checked()));
         after = new Lazy<>(() -> checker.allGoals(designs.after(), now.facts(), now.checked()));
+        earlierResults = new Lazy<>(() -> checker.results(designs.before(), old.facts(),
+                WorseResults.kindsInQuestion(SingleFailures.of(old.facts().withoutStatus()), after.get())));
         CheckResult none = new CheckResult(List.of(), List.of(), List.of());
         findings = new Lazy<>(() -> hasVerdicts() ? checker.withGoals(none, designs.after(), now.facts(), after.get()) : none);
         comparesResults = !designs.before().topology().equals(designs.after().topology())
@@ -55,13 +59,13 @@ final class GoalComparison {
 
     /// @param reported the consequences that are not repeated
     WorseResults results(List<Consequence> reported) {
-        return comparesResults ? new WorseResults(before.get(), after.get(), reported)
+        return comparesResults ? new WorseResults(earlierResults.get(), after.get(), reported)
                 : new WorseResults(GoalMatrix.EMPTY, GoalMatrix.EMPTY, reported);
     }
 
     /// Returns the services for which a search ended early, so that a worse result can be missing.
     List<String> cutShort() {
-        return Stream.of(after, before).filter(_ -> comparesResults).flatMap(matrix -> matrix.get().cells().stream())
+        return Stream.of(after, earlierResults).filter(_ -> comparesResults).flatMap(matrix -> matrix.get().cells().stream())
                 .filter(cell -> cell.gap().filter(GoalGap::isCutShort).isPresent()).map(cell -> cell.service().name()).distinct().toList();
     }
 

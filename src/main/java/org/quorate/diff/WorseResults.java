@@ -3,6 +3,7 @@ package org.quorate.diff;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +24,10 @@ import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.sweep.EffectReader;
 import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.sweep.ServiceEffect.State;
+import org.quorate.simulate.sweep.SingleFailures;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.UnclearEventException;
 import org.quorate.simulate.whatif.impact.ImpactStage;
 import org.quorate.simulate.whatif.timeline.Downtime;
@@ -45,7 +48,7 @@ final class WorseResults {
         /// The higher, the worse.
         long of(ServiceEffect effect) {
             return switch (this) {
-                case OUTAGE -> effect.state().ordinal();
+                case OUTAGE -> List.of(State.values()).indexOf(effect.state());
                 case INSTANCES -> -effect.instances();
                 case TIME -> effect.downtime().map(Downtime::seconds).orElse(-1L);
                 case RESTARTS -> -effect.uninterrupted();
@@ -109,6 +112,23 @@ final class WorseResults {
                 change(Aspect.DATA, old, now).ifPresent(this::add);
             }
         }
+    }
+
+    /// Returns the kinds for which the earlier design must be searched. A cell cannot be worse if its worst result is an outage that the
+    /// earlier design has in its start state too.
+    static List<FailureKind> kindsInQuestion(SingleFailures before, GoalMatrix after) {
+        Set<Event> known = Set.copyOf(before.events());
+        Set<FailureKind> kinds = EnumSet.noneOf(FailureKind.class);
+        for (GoalCell cell : after.cells()) {
+            Aspect.OUTAGE.worst(cell).ifPresent(trial -> {
+                List<Event> events = trial.failure().events();
+                ServiceEffect old = known.containsAll(events) ? before.result(events).effects().get(cell.service().name()) : null;
+                if (old == null || !trial.effect().isDown() || old.state() != trial.effect().state() || cell.mayLoseData()) {
+                    kinds.add(cell.kind());
+                }
+            });
+        }
+        return List.copyOf(kinds);
     }
 
     private static Optional<Change> change(Aspect aspect, GoalCell old, GoalCell now) {

@@ -18,6 +18,7 @@ import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
+import org.quorate.model.FailureKind;
 import org.quorate.model.Settings;
 import org.quorate.model.Topology;
 import org.quorate.simulate.goal.GoalMatrix;
@@ -145,6 +146,11 @@ public final class Checker {
     /// The same for a caller that has the result of [#check].
     public GoalMatrix allGoals(Design design, Facts facts, CheckResult checked) {
         return withDoubts(goalSearch(design, facts).all(described(design), today.get()), design, facts, () -> checked);
+    }
+
+    /// Returns some columns of that matrix, without the effect of findings and without scenarios.
+    public GoalMatrix results(Design design, Facts facts, List<FailureKind> kinds) {
+        return goalSearch(design, facts).matrix(described(design).withScenarios(List.of()), today.get(), kinds);
     }
 
     private CheckResult possibleDoubts(Design design, Facts facts) {
