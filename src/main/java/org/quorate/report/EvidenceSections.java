@@ -319,7 +319,7 @@ final class EvidenceSections {
                         .formatted(rules, silent == 0 ? "none" : silent + " of them", Count.of(failures, "failure")));
         Set<String> stated = Stream.of(gaps.stream().map(gap -> gap.text() + ".").toList(), review.granted().quorum(),
                 review.granted().fencing(), review.granted().storage()).flatMap(List::stream).collect(Collectors.toSet());
-        review.goals().assumptions().stream().filter(text -> !stated.contains(text)).forEach(lines::add);
+        review.goals().assumptions().stream().map(each -> each.text()).filter(text -> !stated.contains(text)).forEach(lines::add);
         List<Verdict.Reason> reasons = review.facts().fencingMatrix().byDevice().flatMap(row -> row.ways().stream())
                 .flatMap(way -> way.cells().stream()).map(FencingMatrix.Cell::verdict)
                 .filter(verdict -> verdict.kind() == Verdict.Kind.CONDITIONAL).flatMap(verdict -> verdict.reasons().stream())

@@ -25,7 +25,7 @@ class GoalChangesTest {
         ServiceEffect effect = new ServiceEffect(ServiceEffect.State.SERVES, Optional.empty(), 1, List.of(), mayLoseData, Optional.empty());
         GoalTrial trial = new GoalTrial("app", List.of(), "", new GoalFailure(List.of(), List.of("n1"), "n1 fails"), effect);
         GoalCell cell = new GoalCell(new GoalService(app, "resource", 1), FailureKind.HOST, Optional.empty(), Optional.empty(),
-                Optional.of(trial), List.of(), List.of(trial), Optional.empty());
+                Optional.of(trial), List.of(), List.of(trial), Optional.empty(), List.of());
         return new GoalMatrix(List.of(), List.of(cell), List.of(), List.of());
     }
 

@@ -182,7 +182,7 @@ class GoalFixesTest {
         Design closer = step.edit().apply(design);
         GoalMatrix after = matrix(found(closer, "pacs", FailureKind.SITE).edit().apply(closer));
         assertThat(after.verdict()).contains(GoalVerdict.MET);
-        assertThat(after.assumptions()).anyMatch(text -> text.contains("images is synchronous"));
+        assertThat(after.assumptions()).anyMatch(each -> each.text().contains("images is synchronous"));
     }
 
     @Test

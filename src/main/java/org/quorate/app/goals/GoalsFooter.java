@@ -11,6 +11,7 @@ import javafx.scene.layout.VBox;
 import org.quorate.app.control.Labels;
 import org.quorate.app.finding.Verdicts;
 import org.quorate.drawing.goals.GoalOverview;
+import org.quorate.simulate.goal.Assumption;
 
 /// The scenarios and assumptions below the matrix.
 final class GoalsFooter extends HBox {
@@ -29,7 +30,7 @@ final class GoalsFooter extends HBox {
     }
 
     void show(GoalOverview overview) {
-        getChildren().setAll(scenarios(overview), assumptions(overview.matrix().assumptions()));
+        getChildren().setAll(scenarios(overview), assumptions(overview.matrix().assumptions().stream().map(Assumption::text).toList()));
     }
 
     private Node scenarios(GoalOverview overview) {

@@ -96,7 +96,8 @@ public final class CheckText {
         boolean hasGoals = design.goals().cells().stream().flatMap(cell -> cell.requirement().stream()).anyMatch(Requirement::mustSurvive);
         if (out.isVerbose()) {
             if (hasGoals) {
-                design.goals().assumptions().forEach(text -> out.line(Style.DIM, "Assumption: " + text));
+                design.goals().assumptions()
+                        .forEach(each -> out.line(Style.DIM, each.isCondition() ? each.text() : "Assumption: " + each.text()));
             } else {
                 out.line(Style.DIM, "Survival was not checked, because no goal requires it. Run quorate sweep to simulate each failure.");
             }

@@ -59,7 +59,7 @@ public final class GoalsDrawing {
         }
         if (!matrix.assumptions().isEmpty()) {
             paragraph("Assumptions", Sketch.NAME);
-            matrix.assumptions().forEach(sentence -> paragraph(sentence, Sketch.TEXT));
+            matrix.assumptions().forEach(each -> paragraph(each.text(), Sketch.TEXT));
         }
         return new DisplayList(View.at(1), new Rect(0, 0, width, top), groups);
     }

@@ -44,13 +44,13 @@ final class ColumnVerdicts {
         if (cells.isEmpty()) {
             GoalCell plain = cell(service, atRest, SURVIVAL, gap);
             return new GoalCell(service, kind, Optional.empty(), Optional.empty(), plain.trials().stream().findFirst(), List.of(),
-                    plain.trials(), plain.gap());
+                    plain.trials(), plain.gap(), List.of());
         }
         GoalCell worst = Collections.min(cells, Comparator.comparing(cell -> cell.verdict().orElseThrow()));
         Map<String, GoalMiss> misses = new LinkedHashMap<>();
         cells.stream().flatMap(cell -> cell.misses().stream()).forEach(miss -> misses.putIfAbsent(miss.trial().failure().name(), miss));
         return new GoalCell(service, kind, worst.requirement(), worst.verdict(), worst.worst(),
-                misses.values().stream().sorted(WORST_FIRST).toList(), worst.trials(), worst.gap());
+                misses.values().stream().sorted(WORST_FIRST).toList(), worst.trials(), worst.gap(), worst.conditions());
     }
 
     /// A time limit alone gives no verdict where nothing recovers, and never shows a service that stops as met.
@@ -80,7 +80,7 @@ final class ColumnVerdicts {
         }
         Optional<GoalTrial> worst = misses.stream().findFirst().map(GoalMiss::trial).or(() -> doubtful).or(() -> all.stream().findFirst());
         return new GoalCell(service, kind, Optional.of(requirement), Optional.of(verdict(misses, gap)), worst, misses,
-                firstOfEachFailure(all.stream(), trial -> trial), gap);
+                firstOfEachFailure(all.stream(), trial -> trial), gap, List.of());
     }
 
     private static GoalVerdict verdict(List<GoalMiss> misses, Optional<GoalGap> gap) {

@@ -13,15 +13,22 @@ import org.quorate.simulate.sweep.ServiceEffect;
 /// @param misses      one for each failure that misses a requirement, open ones first, then the worst first
 /// @param trials      the worst trial of each failure that affects the service, the worst first
 /// @param gap         the data that is missing for a certain result, also in a plain cell
+/// @param conditions  the open and the accepted assumptions without which the requirement may be missed
 public record GoalCell(GoalService service, FailureKind kind, Optional<Requirement> requirement, Optional<GoalVerdict> verdict,
-        Optional<GoalTrial> worst, List<GoalMiss> misses, List<GoalTrial> trials, Optional<GoalGap> gap) {
+        Optional<GoalTrial> worst, List<GoalMiss> misses, List<GoalTrial> trials, Optional<GoalGap> gap, List<Assumption> conditions) {
 
     public boolean is(GoalVerdict expected) {
         return verdict.filter(expected::equals).isPresent();
     }
 
     public GoalCell asUnknown(GoalGap reason) {
-        return new GoalCell(service, kind, requirement, Optional.of(GoalVerdict.UNKNOWN), worst, misses, trials, Optional.of(reason));
+        return new GoalCell(service, kind, requirement, Optional.of(GoalVerdict.UNKNOWN), worst, misses, trials, Optional.of(reason),
+                List.of());
+    }
+
+    /// Whether the verdict is unknown only because of open [#conditions]. The gap then says "Met if…".
+    public boolean isConditional() {
+        return is(GoalVerdict.UNKNOWN) && conditions.stream().anyMatch(Assumption::isOpen);
     }
 
     /// Whether the search ended before it had tried everything for this cell.

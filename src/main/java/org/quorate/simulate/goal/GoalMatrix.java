@@ -15,8 +15,8 @@ import org.quorate.text.Count;
 /// The verdicts of a design. Every command, the report and the window show this one result.
 ///
 /// @param cells       one for each service and column, by service
-/// @param assumptions sentences about missing data that the simulations replaced with an assumption
-public record GoalMatrix(List<GoalColumn> columns, List<GoalCell> cells, List<ScenarioVerdict> scenarios, List<String> assumptions) {
+/// @param assumptions the conditions of all cells, each once, and then the other assumptions that the simulations used
+public record GoalMatrix(List<GoalColumn> columns, List<GoalCell> cells, List<ScenarioVerdict> scenarios, List<Assumption> assumptions) {
 
     public static final GoalMatrix EMPTY = new GoalMatrix(List.of(), List.of(), List.of(), List.of());
 

@@ -55,7 +55,7 @@ public final class GoalSearch {
     private final MissingHardware missing;
     private final SearchLimits limits;
     private final Map<Subject, Lazy<KindSearch>> searches = new ConcurrentHashMap<>();
-    private final Map<Set<FailureKind>, List<String>> assumptions = new ConcurrentHashMap<>();
+    private final Map<Set<FailureKind>, List<Assumption>> assumptions = new ConcurrentHashMap<>();
     private final Map<WaivedScenario, ScenarioVerdict> scenarios = new ConcurrentHashMap<>();
 
     private GoalSearch(Facts facts, SearchLimits limits) {
@@ -172,12 +172,12 @@ public final class GoalSearch {
         return faulty;
     }
 
-    private List<String> assumptions(List<GoalColumn> columns) {
+    private List<Assumption> assumptions(List<GoalColumn> columns) {
         SweepAssumptions outside = SweepAssumptions.of(facts);
         return Stream.of(facts.gaps().stream().map(gap -> gap.text() + "."), outside.quorum().stream(), outside.fencing().stream(),
                 outside.storage().stream(), mirrors(facts), cabling(columns),
                 missing.assumptions(columns.stream().map(GoalColumn::kind).toList()))
-                .flatMap(each -> each).distinct().toList();
+                .flatMap(each -> each).distinct().map(Assumption::note).toList();
     }
 
     /// Returns the condition on which mirrored volumes count as redundant.

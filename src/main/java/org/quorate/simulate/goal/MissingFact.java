@@ -1,0 +1,49 @@
+package org.quorate.simulate.goal;
+
+import java.util.Locale;
+
+/// The kinds of fact that a design can leave out. Each names the field of an [Assumption]'s object that states it.
+public enum MissingFact {
+
+    /// The rack or site of a host, switch, storage or quorum device, the rack of a PDU, or the site of a rack or feed.
+    PLACE("location"),
+    /// The machine of a cluster node or remote node.
+    MACHINE("host"),
+    /// The host of a VM that the cluster does not manage.
+    HYPERVISOR("hypervisor"),
+    /// The power supplies of a host, switch or storage, or the source of one supply.
+    SUPPLY("power source"),
+    /// The feed of a PDU.
+    FEED("feed"),
+    /// The switch of one port, also that of a BMC, PDU or storage.
+    SWITCH("switch"),
+    /// The networks of a switch.
+    NETWORKS("networks"),
+    /// The ports of a machine or storage.
+    PORTS("ports"),
+    /// The subnet of a network, without which no address is known to be on it.
+    SUBNET("subnet"),
+    /// The address that a resource, fence device, node or quorum device uses, which no port or subnet of the design has.
+    ADDRESS("address"),
+    /// The volume that holds the device of a resource, the disks of a VM, or an SBD disk. The object of an SBD disk is its fence device.
+    VOLUME("volume"),
+    /// The typical start and promote times of a database.
+    TIMES("typical times"),
+    /// Something that the design cannot state, or that makes no verdict conditional. The assumption has no object.
+    OTHER("data");
+
+    private final String label;
+
+    MissingFact(String label) {
+        this.label = label;
+    }
+
+    public String label() {
+        return label;
+    }
+
+    /// Returns the value in JSON.
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}
