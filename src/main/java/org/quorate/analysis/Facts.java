@@ -128,7 +128,8 @@ public final class Facts {
         LongWork.checkpoint();
         List<ClusterNode> strays = CibOnlyNodes.in(topology);
         Topology effective = Distribution.withInitialDefaults(Effective.of(CibOnlyNodes.without(strays, topology)));
-        return new Facts(HostsByName.in(ParameterSpelling.normalised(effective)), strays, topology, observed, wantsFixes);
+        Topology completed = PortSwitches.inferredIn(HostsByName.in(ParameterSpelling.normalised(effective)));
+        return new Facts(completed, strays, topology, observed, wantsFixes);
     }
 
     /// See [#withoutFixes].

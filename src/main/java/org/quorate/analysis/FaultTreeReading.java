@@ -35,20 +35,22 @@ import org.quorate.model.VirtualMachine;
 /// die with a host: it starts on another one.
 final class FaultTreeReading {
 
+    private final Facts facts;
     private final Topology topology;
     private final Links links;
     private final List<SharedVolume> volumes;
     private final Map<Part, Needs> needs = new LinkedHashMap<>();
 
-    private FaultTreeReading(Topology topology, Links links) {
-        this.topology = topology;
-        this.links = links;
+    private FaultTreeReading(Facts facts) {
+        this.facts = facts;
+        topology = facts.topology();
+        links = facts.links();
         volumes = SharedVolume.in(topology);
     }
 
     static FaultTree of(Facts facts) {
         Topology topology = facts.topology();
-        FaultTreeReading reading = new FaultTreeReading(topology, facts.links());
+        FaultTreeReading reading = new FaultTreeReading(facts);
         topology.all(PhysicalElement.class).forEach(reading::add);
         topology.all(ClusterNode.class).forEach(reading::addNode);
         topology.all(QuorumDevice.class).forEach(device -> reading.all(Part.of(device.id()), facts.endpoints().places(device)));
@@ -90,8 +92,7 @@ final class FaultTreeReading {
 
     private void addNetwork(Network network) {
         needs.put(Part.of(network.id()), Needs.NOTHING);
-        List<Part> carriers = topology.all(Switch.class).filter(device -> device.networks().contains(network.id()))
-                .map(device -> Part.of(device.id())).toList();
+        List<Part> carriers = PortSwitches.carriers(facts, network.id()).stream().map(Part::of).toList();
         needs.put(Part.switches(network.id()), new Needs(List.of(Part.of(network.id())), carriers.isEmpty() ? List.of() : List.of(carriers)));
     }
 
@@ -117,7 +118,9 @@ final class FaultTreeReading {
 
     private void addPorts(Machine machine) {
         for (int i = 0; i < machine.ports().size(); i++) {
-            needs.put(Part.port(machine.id(), i + 1), new Needs(path(machine.ports().get(i)), List.of()));
+            Port port = machine.ports().get(i);
+            List<Part> switches = PortSwitches.candidates(facts, machine.id(), port).stream().map(Part::of).toList();
+            needs.put(Part.port(machine.id(), i + 1), new Needs(path(port), switches.size() > 1 ? List.of(switches) : List.of()));
         }
     }
 

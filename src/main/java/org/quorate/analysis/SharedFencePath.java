@@ -81,8 +81,7 @@ final class SharedFencePath {
     }
 
     private Optional<ElementId> onlyCarrier(ElementId network) {
-        List<ElementId> switches =
-                facts.topology().all(Switch.class).filter(each -> each.networks().contains(network)).map(Switch::id).toList();
+        List<ElementId> switches = PortSwitches.carriers(facts, network);
         return switches.size() > 1 ? Optional.empty() : Optional.of(switches.stream().findFirst().orElse(network));
     }
 }

@@ -9,6 +9,7 @@ import org.quorate.analysis.Attachment;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.NetworkPath;
 import org.quorate.analysis.Part;
+import org.quorate.analysis.PortSwitches;
 import org.quorate.analysis.Route;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -115,9 +116,8 @@ public record PathTrace(List<Stop> stops, Route.Status status, String reason) {
 
     /// A port whose switch is not known is cut by the last switch of its network.
     private static boolean endsAt(Part part, List<Part> cutBy, Facts facts) {
-        return cutBy.contains(part) || (part.aspect() == Part.Aspect.SWITCHES && cutBy.stream()
-                .flatMap(cause -> facts.topology().find(cause.element(), Switch.class).stream())
-                .anyMatch(device -> device.networks().contains(part.element())));
+        return cutBy.contains(part) || (part.aspect() == Part.Aspect.SWITCHES
+                && PortSwitches.carriers(facts, part.element()).stream().map(Part::of).anyMatch(cutBy::contains));
     }
 
     /// A chain can list site links after the switches beyond them. This moves them before the first such switch.

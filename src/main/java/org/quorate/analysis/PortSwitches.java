@@ -1,0 +1,137 @@
+package org.quorate.analysis;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.Host;
+import org.quorate.model.Machine;
+import org.quorate.model.ManagementController;
+import org.quorate.model.Pdu;
+import org.quorate.model.Port;
+import org.quorate.model.Primitive;
+import org.quorate.model.SharedStorage;
+import org.quorate.model.Switch;
+import org.quorate.model.Topology;
+import org.quorate.model.VirtualMachine;
+
+/// Finds the switches that a port can be connected to. In [Facts#topology()], a port with only one candidate names it.
+public final class PortSwitches {
+
+    private final Topology topology;
+    private final Map<ElementId, List<ElementId>> carriers = new HashMap<>();
+    private final Set<ElementId> managed;
+
+    private PortSwitches(Topology topology) {
+        this.topology = topology;
+        managed = topology.all(Primitive.class).filter(each -> !each.isRemoteConnection()).flatMap(each -> each.machine().stream())
+                .collect(Collectors.toSet());
+        Map<ElementId, Set<ElementId>> plugged = new HashMap<>();
+        for (Port port : topology.elements().stream().flatMap(PortSwitches::ports).toList()) {
+            port.through().ifPresent(device -> plugged.computeIfAbsent(device, _ -> new HashSet<>()).add(port.network()));
+        }
+        for (Switch device : topology.all(Switch.class).toList()) {
+            Set<ElementId> networks =
+                    device.networks().isEmpty() ? plugged.getOrDefault(device.id(), Set.of()) : Set.copyOf(device.networks());
+            networks.forEach(network -> carriers.computeIfAbsent(network, _ -> new ArrayList<>()).add(device.id()));
+        }
+    }
+
+    /// Returns the switch that a port names, or else the [#carriers] of its network that are not known to be in another site.
+    /// Empty: no such switch is drawn, or the port is virtual and uses the cables of a host.
+    ///
+    /// @param owner the machine, storage, PDU or fence device that has the port
+    public static List<ElementId> candidates(Facts facts, ElementId owner, Port port) {
+        return of(facts).candidates(owner, port);
+    }
+
+    /// Returns the switches that list a network, and those without a list that have a port of that network.
+    public static List<ElementId> carriers(Facts facts, ElementId network) {
+        return List.copyOf(of(facts).carriers.getOrDefault(network, List.of()));
+    }
+
+    private static PortSwitches of(Facts facts) {
+        return facts.keep(PortSwitches.class, () -> new PortSwitches(facts.topology()));
+    }
+
+    /// Connects each port that has only one candidate.
+    static Topology inferredIn(Topology topology) {
+        List<Element> open = topology.all(Switch.class).findAny().isEmpty() ? List.of()
+                : topology.elements().stream().filter(each -> ports(each).anyMatch(port -> port.through().isEmpty())).toList();
+        if (open.isEmpty()) {
+            return topology;
+        }
+        PortSwitches switches = new PortSwitches(topology);
+        List<Element> changed = new ArrayList<>();
+        for (Element owner : open) {
+            Element connected = withPorts(owner, port -> switches.connected(owner.id(), port));
+            if (!connected.equals(owner)) {
+                changed.add(connected);
+            }
+        }
+        return changed.isEmpty() ? topology : topology.withElements(topology.elements().with(changed));
+    }
+
+    private Port connected(ElementId owner, Port port) {
+        List<ElementId> found = candidates(owner, port);
+        return found.size() == 1 ? new Port(port.network(), Optional.of(found.getFirst()), port.address()) : port;
+    }
+
+    private List<ElementId> candidates(ElementId owner, Port port) {
+        if (port.through().isPresent()) {
+            return List.of(port.through().get());
+        }
+        if (usesHostCables(owner, port)) {
+            return List.of();
+        }
+        ElementId located = topology.find(owner, Primitive.class).flatMap(Primitive::wiring).flatMap(Primitive.Wiring::unit).orElse(owner);
+        Optional<ElementId> site = SiteGraph.site(topology, located);
+        return carriers.getOrDefault(port.network(), List.of()).stream().filter(device -> mayBeIn(device, site)).toList();
+    }
+
+    private boolean mayBeIn(ElementId device, Optional<ElementId> site) {
+        Optional<ElementId> own = SiteGraph.site(topology, device);
+        return site.isEmpty() || own.isEmpty() || own.equals(site);
+    }
+
+    private boolean usesHostCables(ElementId owner, Port port) {
+        if (!(topology.find(owner).orElse(null) instanceof VirtualMachine vm)) {
+            return false;
+        }
+        List<Port> ofHost = topology.find(vm.host(), Machine.class).map(Machine::ports).orElse(List.of());
+        return managed.contains(owner) || ofHost.stream().anyMatch(each -> each.network().equals(port.network()));
+    }
+
+    /// Returns all ports of an object, with that of its BMC.
+    static Stream<Port> ports(Element element) {
+        return switch (element) {
+            case Host host -> Stream.concat(host.ports().stream(), host.controller().flatMap(ManagementController::port).stream());
+            case Machine machine -> machine.ports().stream();
+            case SharedStorage storage -> storage.ports().stream();
+            case Pdu pdu -> pdu.port().stream();
+            case Primitive device -> device.wiring().flatMap(Primitive.Wiring::port).stream();
+            default -> Stream.empty();
+        };
+    }
+
+    private static Element withPorts(Element element, UnaryOperator<Port> change) {
+        return switch (element) {
+            case Host host -> host.withPorts(host.ports().stream().map(change).toList()).withController(
+                    host.controller().map(bmc -> new ManagementController(bmc.address(), bmc.port().map(change), bmc.power())));
+            case Machine machine -> machine.withPorts(machine.ports().stream().map(change).toList());
+            case SharedStorage storage -> storage.withPorts(storage.ports().stream().map(change).toList());
+            case Pdu pdu -> pdu.withPort(pdu.port().map(change));
+            case Primitive device ->
+                    device.withWiring(device.wiring().map(old -> new Primitive.Wiring(old.unit(), old.power(), old.port().map(change))));
+            default -> element;
+        };
+    }
+}
