@@ -24,7 +24,8 @@ final class GoalForms {
             Field.required("survive", Forms.list(KIND), "The kinds of failure."),
             Field.optional("within", Forms.WHOLE_NUMBER, "The longest typical downtime, in seconds."),
             Field.optional("instances", Forms.WHOLE_NUMBER, "The number of instances that a clone needs. Default: 1."),
-            Field.flag("duringMaintenance", "Whether the goal also applies while any one other cluster node is shut down."));
+            Field.flag("duringMaintenance",
+                    "Whether the goal also applies while any one other cluster node or remote node is out of service."));
 
     private GoalForms() {
     }

@@ -8,7 +8,7 @@ import java.util.Optional;
 /// @param services          resources or tags; empty: all services that no other goal names
 /// @param within            the longest typical downtime, in seconds
 /// @param instances         the number of instances that a clone needs; empty: one
-/// @param duringMaintenance whether the goal also applies while any one other cluster node is shut down
+/// @param duringMaintenance whether the goal also applies while any one other cluster node or remote node is out of service
 public record ServiceGoal(List<String> services, List<FailureKind> survive, Optional<Integer> within, Optional<Integer> instances,
         boolean duringMaintenance) {
 

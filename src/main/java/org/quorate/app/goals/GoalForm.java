@@ -47,7 +47,8 @@ final class GoalForm extends VBox {
         }
         within = new NumberField("goal-within", "Longest downtime in seconds", "no limit", Quantities.SECONDS, goal.within());
         instances = new NumberField("goal-instances", "Instances that a clone needs", "1", Codec.number(1, 100_000, ""), goal.instances());
-        maintenance = GoalControls.box("goal-maintenance", "Also while one other cluster node is shut down", goal.duringMaintenance());
+        maintenance = GoalControls.box("goal-maintenance", "Also while one other cluster node or remote node is out of service",
+                goal.duringMaintenance());
         getChildren().addAll(Labels.of("Services", "strong"), others, list, Labels.of("Failures to survive", "strong"));
         getChildren().addAll(kinds.values());
         getChildren().addAll(Labels.of("Limits", "strong"), within, instances, maintenance);

@@ -12,7 +12,7 @@ import org.quorate.simulate.whatif.state.ClusterCondition;
 /// Lists the failures of one kind in any state, with the sets of nodes that `intentions.survive` requires.
 ///
 /// @param singles           those of the start state that have one event
-/// @param duringMaintenance whether each failure follows the shutdown of a cluster node
+/// @param duringMaintenance whether each failure happens during the [Maintenance] of a node
 record KindFailures(SearchContext context, FailureKind kind, boolean duringMaintenance, List<GoalFailure> singles) {
 
     static KindFailures of(SearchContext context, FailureKind kind, boolean duringMaintenance) {
@@ -68,7 +68,7 @@ record KindFailures(SearchContext context, FailureKind kind, boolean duringMaint
             sets = sets * (singles.size() - size + 1) / size;
             work += sets * context.simulationWork();
         }
-        return duringMaintenance ? work * context.whatIf().facts().nodes().clusterNodes().size() : work;
+        return duringMaintenance ? work * Maintenance.of(context.whatIf().facts()).nodes().size() : work;
     }
 
     /// A failure to which the cluster does not react needs no placement.

@@ -13,7 +13,6 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.quorate.analysis.LongWork;
 import org.quorate.analysis.Node;
-import org.quorate.analysis.Part;
 import org.quorate.model.FailureKind;
 import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.WhatIf;
@@ -179,14 +178,14 @@ final class MoveSearch {
             simulate(state, choose(state, isSelected, marked));
             return !hasReachedLimit();
         }
-        List<Node> nodes = whatIf.facts().nodes().clusterNodes();
+        List<Node> nodes = Maintenance.of(whatIf.facts()).nodes();
         if (shortcuts.isPresent()) {
             Colouring colours = shortcuts.get().in(state.condition()).marking(marked);
             nodes = Shortcuts.firstOfEach(nodes, node -> colours.of(node.name()));
         }
         for (Node node : nodes) {
             if (isSelected.test(GoalFailure.NONE) && spend(context.simulationWork())) {
-                StableState reduced = state.after(whatIf, new Event.Shutdown(Part.of(node.element())));
+                StableState reduced = state.after(whatIf, Maintenance.start(node));
                 simulate(reduced, Stream.concat(Stream.of(GoalFailure.NONE), choose(reduced, isSelected, marked)));
             }
         }

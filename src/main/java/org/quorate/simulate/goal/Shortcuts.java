@@ -164,6 +164,7 @@ final class Shortcuts {
     Colouring in(ClusterCondition condition) {
         List<Statement> statements = new ArrayList<>();
         condition.down().forEach(node -> statements.add(new Statement("down", List.of(node))));
+        condition.standby().forEach(node -> statements.add(new Statement("standby", List.of(node))));
         condition.placement().forEach((instance, node) -> {
             String resource = Assignment.resource(instance);
             boolean isInternal = facts.resources().find(resource).orElse(null) instanceof Primitive primitive

@@ -77,7 +77,7 @@ public final class StepGoals {
 
     /// Returns the lines for the failover time and live migration, then those for services with the same verdict, the worst first.
     ///
-    /// @param past the earlier steps; goals apply only after moves, and after one shutdown if they hold during maintenance
+    /// @param past the earlier steps; goals apply only after moves, and during the [Maintenance] of a node if they say so
     public List<Line> of(ServiceImpact impact, List<Outcome> past, Outcome outcome) {
         List<Line> lines = new ArrayList<>();
         requirements.anyFailover().flatMap(limit -> failover(limit, impact, outcome)).ifPresent(lines::add);
@@ -94,7 +94,7 @@ public final class StepGoals {
     /// Returns the results for goals and intentions alike.
     public List<Result> results(List<Outcome> past, Outcome outcome) {
         List<Event> earlier = past.stream().flatMap(step -> step.events().stream()).filter(each -> !(each instanceof Event.Move)).toList();
-        boolean isMaintenance = earlier.size() == 1 && earlier.getFirst() instanceof Event.Shutdown;
+        boolean isMaintenance = earlier.size() == 1 && Maintenance.of(whatIf.facts()).beginsWith(earlier.getFirst());
         if (!earlier.isEmpty() && !isMaintenance) {
             return List.of();
         }

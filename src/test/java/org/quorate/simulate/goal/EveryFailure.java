@@ -68,9 +68,11 @@ final class EveryFailure {
         Map<String, Witness> worst = new HashMap<>();
         states.forEach((moves, state) -> {
             addWorst(kind, moves, state, worst);
-            for (Node node : duringMaintenance ? facts.nodes().clusterNodes() : List.<Node>of()) {
-                Event shutdown = new Event.Shutdown(Part.of(node.element()));
-                addWorst(kind, followed(moves, List.of(shutdown)), whatIf.next(state, List.of(shutdown)).after(), worst);
+            for (Node node : duringMaintenance ? facts.nodes().all() : List.<Node>of()) {
+                if (node.kind() != Node.Kind.GUEST) {
+                    Event out = node.isClusterNode() ? new Event.Shutdown(Part.of(node.element())) : new Event.Standby(node.name(), true);
+                    addWorst(kind, followed(moves, List.of(out)), whatIf.next(state, List.of(out)).after(), worst);
+                }
             }
         });
         worst.values().removeIf(each -> each.seconds() == 0);

@@ -101,6 +101,12 @@ class GoalLawTest {
     }
 
     @Tag("full")
+    @Test
+    void holdDuringTheMaintenanceOfRemoteNodes() throws IOException, UnusableFileException {
+        compare(Family.FLEET.create(1), List.of(FailureKind.HOST), true);
+    }
+
+    @Tag("full")
     @ParameterizedTest
     @MethodSource("manySeeds")
     void holdForManyDesignsWithSeveralLosses(int seed) throws IOException, UnusableFileException {
