@@ -41,7 +41,7 @@ public final class CheckText {
                 : headline(designs.getFirst()).map(". "::concat).orElse(""));
         if (designs.stream().anyMatch(design -> design.reaches(limit))) {
             out.line(Style.BAD, "Check failed: " + detail);
-        } else if (designs.stream().anyMatch(design -> lacksInput(design) || design.possible() > 0)) {
+        } else if (designs.stream().anyMatch(design -> lacksInput(design) || design.possible() > 0 || hasUnknownGoal(design))) {
             out.line(Style.WARNING, "Check incomplete: " + detail);
         } else {
             out.line(designs.stream().anyMatch(CheckText::hasOpenGoals) ? Style.WARNING : Style.GOOD, "Check passed: " + detail);
@@ -61,6 +61,11 @@ public final class CheckText {
         } else if (!out.isVerbose() && design.ifNothingElse().filter(whole -> whole.causes().isEmpty()).isPresent()) {
             out.line("Assumed that the input shows the whole cluster.");
         }
+    }
+
+    private static boolean hasUnknownGoal(Checked design) {
+        return design.goals().cells().stream()
+                .anyMatch(cell -> cell.isConditional() || (cell.is(GoalVerdict.UNKNOWN) && cell.requirement().orElseThrow().isGoal()));
     }
 
     private static boolean hasOpenGoals(Checked design) {

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.model.FailureKind;
+import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.ClusterRows;
 import org.quorate.simulate.goal.GoalCause;
 import org.quorate.simulate.goal.GoalCell;
@@ -78,7 +79,7 @@ record GoalMatrixText(Facts facts, GoalMatrix matrix, TextOutput out) {
             lines.add(new Line(label(row), column -> row.cell(column.kind()).value()));
             lines.add(new Line("  failure", column -> failure(row.cell(column.kind()))));
             lines.add(new Line("  data", column -> row.cell(column.kind()).mayLoseData() ? "may be lost" : ""));
-            lines.add(new Line("  goal", column -> row.cell(column.kind()).verdict().map(GoalMatrixText::text).orElse("")));
+            lines.add(new Line("  goal", column -> text(row.cell(column.kind()))));
         }
         ClusterRows cluster = new ClusterRows(facts);
         lines.add(new Line(cluster.quorumHeading().value(), column -> cluster.quorum(column).value()));
@@ -95,8 +96,11 @@ record GoalMatrixText(Facts facts, GoalMatrix matrix, TextOutput out) {
         return cell.worst().map(trial -> trial.failure().label()).orElseGet(cell::detail);
     }
 
-    private static String text(GoalVerdict verdict) {
-        return verdict == GoalVerdict.NOT_MET ? "NOT MET" : verdict.text();
+    private static String text(GoalCell cell) {
+        if (cell.isConditional()) {
+            return "met if…";
+        }
+        return cell.is(GoalVerdict.NOT_MET) ? "NOT MET" : cell.verdict().map(GoalVerdict::text).orElse("");
     }
 
     private boolean isShown(GoalColumn column) {
@@ -137,7 +141,9 @@ record GoalMatrixText(Facts facts, GoalMatrix matrix, TextOutput out) {
         }
         matrix.scenarios().stream().filter(each -> each.verdict() != GoalVerdict.MET)
                 .forEach(each -> out.line("Scenario \"%s\": %s.".formatted(each.scenario().name(), each.verdict().text())));
-        matrix.cells().stream().filter(cell -> cell.is(GoalVerdict.UNKNOWN)).flatMap(cell -> cell.gap().stream())
+        matrix.assumptions().stream().filter(each -> each.isCondition() && each.isOpen()).map(Assumption::condition).distinct()
+                .limit(out.isVerbose() ? Long.MAX_VALUE : MOST_ROWS).forEach(condition -> out.field("Met if:  ", condition + "."));
+        matrix.cells().stream().filter(cell -> cell.is(GoalVerdict.UNKNOWN) && !cell.isConditional()).flatMap(cell -> cell.gap().stream())
                 .collect(Collectors.toMap(GoalGap::label, GoalGap::text, (first, _) -> first, LinkedHashMap::new)).values()
                 .forEach(text -> out.field("Unknown: ", text));
         List<GoalCell> partial = matrix.cells().stream().filter(cell -> cell.isCutShort() && cell.verdict().isEmpty()).toList();

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.analysis.Part;
+import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalGap;
 import org.quorate.simulate.goal.GoalTrial;
@@ -43,6 +45,16 @@ final class GoalsJson {
         OutcomeJson.texts(json, "replay", cell.worst().map(GoalTrial::replay).orElse(List.of()));
         json.writeBooleanField("mayLoseData", cell.mayLoseData());
         json.writeStringField("missing", cell.gap().map(GoalGap::text).orElse(null));
+        json.writeArrayFieldStart("conditions");
+        for (Assumption condition : cell.conditions()) {
+            json.writeStartObject();
+            json.writeStringField("object", condition.name() + condition.part().map(Part::suffix).orElse(""));
+            json.writeStringField("fact", condition.fact().word());
+            json.writeStringField("condition", condition.condition());
+            json.writeBooleanField("accepted", !condition.isOpen());
+            json.writeEndObject();
+        }
+        json.writeEndArray();
     }
 
     /// Returns nothing if the service stays down, or a part of the time is unknown.

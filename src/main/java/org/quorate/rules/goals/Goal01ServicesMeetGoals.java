@@ -96,7 +96,8 @@ final class Goal01ServicesMeetGoals implements GoalRule {
     @Override
     public List<CheckResult.Unjudged> unknown(GoalMatrix matrix) {
         Map<Object, List<GoalCell>> byGap = matrix.cells().stream().filter(cell -> cell.is(GoalVerdict.UNKNOWN)).collect(Collectors
-                .groupingBy(cell -> List.of(isGoal(cell), cell.gap().map(GoalGap::label)), LinkedHashMap::new, Collectors.toList()));
+                .groupingBy(cell -> List.of(isGoal(cell), cell.gap().map(cell.isConditional() ? GoalGap::text : GoalGap::label)),
+                        LinkedHashMap::new, Collectors.toList()));
         return byGap.values().stream().map(this::skipped).toList();
     }
 
@@ -104,7 +105,9 @@ final class Goal01ServicesMeetGoals implements GoalRule {
         String services = Ranges.sorted(cells.stream().map(cell -> cell.service().name()).toList());
         String kinds = cells.stream().map(GoalCell::kind).distinct().sorted().map(FailureKind::word).collect(Collectors.joining(", "));
         String gap = cells.getFirst().gap().map(each -> " " + each.text()).orElse("");
-        return new CheckResult.Unjudged(id(), "The verdict for %s is unknown (%s).%s".formatted(services, kinds, gap),
+        return new CheckResult.Unjudged(id(),
+                (cells.getFirst().isConditional() ? "The verdict for %s is conditional (%s).%s" : "The verdict for %s is unknown (%s).%s")
+                        .formatted(services, kinds, gap),
                 isGoal(cells.getFirst()) ? MissingData.GOAL_DATA : MissingData.OTHER);
     }
 

@@ -27,12 +27,15 @@ final class ColumnVerdicts {
 
     private final FailureKind kind;
     private final Function<Boolean, KindSearch> searches;
+    private final ColumnConditions conditions;
     private final List<Settings.Waiver> waivers;
     private final Map<KindSearch, MoveSearch> repeats = new HashMap<>();
 
     /// @param searches returns the search with or without maintenance
     /// @param waivers  those that have not expired
-    ColumnVerdicts(FailureKind kind, Function<Boolean, KindSearch> searches, List<Settings.Waiver> waivers) {
+    ColumnVerdicts(FailureKind kind, Function<Boolean, KindSearch> searches, ColumnConditions conditions,
+            List<Settings.Waiver> waivers) {
+        this.conditions = conditions;
         this.kind = kind;
         this.searches = searches;
         this.waivers = waivers.stream().filter(each -> each.rule().equals(GoalMiss.RULE)).toList();
@@ -46,11 +49,15 @@ final class ColumnVerdicts {
             return new GoalCell(service, kind, Optional.empty(), Optional.empty(), plain.trials().stream().findFirst(), List.of(),
                     plain.trials(), plain.gap(), List.of());
         }
-        GoalCell worst = Collections.min(cells, Comparator.comparing(cell -> cell.verdict().orElseThrow()));
+        GoalCell worst = Collections.min(cells,
+                Comparator.comparing((GoalCell cell) -> cell.verdict().orElseThrow()).thenComparing(GoalCell::isConditional));
+        boolean keepsConditions = worst.isConditional() || worst.is(GoalVerdict.ACCEPTED);
+        List<Assumption> all = keepsConditions ? Conditions.of(cells) : List.of();
         Map<String, GoalMiss> misses = new LinkedHashMap<>();
         cells.stream().flatMap(cell -> cell.misses().stream()).forEach(miss -> misses.putIfAbsent(miss.trial().failure().name(), miss));
         return new GoalCell(service, kind, worst.requirement(), worst.verdict(), worst.worst(),
-                misses.values().stream().sorted(WORST_FIRST).toList(), worst.trials(), worst.gap(), worst.conditions());
+                misses.values().stream().sorted(WORST_FIRST).toList(), worst.trials(),
+                worst.isConditional() ? Conditions.gap("Met", all) : worst.gap(), all);
     }
 
     /// A time limit alone gives no verdict where nothing recovers, and never shows a service that stops as met.
@@ -74,30 +81,41 @@ final class ColumnVerdicts {
         all.sort(GoalTrial.BY_IMPACT.reversed());
         List<GoalMiss> misses = firstOfEachFailure(misses(service, requirement, all).sorted(WORST_FIRST), GoalMiss::trial);
         Optional<GoalTrial> doubtful = all.stream().filter(trial -> requirement.verdict(trial.effect()) == GoalVerdict.UNKNOWN).findFirst();
-        Optional<GoalGap> gap = missing.filter(_ -> requirement.mustSurvive()).or(() -> doubtful.map(ColumnVerdicts::gap));
+        Optional<GoalGap> gap = missing.filter(_ -> requirement.mustSurvive()).or(() -> uncertainty(all, requirement));
+        boolean holds = misses.isEmpty() && requirement != SURVIVAL;
+        List<Assumption> assumed = List.of();
         if (gap.isEmpty() && misses.stream().noneMatch(GoalMiss::isOpen)) {
-            gap = extent.gap(misses.isEmpty() && requirement != SURVIVAL);
+            gap = extent.gap(holds);
+            if (gap.isEmpty()) {
+                ColumnConditions.Found found =
+                        conditions.of(service, requirement, requirement != SURVIVAL, all, failure -> waiver(service, failure).isPresent());
+                gap = found.extent().gap(holds);
+                assumed = gap.isEmpty() ? found.conditions() : List.of();
+                gap = gap.or(() -> Conditions.gap(requirement == SURVIVAL ? "This result holds" : "Met", found.conditions()));
+            }
         }
         Optional<GoalTrial> worst = misses.stream().findFirst().map(GoalMiss::trial).or(() -> doubtful).or(() -> all.stream().findFirst());
-        return new GoalCell(service, kind, Optional.of(requirement), Optional.of(verdict(misses, gap)), worst, misses,
-                firstOfEachFailure(all.stream(), trial -> trial), gap, List.of());
+        return new GoalCell(service, kind, Optional.of(requirement), Optional.of(verdict(misses, gap, assumed)), worst, misses,
+                firstOfEachFailure(all.stream(), trial -> trial), gap, assumed);
     }
 
-    private static GoalVerdict verdict(List<GoalMiss> misses, Optional<GoalGap> gap) {
+    private static GoalVerdict verdict(List<GoalMiss> misses, Optional<GoalGap> gap, List<Assumption> conditions) {
         if (misses.stream().anyMatch(GoalMiss::isOpen)) {
             return GoalVerdict.NOT_MET;
         }
         if (gap.isPresent()) {
             return GoalVerdict.UNKNOWN;
         }
-        return misses.isEmpty() ? GoalVerdict.MET : GoalVerdict.ACCEPTED;
+        return misses.isEmpty() && conditions.isEmpty() ? GoalVerdict.MET : GoalVerdict.ACCEPTED;
     }
 
-    private static GoalGap gap(GoalTrial trial) {
-        return trial.effect().doubt()
-                .map(text -> new GoalGap("uncertain", "If %s, the result is uncertain. %s".formatted(trial.failure().phrase(), text)))
-                .orElse(new GoalGap("no typical time",
-                        "The database's recovery time is unknown. Specify its typical start and promote times."));
+    /// Returns the doubt about a result that no missing fact explains, such as a fence race.
+    private static Optional<GoalGap> uncertainty(List<GoalTrial> trials, Requirement requirement) {
+        return trials.stream().filter(trial -> requirement.mustSurvive() && requirement.verdict(trial.effect()) == GoalVerdict.UNKNOWN)
+                .flatMap(trial -> trial.effect().doubt().stream()
+                        .map(text -> new GoalGap("uncertain",
+                                "If %s, the result is uncertain. %s".formatted(trial.failure().phrase(), text))))
+                .findFirst();
     }
 
     /// Adds the trials of a service, and returns how far they reach.

@@ -43,7 +43,7 @@ public record GoalCell(GoalService service, FailureKind kind, Optional<Requireme
     /// Returns the first line of the cell: `41 s`, `12 s + ?`, `39 of 40`, `Stops`, `No outage`.
     public String value() {
         if (worst.isEmpty()) {
-            return gap.isPresent() && !isCutShort() ? "Unknown" : ServiceEffect.State.SERVES.label();
+            return gap.isPresent() && !isCutShort() && !isConditional() ? "Unknown" : ServiceEffect.State.SERVES.label();
         }
         ServiceEffect effect = worst.get().effect();
         boolean isTooFew = effect.instances() < requirement.map(Requirement::instances).orElse(1);

@@ -66,10 +66,20 @@ public record GoalMatrix(List<GoalColumn> columns, List<GoalCell> cells, List<Sc
         return switch (worst) {
             case NOT_MET -> count > 0 ? share(count) + Count.form(count, " misses a goal", " miss a goal")
                     : ofScenarios + Count.form(saved, " is", " are") + " not as expected";
-            case UNKNOWN -> "The verdict is unknown for " + (count > 0 ? share(count) : ofScenarios);
+            case UNKNOWN ->
+                    isConditional() ? share(count) + Count.form(count, " meets its goals", " meet their goals") + " only under conditions"
+                            : "The verdict is unknown for " + (count > 0 ? share(count) : ofScenarios);
             case ACCEPTED -> "All goals are met, apart from accepted risks";
             case MET -> count == 0 ? "No goals are specified" : allMet(count);
         };
+    }
+
+    /// Whether the verdict is unknown, and only open conditions make it so.
+    public boolean isConditional() {
+        List<GoalCell> unknown = cells.stream().filter(cell -> cell.is(GoalVerdict.UNKNOWN)).toList();
+        return verdict().equals(Optional.of(GoalVerdict.UNKNOWN)) && !unknown.isEmpty()
+                && unknown.stream().allMatch(GoalCell::isConditional)
+                && scenarios.stream().noneMatch(each -> each.verdict() == GoalVerdict.UNKNOWN);
     }
 
     private String allMet(int count) {
@@ -98,7 +108,8 @@ public record GoalMatrix(List<GoalColumn> columns, List<GoalCell> cells, List<Sc
 
     private static Object likeness(GoalCell cell) {
         return List.of(cell.requirement().map(each -> List.of(each.isGoal(), each.text(cell.kind()))), cell.verdict(),
-                cell.worst().filter(trial -> trial.effect().isDown()).isPresent(), cell.mayLoseData(), cell.gap().map(GoalGap::label));
+                cell.worst().filter(trial -> trial.effect().isDown()).isPresent(), cell.mayLoseData(), cell.gap().map(GoalGap::label),
+                cell.isConditional());
     }
 
     private Collection<List<GoalCell>> byService() {

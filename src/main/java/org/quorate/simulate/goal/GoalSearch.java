@@ -18,7 +18,6 @@ import org.quorate.analysis.LongWork;
 import org.quorate.analysis.Part;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
-import org.quorate.model.Resource;
 import org.quorate.model.Scenario;
 import org.quorate.model.Settings;
 import org.quorate.model.SharedStorage;
@@ -55,6 +54,7 @@ public final class GoalSearch {
     private final MissingHardware missing;
     private final SearchLimits limits;
     private final Map<Subject, Lazy<KindSearch>> searches = new ConcurrentHashMap<>();
+    private final Map<FailureKind, Lazy<WorstCases>> worstCases = new ConcurrentHashMap<>();
     private final Map<Set<FailureKind>, List<Assumption>> assumptions = new ConcurrentHashMap<>();
     private final Map<WaivedScenario, ScenarioVerdict> scenarios = new ConcurrentHashMap<>();
 
@@ -102,13 +102,17 @@ public final class GoalSearch {
                 .flatMap(service -> byColumn.stream().map(column -> column.get(service))).toList();
         List<ScenarioVerdict> saved = LongWork.mapInParallel("simulating scenarios", design.scenarios(),
                 each -> scenarios.computeIfAbsent(new WaivedScenario(each, waivers), _ -> ScenarioVerdict.of(whatIf(), each, waivers)));
-        return new GoalMatrix(columns, cells, saved, columns.isEmpty() ? List.of()
-                : assumptions.computeIfAbsent(Set.copyOf(kinds), _ -> assumptions(columns)));
+        List<Assumption> notes = columns.isEmpty() ? List.of() : assumptions.computeIfAbsent(Set.copyOf(kinds), _ -> assumptions(columns));
+        return new GoalMatrix(columns, cells, saved, Stream.concat(Conditions.of(cells).stream(), notes.stream()).toList());
     }
 
     private KindSearch search(FailureKind kind, boolean duringMaintenance) {
         return searches.computeIfAbsent(new Subject(kind, duringMaintenance),
                 _ -> new Lazy<>(() -> new KindSearch(KindFailures.of(context.get(), kind, duringMaintenance), limits))).get();
+    }
+
+    private Lazy<WorstCases> worstCases(FailureKind kind) {
+        return new Lazy<>(() -> new WorstCases(context.get(), kind, context.get().possibleDependencies()));
     }
 
     private GoalColumn column(FailureKind kind) {
@@ -124,15 +128,13 @@ public final class GoalSearch {
 
     private List<GoalCell> cells(GoalColumn column, Requirements requirements, List<Settings.Waiver> waivers) {
         FailureKind kind = column.kind();
-        ColumnVerdicts verdicts = new ColumnVerdicts(kind, duringMaintenance -> search(kind, duringMaintenance), waivers);
+        ColumnVerdicts verdicts = new ColumnVerdicts(kind, duringMaintenance -> search(kind, duringMaintenance),
+                new ColumnConditions(context.get(), kind, worstCases.computeIfAbsent(kind, this::worstCases), limits, waivers), waivers);
         Optional<GoalGap> common = missing.of(kind);
-        boolean takesStorage = kind != FailureKind.CRASH && facts.topology().all(SharedStorage.class)
-                .anyMatch(storage -> column.failures().stream().anyMatch(each -> !plan(each).failures().outage().works(storage.id())));
         List<GoalCell> cells = new ArrayList<>();
         for (GoalService service : effects.get().services()) {
             Optional<GoalGap> awaited = awaited(service);
-            Optional<GoalGap> gap = awaited.or(() -> common).or(() -> partlyDisabled(service))
-                    .or(() -> takesStorage ? missing.ofVolumes(withVms(service)) : Optional.empty());
+            Optional<GoalGap> gap = awaited.or(() -> common).or(() -> partlyDisabled(service));
             ServiceEffect usual = ServiceEffect.of(service.instances() > 0 ? State.SERVES : State.STOPS, service.instances());
             boolean isExempt = effects.get().isDisabled(service) && !requirements.isNamed(service.name());
             cells.add(verdicts.cell(service, Optional.of(atRest.get().getOrDefault(service.name(), usual)).filter(_ -> awaited.isEmpty()),
@@ -157,10 +159,6 @@ public final class GoalSearch {
                         .formatted(service.name(), member)));
     }
 
-    private List<Resource> withVms(GoalService service) {
-        return Stream.concat(Stream.of(service.resource()), context.get().places().vms(service)).distinct().toList();
-    }
-
     /// Returns the services that are placed, but do not work.
     private Map<String, ServiceEffect> withoutFailure() {
         Map<String, ServiceEffect> faulty = new HashMap<>(effects.get().of(whatIf().next(whatIf().running(), List.of())));
@@ -175,8 +173,7 @@ public final class GoalSearch {
     private List<Assumption> assumptions(List<GoalColumn> columns) {
         SweepAssumptions outside = SweepAssumptions.of(facts);
         return Stream.of(facts.gaps().stream().map(gap -> gap.text() + "."), outside.quorum().stream(), outside.fencing().stream(),
-                outside.storage().stream(), mirrors(facts), cabling(columns),
-                missing.assumptions(columns.stream().map(GoalColumn::kind).toList()))
+                outside.storage().stream(), mirrors(facts), cabling(columns))
                 .flatMap(each -> each).distinct().map(Assumption::note).toList();
     }
 

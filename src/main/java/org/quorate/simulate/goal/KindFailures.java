@@ -11,7 +11,7 @@ import org.quorate.simulate.whatif.state.ClusterCondition;
 
 /// Lists the failures of one kind in any state, with the sets of nodes that `intentions.survive` requires.
 ///
-/// @param singles           those of the start state that have one event
+/// @param singles           those of the start state, without the sets of nodes
 /// @param duringMaintenance whether each failure happens during the [Maintenance] of a node
 record KindFailures(SearchContext context, FailureKind kind, boolean duringMaintenance, List<GoalFailure> singles) {
 
@@ -54,6 +54,12 @@ record KindFailures(SearchContext context, FailureKind kind, boolean duringMaint
                 Services.of(facts).units().stream().map(unit -> facts.colocations().places(unit.resource(), facts.locations()));
         return places.filter(own -> own.size() > 1 && own.size() <= mostAtOnce() && own.stream().allMatch(Node::isClusterNode)).distinct()
                 .map(context.failures()::lossOf);
+    }
+
+    /// Splits the loss of several nodes into the loss of each. Any other failure stays whole.
+    List<GoalFailure> split(GoalFailure failure) {
+        return kind != FailureKind.NODES ? List.of(failure)
+                : failure.events().stream().map(event -> context.failures().failure(List.of(event))).toList();
     }
 
     private GoalFailure together(List<GoalFailure> losses) {

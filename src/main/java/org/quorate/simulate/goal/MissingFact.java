@@ -17,8 +17,8 @@ public enum MissingFact {
     FEED("feed"),
     /// The switch of one port, also that of a BMC, PDU or storage.
     SWITCH("switch"),
-    /// The networks of a switch.
-    NETWORKS("networks"),
+    /// The uplinks of a switch.
+    UPLINKS("uplinks"),
     /// The ports of a machine or storage.
     PORTS("ports"),
     /// The subnet of a network, without which no address is known to be on it.
@@ -28,7 +28,7 @@ public enum MissingFact {
     /// The volume that holds the device of a resource, the disks of a VM, or an SBD disk. The object of an SBD disk is its fence device.
     VOLUME("volume"),
     /// The typical start and promote times of a database.
-    TIMES("typical times"),
+    TIMES("typical time"),
     /// Something that the design cannot state, or that makes no verdict conditional. The assumption has no object.
     OTHER("data");
 

@@ -165,7 +165,8 @@ final class MoveSearch {
     /// @param hasOutage whether a service is down in the state itself, and so after any failure
     private Predicate<GoalFailure> selection(StableState state, boolean hasOutage, Pass pass) {
         MovedResources moved = new MovedResources(context, state.condition());
-        Predicate<GoalFailure> affects = failure -> hasOutage || failures.duringMaintenance() || moved.areAffectedBy(failure);
+        Predicate<GoalFailure> affects =
+                failure -> hasOutage || failures.duringMaintenance() || moved.areAffectedBy(failures.split(failure));
         if (pass == Pass.OTHERS) {
             return shortcuts.isPresent() ? _ -> false : affects.negate();
         }

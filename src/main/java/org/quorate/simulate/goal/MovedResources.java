@@ -2,6 +2,7 @@ package org.quorate.simulate.goal;
 
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -64,9 +65,9 @@ final class MovedResources {
         return facts.resources().find(resource).filter(found -> coupled.contains(facts.resources().outermost(found).name())).isPresent();
     }
 
-    /// Whether a failure can have another result than in the start state. A crash can get the node of its resource fenced.
-    boolean areAffectedBy(GoalFailure failure) {
-        for (GoalFailure single : context.singles(failure)) {
+    /// Whether one of some failures can have another result than in the start state. A crash can get the node of its resource fenced.
+    boolean areAffectedBy(List<GoalFailure> failures) {
+        for (GoalFailure single : failures) {
             FailureScope scope = context.scope(single);
             Part part = single.parts().getFirst();
             if (facts.nodes().on(part.element()).filter(nodes::contains).isPresent() || !Collections.disjoint(scope.nodes(), nodes)

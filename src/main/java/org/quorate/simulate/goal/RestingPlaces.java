@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Node;
@@ -107,12 +106,6 @@ final class RestingPlaces {
             }
         }
         return List.copyOf(moves);
-    }
-
-    /// Returns the VMs of the guest nodes on which a service may rest.
-    Stream<Resource> vms(GoalService service) {
-        return Stream.concat(nodes(start.condition(), service.resource()).stream(), targets(service.name()).stream())
-                .flatMap(node -> vm(node).stream());
     }
 
     private Set<Node> nodes(ClusterCondition condition, Resource resource) {

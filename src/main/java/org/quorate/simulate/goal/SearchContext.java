@@ -26,6 +26,7 @@ final class SearchContext {
     private final Lazy<Competition> competition;
     private final Lazy<Couplings> couplings;
     private final Lazy<Statements> statements;
+    private final Lazy<List<PossibleDependency>> possibleDependencies;
     private final Map<GoalFailure, FailureScope> scopes = new ConcurrentHashMap<>();
 
     SearchContext(WhatIf whatIf, ServiceEffects effects) {
@@ -38,6 +39,7 @@ final class SearchContext {
         loads = new Lazy<>(() -> new Loads(whatIf.running().running().problem()));
         competition = new Lazy<>(() -> new Competition(facts, loads.get()));
         couplings = new Lazy<>(() -> new Couplings(facts, competition.get().competitors()));
+        possibleDependencies = new Lazy<>(() -> PossibleDependencies.of(facts));
         statements = new Lazy<>(() -> new Statements(facts, whatIf.running()));
     }
 
@@ -81,15 +83,12 @@ final class SearchContext {
         return whatIf.facts().keep(PathWatch.class, () -> new PathWatch(whatIf.facts()));
     }
 
-    /// @param single has one event
-    FailureScope scope(GoalFailure single) {
-        return scopes.computeIfAbsent(single, _ -> FailureScope.of(this, single));
+    FailureScope scope(GoalFailure failure) {
+        return scopes.computeIfAbsent(failure, _ -> FailureScope.of(this, failure));
     }
 
-    /// Splits the loss of several nodes into the loss of each.
-    List<GoalFailure> singles(GoalFailure failure) {
-        return failure.events().size() == 1 ? List.of(failure)
-                : failure.events().stream().map(event -> failures.failure(List.of(event))).toList();
+    List<PossibleDependency> possibleDependencies() {
+        return possibleDependencies.get();
     }
 
     /// Returns the typical time that fencing takes after a failure in the start state, in ms.

@@ -1,0 +1,43 @@
+package org.quorate.simulate.goal;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.quorate.analysis.Lazy;
+import org.quorate.model.FailureKind;
+import org.quorate.model.Settings;
+import org.quorate.simulate.whatif.timeline.Downtime;
+
+/// Finds the conditions under which a service meets a requirement that no simulated failure misses.
+///
+/// @param waivers those that have not expired
+record ColumnConditions(SearchContext context, FailureKind kind, Lazy<WorstCases> worstCases, SearchLimits limits,
+        List<Settings.Waiver> waivers) {
+
+    /// A cell that no goal requires is not worth the moves.
+    private static final SearchLimits START_STATE = new SearchLimits(0, 0);
+
+    /// @param extent how far the search with the worst answers has come
+    record Found(List<Assumption> conditions, SearchExtent extent) {
+    }
+
+    /// @param trials     those of the service, with the best answers
+    /// @param isAccepted whether the risk of a failure is accepted for the service
+    Found of(GoalService service, Requirement requirement, boolean isRequired, List<GoalTrial> trials, Predicate<GoalFailure> isAccepted) {
+        Conditions words = new Conditions(context.whatIf().facts());
+        List<Assumption> conditions = new ArrayList<>();
+        SearchExtent extent = SearchExtent.COMPLETE;
+        if (requirement.mustSurvive()) {
+            WorstCases.Result worst = worstCases.get().of(service.name(), requirement, isAccepted, isRequired ? limits : START_STATE);
+            conditions.addAll(words.against(worst.threats(), kind));
+            extent = isRequired ? worst.extent() : extent;
+        }
+        List<Downtime> partial = trials.stream().filter(trial -> requirement.verdict(trial.effect()) == GoalVerdict.UNKNOWN)
+                .flatMap(trial -> trial.effect().downtime().stream()).filter(Downtime::isPartial).toList();
+        if (!partial.isEmpty() && requirement.within().isPresent()) {
+            long left = requirement.within().get() - partial.stream().mapToLong(Downtime::seconds).max().orElseThrow();
+            conditions.addAll(words.onTimes(context.couplings().of(service.name()), left, kind));
+        }
+        return new Found(conditions.stream().map(each -> each.acceptedBy(waivers)).toList(), extent);
+    }
+}

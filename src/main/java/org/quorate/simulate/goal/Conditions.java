@@ -1,0 +1,158 @@
+package org.quorate.simulate.goal;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Part;
+import org.quorate.model.Clone;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.FailureKind;
+import org.quorate.model.Primitive;
+import org.quorate.model.Rack;
+import org.quorate.model.Site;
+import org.quorate.model.SiteLink;
+import org.quorate.model.VirtualMachine;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
+
+/// Puts the conditions of verdicts into words.
+record Conditions(Facts facts) {
+
+    private static final int NAMED = 3;
+
+    /// The dependencies that one clause speaks of.
+    private record Clause(List<PossibleDependency> dependencies, boolean needsAll) {
+    }
+
+    private record Key(MissingFact fact, Optional<Part> part, String condition) {
+    }
+
+    /// Returns one assumption for each missing fact. Those of one threat share their clause.
+    List<Assumption> against(List<WorstCases.Threat> threats, FailureKind kind) {
+        Map<Clause, Set<ElementId>> avoided = new LinkedHashMap<>();
+        for (WorstCases.Threat threat : threats) {
+            Set<ElementId> taken =
+                    avoided.computeIfAbsent(new Clause(threat.dependencies(), threat.needsAll()), _ -> new LinkedHashSet<>());
+            threat.dependencies().forEach(each -> taken.addAll(each.taken(threat.outage())));
+        }
+        List<Assumption> assumptions = new ArrayList<>();
+        avoided.forEach((clause, taken) -> {
+            List<ElementId> named = withoutLinks(taken);
+            String condition = text(clause, named);
+            boolean isShared = clause.needsAll() || clause.dependencies().size() > 1;
+            for (PossibleDependency each : clause.dependencies()) {
+                assumptions.add(new Assumption(each.fact(), Optional.of(each.part()), name(each.part().element()), List.of(kind),
+                        isShared ? List.of() : named, condition, Optional.empty()));
+            }
+        });
+        return assumptions.stream().distinct().toList();
+    }
+
+    /// An object outside the sites does not depend on the links between them either.
+    private List<ElementId> withoutLinks(Set<ElementId> taken) {
+        List<ElementId> others = taken.stream().filter(id -> facts.topology().find(id, SiteLink.class).isEmpty()).toList();
+        return others.isEmpty() ? List.copyOf(taken) : others;
+    }
+
+    private String text(Clause clause, List<ElementId> avoided) {
+        List<String> subjects = clause.dependencies().stream().map(PossibleDependency::subject).distinct().toList();
+        PossibleDependency first = clause.dependencies().getFirst();
+        List<String> names = avoided.stream().map(this::name).sorted().toList();
+        if (first.fact() == MissingFact.HYPERVISOR && areAll(avoided, VirtualMachine.class)) {
+            return subjects.size() == 1 ? "%s does not share a host with %s".formatted(first.subject(), either(names))
+                    : "%s run on different hosts".formatted(Names.listed(subjects, NAMED));
+        }
+        if (subjects.size() > 1) {
+            String cause = names.size() == 1 ? names.getFirst() : "one of " + Names.listed(names, NAMED);
+            return "%s do not fail together with %s".formatted(Names.listed(subjects, NAMED), cause);
+        }
+        if (first.fact() == MissingFact.PLACE
+                && avoided.stream().allMatch(id -> areAll(List.of(id), Site.class) || areAll(List.of(id), Rack.class))) {
+            return first.subject() + switch (names.size()) {
+                case 1 -> " is not in " + names.getFirst();
+                case 2 -> " is in neither %s nor %s".formatted(names.getFirst(), names.getLast());
+                default -> " is in none of " + Names.listed(names, NAMED);
+            };
+        }
+        boolean isOneCable = first.fact() == MissingFact.FEED || first.part().aspect() != Part.Aspect.WHOLE;
+        return (isOneCable ? "%s is not connected to %s" : "%s does not depend on %s alone").formatted(first.subject(), either(names));
+    }
+
+    private boolean areAll(List<ElementId> ids, Class<? extends Element> type) {
+        return ids.stream().allMatch(id -> facts.topology().find(id, type).isPresent());
+    }
+
+    private static String either(List<String> names) {
+        if (names.size() > NAMED) {
+            return "one of " + Names.listed(names, NAMED);
+        }
+        String last = names.getLast();
+        return names.size() == 1 ? last : String.join(", ", names.subList(0, names.size() - 1)) + " or " + last;
+    }
+
+    private String name(ElementId id) {
+        return facts.topology().find(id).map(Element::name).orElse(id.value());
+    }
+
+    /// Returns an assumption for each database without typical times on which a recovery can wait.
+    ///
+    /// @param coupled the top-level resources that can affect the service
+    /// @param seconds the time that its limit leaves
+    List<Assumption> onTimes(Set<String> coupled, long seconds, FailureKind kind) {
+        List<Primitive> untimed = facts.primitives(AgentTrait.DATABASE).filter(this::lacksTimes).toList();
+        List<Primitive> near = untimed.stream().filter(each -> coupled.contains(facts.resources().outermost(each).name())).toList();
+        List<Primitive> databases = near.isEmpty() ? untimed : near;
+        String condition = "%s %s within %d s".formatted(Names.listed(databases.stream().map(Primitive::name).toList(), NAMED),
+                databases.stream().anyMatch(this::isPromotable)
+                        ? Count.form(databases.size(), "starts and is promoted", "start and are promoted")
+                        : Count.form(databases.size(), "starts", "start"), seconds);
+        return databases.stream().map(each -> new Assumption(MissingFact.TIMES, Optional.of(Part.of(each.id())), each.name(), List.of(kind),
+                List.of(), condition, Optional.empty())).toList();
+    }
+
+    private boolean lacksTimes(Primitive database) {
+        return database.times().start().isEmpty() || (isPromotable(database) && database.times().promote().isEmpty());
+    }
+
+    private boolean isPromotable(Primitive primitive) {
+        return facts.resources().cloneOf(primitive.name()).filter(Clone::isPromotable).isPresent();
+    }
+
+    /// Returns the reason why a verdict is conditional; empty if all its conditions are accepted.
+    ///
+    /// @param start the words before "if"
+    static Optional<GoalGap> gap(String start, List<Assumption> conditions) {
+        List<Assumption> open = conditions.stream().filter(Assumption::isOpen).toList();
+        if (open.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> clauses = open.stream().map(Assumption::condition).distinct().toList();
+        String more = clauses.size() > NAMED ? ", and %s".formatted(Count.of(clauses.size() - NAMED, "more condition")) : "";
+        String text = "%s if %s%s.".formatted(start, String.join(", and if ", clauses.subList(0, Math.min(NAMED, clauses.size()))), more);
+        return Optional.of(new GoalGap("no " + open.getFirst().fact().label(), text));
+    }
+
+    /// Returns the conditions of some cells, each once, with all kinds for which it matters.
+    static List<Assumption> of(List<GoalCell> cells) {
+        Map<Key, Assumption> merged = new LinkedHashMap<>();
+        for (GoalCell cell : cells) {
+            for (Assumption each : cell.conditions()) {
+                merged.merge(new Key(each.fact(), each.part(), each.condition()), each, Conditions::withKindsOf);
+            }
+        }
+        return List.copyOf(merged.values());
+    }
+
+    private static Assumption withKindsOf(Assumption first, Assumption second) {
+        List<FailureKind> kinds = Stream.concat(first.kinds().stream(), second.kinds().stream()).distinct().sorted().toList();
+        return new Assumption(first.fact(), first.part(), first.name(), kinds, first.avoided(), first.condition(), first.waiver());
+    }
+}

@@ -1,0 +1,227 @@
+package org.quorate.simulate.goal;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.quorate.analysis.Attachment;
+import org.quorate.analysis.Endpoint;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.Flow;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Part;
+import org.quorate.analysis.PortSwitches;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.Host;
+import org.quorate.model.ManagementController;
+import org.quorate.model.Network;
+import org.quorate.model.Pdu;
+import org.quorate.model.Port;
+import org.quorate.model.Primitive;
+import org.quorate.model.SharedStorage;
+import org.quorate.model.Switch;
+import org.quorate.model.Topology;
+
+/// Lists the [PossibleDependency]s on switches: the cables, ports and networks that a design leaves out.
+final class PossibleCables {
+
+    private final Facts facts;
+    private final Topology topology;
+    private final List<Switch> switches;
+    private final List<PossibleDependency> all = new ArrayList<>();
+
+    private PossibleCables(Facts facts) {
+        this.facts = facts;
+        topology = facts.topology();
+        switches = topology.all(Switch.class).toList();
+    }
+
+    static List<PossibleDependency> of(Facts facts) {
+        PossibleCables found = new PossibleCables(facts);
+        if (!found.switches.isEmpty()) {
+            found.topology.all(Host.class).forEach(found::addHost);
+            found.topology.all(SharedStorage.class).forEach(found::addStorage);
+            found.topology.all(Pdu.class).forEach(found::addPdu);
+            facts.nodes().clusterNodes().stream().filter(found::hasPorts).forEach(found::addLinks);
+            found.topology.all(Primitive.class).forEach(found::addClients);
+            found.addRemoteAddresses();
+            found.addUplinks();
+        }
+        return found.all;
+    }
+
+    /// Returns the switches that carry a storage network.
+    static List<ElementId> storageSwitches(Facts facts) {
+        List<ElementId> networks = networks(facts.topology(), Network.Purpose.STORAGE::equals);
+        return facts.topology().all(Switch.class).filter(each -> !Collections.disjoint(each.networks(), networks)).map(Element::id)
+                .toList();
+    }
+
+    private void addHost(Host host) {
+        Part whole = Part.of(host.id());
+        if (host.ports().isEmpty()) {
+            all.add(new PossibleDependency(MissingFact.PORTS, whole, host.name(), carrying(List.of()), List.of(whole)));
+        }
+        for (int number = 1; number <= host.ports().size(); number++) {
+            Port port = host.ports().get(number - 1);
+            if (port.through().isEmpty()) {
+                Part part = Part.port(host.id(), number);
+                all.add(new PossibleDependency(MissingFact.SWITCH, part, "port %d of %s".formatted(number, host.name()),
+                        candidates(host.id(), port), List.of(part)));
+            }
+        }
+        Part bmc = Part.controller(host.id());
+        for (ManagementController controller : host.controller().stream().toList()) {
+            addAppliance(bmc, "the BMC of " + host.name(), controller.port(), controller.address(), List.of(bmc));
+        }
+    }
+
+    /// A PDU without a network keeps its power. Only its fence devices fail.
+    private void addPdu(Pdu pdu) {
+        if (pdu.port().flatMap(Port::through).isPresent()) {
+            return;
+        }
+        List<Part> devices = facts.fencing().devices().stream().filter(device -> controls(device, pdu))
+                .map(device -> Part.of(device.primitive().id())).toList();
+        addAppliance(Part.of(pdu.id()), "the port of " + pdu.name(), pdu.port(), pdu.address(), devices);
+    }
+
+    private boolean controls(FenceDevice device, Pdu pdu) {
+        return facts.nodes().clusterNodes().stream().limit(1).flatMap(node -> facts.flows().fencing(node, device, node).stream())
+                .anyMatch(flow -> flow.destinations().getFirst().needs().contains(Part.of(pdu.id())));
+    }
+
+    private void addAppliance(Part part, String subject, Optional<Port> port, Optional<String> address, List<Part> losses) {
+        if (port.flatMap(Port::through).isEmpty()) {
+            List<ElementId> candidates = port.map(own -> candidates(part.element(), own))
+                    .orElseGet(() -> carrying(address.flatMap(facts.endpoints()::network).stream().toList()));
+            all.add(new PossibleDependency(MissingFact.SWITCH, part, subject, candidates, losses));
+        }
+    }
+
+    private void addStorage(SharedStorage storage) {
+        Part whole = Part.of(storage.id());
+        if (storage.ports().isEmpty()) {
+            List<ElementId> candidates = carrying(networks(topology, Network.Purpose.STORAGE::equals));
+            all.add(new PossibleDependency(MissingFact.PORTS, whole, storage.name(), candidates, List.of(whole)));
+        }
+        List<ElementId> known = storage.ports().stream().flatMap(port -> port.through().stream()).toList();
+        List<ElementId> candidates = storage.ports().stream().filter(port -> port.through().isEmpty())
+                .flatMap(port -> candidates(storage.id(), port).stream()).distinct().toList();
+        all.add(new PossibleDependency(MissingFact.SWITCH, whole, storage.name(), candidates, List.of(whole), known));
+    }
+
+    private boolean hasPorts(Node node) {
+        return facts.links().plugged(node.machine()).isPresent();
+    }
+
+    /// A Corosync link on an unknown network, or on one where its node has no port, can use any switch of that network.
+    private void addLinks(Node node) {
+        List<Flow> links = facts.flows().membership(node, node);
+        for (int number = 0; number < links.size(); number++) {
+            List<Attachment> ends = links.get(number).source().attachments();
+            Part link = number < facts.links().count() ? Part.link(node.element(), number) : Part.of(node.element());
+            String subject = "Corosync link %d of %s".formatted(number, node.name());
+            if (ends.stream().allMatch(end -> end.ports().isEmpty())) {
+                MissingFact fact =
+                        links.get(number).source().address().isPresent() || !ends.isEmpty() ? MissingFact.PORTS : MissingFact.ADDRESS;
+                Part owner = Part.of(fact == MissingFact.PORTS ? node.machine().orElse(node.element()) : node.element());
+                all.add(new PossibleDependency(fact, owner, subject, carrying(ends.stream().map(Attachment::network).toList()),
+                        List.of(link)));
+            }
+        }
+    }
+
+    /// Clients reach a floating IP address over unknown ports if its network is unknown, or if a node has no port on it.
+    private void addClients(Primitive resource) {
+        Part part = Part.of(resource.id());
+        for (Node first : facts.nodes().clusterNodes().stream().limit(1).toList()) {
+            for (Flow flow : facts.flows().of(resource, first)) {
+                if (flow.purpose() != Flow.Purpose.CLIENTS) {
+                    continue;
+                }
+                List<ElementId> networks = flow.source().attachments().stream().map(Attachment::network).toList();
+                String subject = "the path of clients to " + resource.name();
+                if (networks.isEmpty()) {
+                    addUnknownNetwork(part, subject);
+                }
+                for (Node node : networks.isEmpty() ? List.<Node>of() : facts.flows().places(resource)) {
+                    if (hasPorts(node) && networksOf(facts.endpoints().of(node)).noneMatch(networks::contains)) {
+                        all.add(new PossibleDependency(MissingFact.PORTS, Part.of(node.machine().orElseThrow()),
+                                subject + " on " + node.name(), carrying(networks), List.of(part)));
+                    }
+                }
+            }
+        }
+    }
+
+    private void addUnknownNetwork(Part resource, String subject) {
+        List<Network> withoutSubnet = topology.all(Network.class).filter(each -> each.subnet().isEmpty()).toList();
+        Optional<Network> likely = withoutSubnet.stream().filter(each -> each.purpose() == Network.Purpose.SERVICE).findFirst()
+                .or(() -> withoutSubnet.stream().findFirst());
+        all.add(new PossibleDependency(likely.isPresent() ? MissingFact.SUBNET : MissingFact.ADDRESS,
+                likely.map(network -> Part.of(network.id())).orElse(resource), subject,
+                carrying(withoutSubnet.stream().map(Element::id).toList()), List.of(resource)));
+    }
+
+    /// The connection to a remote node whose address is on no known network can use any of its ports.
+    private void addRemoteAddresses() {
+        for (Node holder : facts.nodes().clusterNodes().stream().limit(1).toList()) {
+            facts.remotes().stream().filter(remote -> remote.node().kind() == Node.Kind.REMOTE).forEach(remote -> {
+                Endpoint end = facts.flows().remoteConnection(holder, remote).destinations().getFirst();
+                Part connection = Part.of(remote.resource().id());
+                if (networksOf(end).distinct().count() > 1) {
+                    all.add(new PossibleDependency(MissingFact.ADDRESS, connection, "the connection to " + remote.node().name(),
+                            end.attachments().stream().flatMap(each -> each.through().stream()).distinct().toList(), List.of(connection)));
+                }
+            });
+        }
+    }
+
+    /// A switch that lists no uplink can still depend on one that others use as theirs, or that has no cable at all.
+    private void addUplinks() {
+        Set<ElementId> targets = new HashSet<>();
+        switches.forEach(each -> targets.addAll(each.uplinks()));
+        Set<ElementId> cabled = new HashSet<>();
+        topology.all(Host.class)
+                .flatMap(host -> Stream.concat(host.ports().stream(), host.controller().flatMap(ManagementController::port).stream()))
+                .forEach(port -> port.through().ifPresent(cabled::add));
+        topology.all(SharedStorage.class).flatMap(each -> each.ports().stream()).forEach(port -> port.through().ifPresent(cabled::add));
+        topology.all(Pdu.class).flatMap(pdu -> pdu.port().flatMap(Port::through).stream()).forEach(cabled::add);
+        List<Switch> cores = switches.stream().filter(each -> targets.contains(each.id()) || !cabled.contains(each.id())).toList();
+        for (Switch edge : switches) {
+            if (edge.uplinks().isEmpty() && !cores.contains(edge)) {
+                List<ElementId> candidates =
+                        cores.stream().filter(core -> !Collections.disjoint(core.networks(), edge.networks())).map(Element::id).toList();
+                all.add(new PossibleDependency(MissingFact.UPLINKS, Part.of(edge.id()), edge.name(), candidates,
+                        List.of(Part.of(edge.id()))));
+            }
+        }
+    }
+
+    private static Stream<ElementId> networksOf(Endpoint endpoint) {
+        return endpoint.attachments().stream().map(Attachment::network);
+    }
+
+    private List<ElementId> candidates(ElementId owner, Port port) {
+        Stream<ElementId> unspecified = switches.stream().filter(each -> each.networks().isEmpty()).map(Element::id);
+        return Stream.concat(PortSwitches.candidates(facts, owner, port).stream(), unspecified).distinct().toList();
+    }
+
+    /// Returns the switches that carry one of some networks or do not list theirs. Without networks, it returns all.
+    private List<ElementId> carrying(List<ElementId> networks) {
+        return switches.stream()
+                .filter(each -> networks.isEmpty() || each.networks().isEmpty() || !Collections.disjoint(each.networks(), networks))
+                .map(Element::id).toList();
+    }
+
+    private static List<ElementId> networks(Topology topology, Predicate<Network.Purpose> purpose) {
+        return topology.all(Network.class).filter(each -> purpose.test(each.purpose())).map(Element::id).toList();
+    }
+}
