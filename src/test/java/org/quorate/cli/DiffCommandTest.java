@@ -52,7 +52,7 @@ class DiffCommandTest {
         String cluster = "quorate: 2\ncluster:\n  nodes: [{node: node1..node3}]\n  properties: {no-quorum-policy: %s}\n";
 
         assertThat(Answer.to("diff", file("stop.yaml", cluster.formatted("stop")), file("ignore.yaml", cluster.formatted("ignore"))).out())
-                .startsWith("This change adds errors: ").doesNotContain("No service is interrupted");
+                .startsWith("This change adds errors: ").doesNotContain("Applying the change interrupts no service");
     }
 
     @Test

@@ -97,7 +97,7 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         long interrupted = comparison.interrupted();
         return comparison.hazards().stream().anyMatch(Hazard::isStop) ? "The whole cluster must be stopped."
                 : interrupted > 0 ? Count.of(interrupted, "resource is", "resources are") + " interrupted."
-                : addsErrors() ? "The new errors may stop services." : "No service is interrupted.";
+                : addsErrors() ? "The new errors may stop services." : "Applying the change interrupts no service.";
     }
 
     /// The scheduler's plan does not show what an error does, such as keeping Pacemaker from starting.

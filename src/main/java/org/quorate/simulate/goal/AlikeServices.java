@@ -13,6 +13,10 @@ import org.quorate.simulate.whatif.timeline.Downtime;
 /// Pools the trials of the services that [Shortcuts] cannot tell apart. A result of one of them is possible for each.
 final class AlikeServices {
 
+    /// @param failure its colour as seen from the service
+    private record Relation(List<String> preparation, long failure) {
+    }
+
     private final Shortcuts shortcuts;
     private final Map<ServiceEffect, List<GoalTrial>> byEffect = new LinkedHashMap<>();
     private final Map<ServiceEffect, List<GoalTrial>> distinct = new ConcurrentHashMap<>();
@@ -47,8 +51,8 @@ final class AlikeServices {
         return misses;
     }
 
-    private long relation(GoalTrial trial) {
-        return shortcuts.seenFrom(trial.service()).of(FailureScope.subject(trial.failure()));
+    private Relation relation(GoalTrial trial) {
+        return new Relation(trial.preparation(), shortcuts.seenFrom(trial.service()).of(FailureScope.subject(trial.failure())));
     }
 
     /// Returns the slowest recovery that meets a requirement, the worst uncertain one, and one that may lose data, each if it is worse

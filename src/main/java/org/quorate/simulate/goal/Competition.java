@@ -24,7 +24,7 @@ final class Competition {
 
     /// A top-level resource that has competitors.
     ///
-    /// @param nodes     the eligible nodes on which it fits alone, by number
+    /// @param nodes     the nodes that can take it, by number
     /// @param opponents the instances that a mandatory negative colocation can keep it apart from
     private record Claim(Resource resource, Loads.Demand demand, BitSet nodes, int opponents) {
     }
@@ -48,7 +48,7 @@ final class Competition {
             int apart = opponents.getOrDefault(resource.name(), 0);
             if (!demand.isEmpty() || apart > 0) {
                 List<Node> fitting = facts.colocations().places(resource, facts.locations()).stream()
-                        .filter(node -> loads.fits(node.name(), List.of(demand))).toList();
+                        .filter(node -> loads.canTake(node.name(), resource.name())).toList();
                 claims.add(new Claim(resource, demand, numbered(fitting), apart));
             }
         }

@@ -81,8 +81,11 @@ final class KindSearch {
             if (isRiskAccepted && own.stream().anyMatch(misses)) {
                 continue;
             }
-            Optional<List<Event>> moves = shortcuts.get().counterpart(first.search().steps(miss), miss.service(), service);
-            moves.ifPresent(each -> repeats.runFor(service, each));
+            Optional<List<Event.Move>> moves = shortcuts.get().counterpart(first.search().steps(miss), miss.service(), service);
+            if (moves.isEmpty()) {
+                continue;
+            }
+            repeats.runFor(service, moves.get());
             own.addAll(repeats.trials(service));
             if (own.stream().anyMatch(isOpenMiss)) {
                 return new Evidence(own, first.extent());

@@ -85,19 +85,21 @@ final class MoveSearch {
             return SearchExtent.SINGLE_FAILURES;
         }
         List<Event.Move> failovers = new ArrayList<>();
-        if (expectedWork() > remainingWork && !tryFailovers(failovers)) {
+        boolean mayEndEarly = expectedWork() > remainingWork;
+        if (mayEndEarly && !tryFailovers(failovers)) {
             return SearchExtent.START_STATE;
         }
         Set<Event.Move> moves = new LinkedHashSet<>(shortcuts.map(Shortcuts::moves).orElseGet(context.places()::moves));
         failovers.forEach(moves::remove);
-        return tryMoves(List.copyOf(moves), Pass.ALL) ? SearchExtent.COMPLETE : SearchExtent.FAILOVER_PLACES;
+        List<Event.Move> ordered = mayEndEarly ? context.places().scarcestFirst(moves) : List.copyOf(moves);
+        return tryMoves(ordered, Pass.ALL) ? SearchExtent.COMPLETE : SearchExtent.FAILOVER_PLACES;
     }
 
     /// Tries the state after some moves for one service, whose own failures do not share a simulation with those of alike services.
-    void runFor(String service, List<Event> moves) {
+    void runFor(String service, List<Event.Move> moves) {
         StableState start = context.places().start();
         Optional<StableState> state = moves.isEmpty() ? Optional.of(start)
-                : arrive((Event.Move) moves.getFirst()).map(RestingPlaces.Arrival::state);
+                : arrive(moves.getFirst()).map(RestingPlaces.Arrival::state);
         state.ifPresent(reached -> tryFailures(reached, selection(reached, false, Pass.ALL), List.of(service)));
     }
 

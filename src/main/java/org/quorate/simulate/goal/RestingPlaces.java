@@ -1,6 +1,9 @@
 package org.quorate.simulate.goal;
 
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,6 +20,7 @@ import org.quorate.analysis.Preferences;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.simulate.schedule.Assignment;
+import org.quorate.simulate.schedule.Loads;
 import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
@@ -42,12 +46,14 @@ final class RestingPlaces {
     private final WhatIf whatIf;
     private final ServiceEffects effects;
     private final Facts facts;
+    private final Loads loads;
     private final StableState start;
     /// The other eligible nodes of each resource that can be moved.
     private final Map<String, List<Node>> targets = new LinkedHashMap<>();
     private final Map<Event.Move, Lazy<Optional<Arrival>>> arrivals = new ConcurrentHashMap<>();
 
-    RestingPlaces(WhatIf whatIf, ServiceEffects effects) {
+    RestingPlaces(WhatIf whatIf, ServiceEffects effects, Loads loads) {
+        this.loads = loads;
         this.whatIf = whatIf;
         this.effects = effects;
         facts = whatIf.facts();
@@ -67,7 +73,8 @@ final class RestingPlaces {
         Set<Node> current = nodes(start.condition(), resource);
         boolean needsMember = facts.resources().primitives(resource).anyMatch(Preferences::runsOnClusterNodesOnly);
         targets.put(resource.name(), facts.locations().allowed(resource).stream()
-                .filter(node -> !current.isEmpty() && !current.contains(node) && (node.isClusterNode() || !needsMember)).toList());
+                .filter(node -> !current.isEmpty() && !current.contains(node) && (node.isClusterNode() || !needsMember))
+                .filter(node -> loads.canTake(node.name(), resource.name())).toList());
     }
 
     StableState start() {
@@ -87,6 +94,13 @@ final class RestingPlaces {
         List<Event.Move> moves = new ArrayList<>();
         targets.forEach((resource, nodes) -> nodes.forEach(node -> moves.add(new Event.Move(resource, node.name()))));
         return moves;
+    }
+
+    /// Sorts moves so that those come first which take one of the few alternatives of another resource.
+    List<Event.Move> scarcestFirst(Collection<Event.Move> moves) {
+        Map<String, Integer> fewestAlternatives = new HashMap<>();
+        targets.values().forEach(nodes -> nodes.forEach(node -> fewestAlternatives.merge(node.name(), nodes.size(), Math::min)));
+        return moves.stream().sorted(Comparator.comparingInt(move -> fewestAlternatives.getOrDefault(move.node(), 0))).toList();
     }
 
     long countMoves() {

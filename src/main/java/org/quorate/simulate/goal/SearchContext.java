@@ -22,7 +22,7 @@ final class SearchContext {
     private final GoalFailures failures;
     private final TrialRunner runner;
     private final RestingPlaces places;
-    private final Lazy<Loads> loads;
+    private final Loads loads;
     private final Lazy<Competition> competition;
     private final Lazy<Couplings> couplings;
     private final Lazy<Statements> statements;
@@ -35,9 +35,9 @@ final class SearchContext {
         Facts facts = whatIf.facts();
         failures = new GoalFailures(whatIf);
         runner = new TrialRunner(whatIf);
-        places = new RestingPlaces(whatIf, effects);
-        loads = new Lazy<>(() -> new Loads(whatIf.running().running().problem()));
-        competition = new Lazy<>(() -> new Competition(facts, loads.get()));
+        loads = new Loads(whatIf.running().running());
+        places = new RestingPlaces(whatIf, effects, loads);
+        competition = new Lazy<>(() -> new Competition(facts, loads));
         couplings = new Lazy<>(() -> new Couplings(facts, competition.get().competitors()));
         possibleDependencies = new Lazy<>(() -> PossibleDependencies.of(facts));
         statements = new Lazy<>(() -> new Statements(facts, whatIf.running()));
@@ -64,7 +64,7 @@ final class SearchContext {
     }
 
     Loads loads() {
-        return loads.get();
+        return loads;
     }
 
     Competition competition() {

@@ -234,41 +234,25 @@ final class Shortcuts {
         return Optional.of(found).filter(_ -> !found.isEmpty());
     }
 
-    /// Returns the steps that are to one service what other steps are to an alike one. The steps that follow from a move are omitted.
-    Optional<List<Event>> counterpart(List<Event> steps, String from, String to) {
-        Counterparts names = new Counterparts(seenFrom(from), seenFrom(to));
-        List<String> nodes = facts.nodes().all().stream().map(Node::name).toList();
-        List<Event> mapped = new ArrayList<>();
-        for (Event step : steps) {
-            if (step instanceof Event.Move(String moved, String target)) {
-                Optional<String> resource = names.next(moved, context.places().movable());
-                Optional<String> node = names.next(target, nodes);
-                if (resource.isEmpty() || node.isEmpty()) {
-                    return Optional.empty();
+    /// Returns the move that is to one service what the move among some steps is to an alike one; none if they have no move.
+    /// Empty: there is no such move, because the resources are too large for those nodes.
+    Optional<List<Event.Move>> counterpart(List<Event> steps, String from, String to) {
+        if (steps.isEmpty() || !(steps.getFirst() instanceof Event.Move(String moved, String target))) {
+            return Optional.of(List.of());
+        }
+        long resourceColour = seenFrom(from).of(moved);
+        long nodeColour = seenFrom(from).marking(List.of(moved)).of(target);
+        for (String resource : context.places().movable()) {
+            if (seenFrom(to).of(resource) == resourceColour) {
+                Colouring colours = seenFrom(to).marking(List.of(resource));
+                Optional<Node> node =
+                        context.places().targets(resource).stream().filter(each -> colours.of(each.name()) == nodeColour).findFirst();
+                if (node.isPresent()) {
+                    return Optional.of(List.of(new Event.Move(resource, node.get().name())));
                 }
-                mapped.add(new Event.Move(resource.get(), node.get()));
             }
         }
-        return Optional.of(mapped);
-    }
-
-    /// Maps names between two markings, one after the other, so that their relations to the earlier names are kept.
-    private static final class Counterparts {
-
-        private Colouring from;
-        private Colouring to;
-
-        Counterparts(Colouring from, Colouring to) {
-            this.from = from;
-            this.to = to;
-        }
-
-        Optional<String> next(String name, List<String> candidates) {
-            Optional<String> found = candidates.stream().filter(each -> to.of(each) == from.of(name)).findFirst();
-            from = from.marking(List.of(name));
-            to = to.marking(found.stream().toList());
-            return found;
-        }
+        return Optional.empty();
     }
 
     private Optional<Resource> topLevel(String instance) {

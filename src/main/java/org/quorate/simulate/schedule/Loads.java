@@ -5,8 +5,9 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.quorate.model.CibBoolean;
 
-/// Compares the utilization of resources with the capacity of nodes. With the default placement strategy, no resource has any.
+/// Tells which nodes can take a resource in a state, and compares utilization with capacity. With the default placement strategy, no resource has any.
 public final class Loads {
 
     /// The utilization of a top-level resource.
@@ -20,13 +21,17 @@ public final class Loads {
     }
 
     private final SchedulingProblem problem;
+    private final ClusterState state;
+    private final Table[] scores;
     private final int attributes;
     private final Map<String, Demand> demands = new HashMap<>();
     /// The capacity of all nodes together. Shares of it make the amounts of different attributes comparable.
     private final double[] totals;
 
-    public Loads(SchedulingProblem problem) {
-        this.problem = problem;
+    public Loads(ClusterState state) {
+        this.state = state;
+        problem = state.problem().in(state);
+        scores = problem.initialIn(state);
         boolean counts = problem.options.strategy() != ClusterOptions.Strategy.DEFAULT && problem.capacity.length > 0;
         attributes = counts ? problem.capacity[0].length : 0;
         totals = new double[attributes];
@@ -64,6 +69,32 @@ public final class Loads {
 
     public Demand demand(String topLevel) {
         return demands.getOrDefault(topLevel, new Demand(Collections.nCopies(attributes, 0L), 1));
+    }
+
+    /// Whether a top-level resource could run alone on a node: it is in service, large enough, and not banned by the scheduler.
+    public boolean canTake(String node, String topLevel) {
+        NodeState now = state.node(node);
+        if (!now.online() || now.standby() || now.maintenance() || !fits(node, List.of(demand(topLevel)))) {
+            return false;
+        }
+        SchedulerNode configured = problem.node(node).orElseThrow();
+        return !isConfiguredToRest(configured) && problem.item(topLevel).map(item -> admits(item, node, configured.index())).orElse(true);
+    }
+
+    /// The state of a remote node shows these attributes only after the first event.
+    private static boolean isConfiguredToRest(SchedulerNode node) {
+        return CibBoolean.isTrue(node.attributes().getOrDefault("standby", "false"))
+                || CibBoolean.isTrue(node.attributes().getOrDefault("maintenance", "false"));
+    }
+
+    /// The instances of a clone have the same scores. The parts of a bundle run on nodes of their own.
+    private boolean admits(Item item, String node, int index) {
+        return switch (item.variant) {
+            case PRIMITIVE -> scores[item.index].at(index) != -Scores.INFINITY && !state.limits().refused(item.base).contains(node);
+            case GROUP -> item.children.stream().allMatch(member -> admits(member, node, index));
+            case CLONE -> item.children.stream().limit(1).allMatch(instance -> admits(instance, node, index));
+            case BUNDLE -> true;
+        };
     }
 
     /// Whether a node holds one instance of each demand.

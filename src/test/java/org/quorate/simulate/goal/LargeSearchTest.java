@@ -13,6 +13,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
+import org.quorate.model.Nv;
+import org.quorate.model.NvSet;
+import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.ServiceGoal;
 import org.quorate.model.Settings;
 
@@ -66,6 +69,39 @@ class LargeSearchTest {
         assertThat(cell.detail()).isEqualTo(detail);
         assertThat(cell.value()).endsWith(" s");
         assertThat(cell.gap().orElseThrow().text()).startsWith("The goal holds in the start state").contains("--exhaustive");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"disabled", "standby", "maintenance"})
+    void aNodeThatIsOutOfServiceIsNoSpare(String reason) {
+        Designs designs =
+                Designs.cluster().hosts(3).resourceDefault("resource-stickiness", "100").property("placement-strategy", "utilization");
+        for (int number = 1; number <= 10; number++) {
+            String node = "mill" + number;
+            designs.remote(node).entry(node, "cpu", number == 10 ? "8" : "64");
+            if (number > 2 && number < 10) {
+                designs = reason.equals("disabled") ? designs.meta(node, "target-role", "Stopped")
+                        : designs.change(RemoteNodeEntry.class, node,
+                                entry -> entry.withAttributes(List.of(NvSet.of(Nv.of(reason, "true")))));
+            }
+        }
+        designs.resource("large").demand("large", "cpu", "63").location("large", "mill1", "10").resource("small")
+                .demand("small", "cpu", "3")
+                .meta("small", "priority", "10").location("small", "mill10", "10").fenceEach();
+
+        GoalCell cell = matrix(Fleets.surviving(designs, HOST), FEW_SIMULATIONS).cell("large", HOST).orElseThrow();
+
+        assertThat(cell.verdict()).contains(GoalVerdict.NOT_MET);
+        assertThat(cell.worst().orElseThrow().preparation()).singleElement().asString().startsWith("move:small@");
+    }
+
+    @Test
+    void aNodeThatOnlySmallServicesFitOnLeavesTheOthersMet() {
+        Designs designs = Fleets.unlike(12, 40).remote("unfenced").entry("unfenced", "cpu", "3");
+
+        GoalMatrix matrix = matrix(Fleets.surviving(designs, HOST), new SearchLimits(0, 80_000));
+
+        assertThat(List.of(matrix.count(GoalVerdict.NOT_MET), matrix.count(GoalVerdict.MET))).containsExactly(3, 9);
     }
 
     @Test

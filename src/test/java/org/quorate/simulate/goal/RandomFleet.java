@@ -66,7 +66,7 @@ final class RandomFleet {
     private void addDifference() {
         String service = services.get(random.nextInt(2));
         String other = services.getLast();
-        switch (random.nextInt(9)) {
+        switch (random.nextInt(10)) {
             case 0 -> designs.colocation(service, other, "-INFINITY");
             case 1 -> designs.colocation(service, other, "INFINITY");
             case 2 -> designs.order(service, other);
@@ -75,6 +75,7 @@ final class RandomFleet {
             case 5 -> designs.operation(service, "monitor", "10s", "on-fail", "fence");
             case 6 -> designs.operation(service, "stop", "0s", "start-delay", "200s", "timeout", "300s");
             case 7 -> designs.meta(service, "migration-threshold", "1");
+            case 8 -> designs.meta(nodes.getLast(), "target-role", "Stopped");
             default -> {
             }
         }
