@@ -32,6 +32,8 @@ topology:
     - {name: sw-1, networks: [ring0]}
     - {name: sw-2, networks: [ring1]}
     - {name: sw-m1..sw-m2, networks: [management]}
+  storage:
+    - {name: array, place: hall, protocol: SAS, supplies: [{source: feed-a}, {source: feed-b}]}
   hosts:
     - defaults: {cores: 16, memory: 65536, watchdog: /dev/watchdog}
     - name: node1..node3
@@ -48,7 +50,7 @@ topology:
       supplies: [{source: pdu-a4, outlet: 1}, {source: pdu-b4, outlet: 1}]
       ports: [{network: ring0, through: sw-1, address: 10.0.0.14}]
   virtualMachines:
-    - {name: guest1..guest2, cores: 2, memory: 8192}
+    - {name: guest1..guest2, cores: 2, memory: 8192, storage: [array]}
 
 cluster:
   name: shop

@@ -121,7 +121,7 @@ final class PossibleCables {
         return facts.links().plugged(node.machine()).isPresent();
     }
 
-    /// A Corosync link on an unknown network, or on one where its node has no port, can use any switch of that network.
+    /// A Corosync link on an unknown network, or on one where its node has no port, can share any port of the node.
     private void addLinks(Node node) {
         List<Flow> links = facts.flows().membership(node, node);
         for (int number = 0; number < links.size(); number++) {
@@ -132,7 +132,7 @@ final class PossibleCables {
                 MissingFact fact =
                         links.get(number).source().address().isPresent() || !ends.isEmpty() ? MissingFact.PORTS : MissingFact.ADDRESS;
                 Part owner = Part.of(fact == MissingFact.PORTS ? node.machine().orElse(node.element()) : node.element());
-                all.add(new PossibleDependency(fact, owner, subject, carrying(ends.stream().map(Attachment::network).toList()),
+                all.add(new PossibleDependency(fact, owner, subject, carrying(List.of()),
                         List.of(link)));
             }
         }
@@ -154,7 +154,7 @@ final class PossibleCables {
                 for (Node node : networks.isEmpty() ? List.<Node>of() : facts.flows().places(resource)) {
                     if (hasPorts(node) && networksOf(facts.endpoints().of(node)).noneMatch(networks::contains)) {
                         all.add(new PossibleDependency(MissingFact.PORTS, Part.of(node.machine().orElseThrow()),
-                                subject + " on " + node.name(), carrying(networks), List.of(part)));
+                                subject + " on " + node.name(), carrying(List.of()), List.of(part)));
                     }
                 }
             }

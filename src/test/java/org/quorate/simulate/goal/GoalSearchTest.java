@@ -70,6 +70,7 @@ class GoalSearchTest {
     void aServiceThatReturnsToItsPreferredNodeRestsOnlyThere(int score, GoalVerdict expected) {
         Design design = design("base", "{survive: [power], within: 1}",
                 "n3, watchdog: /dev/watchdog, supplies: [{source: feed-a}, ", "n3, watchdog: /dev/watchdog, supplies: [",
+                "{name: sw", "{supplies: [{source: feed-a}, {source: feed-b}], name: sw",
                 APP, APP + "\n  constraints: [{location: home, resource: app, node: n1, score: %d}]".formatted(score));
         assertThat(cell(design, "app", POWER).verdict()).contains(expected);
     }
@@ -99,10 +100,10 @@ class GoalSearchTest {
 
     @Test
     void anAssumedCorosyncPortIsUnknownAndStated() {
-        Design design = design("base", "{survive: [network]}", ", {network: ring1, through: sw1, address: 10.0.1.3}", "",
+        Design design = design("base", "{survive: [network], within: 1}", ", {network: ring1, through: sw1, address: 10.0.1.3}", "",
                 "  name: demo", "  name: demo\n  corosync: {links: [{number: 0, network: ring0}, {number: 1, network: ring1}]}",
                 "{node: n3}", "{node: n3, addresses: [10.0.0.3, 10.0.1.3]}");
-        assertThat(cell(design, "app", NETWORK).verdict()).contains(UNKNOWN);
+        assertThat(cell(design, "app", NETWORK).conditions()).extracting(Assumption::name).containsExactly("n3");
         assertThat(Play.engine(design).gaps(List.of(Play.on(design).then("sw0")))).extracting(Gap::option)
                 .contains("whether n3 has a port on ring1");
     }

@@ -1,0 +1,89 @@
+package org.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// A verdict that depends on a missing fact names that fact.
+class ConditionsTest {
+
+    private static final String QNETD = "qnetd-without-place";
+
+    private static String file(String name) {
+        return "src/test/resources/cases/conditions/" + name + ".yaml";
+    }
+
+    private static String text(String name) throws IOException {
+        return Files.readString(Path.of(file(name)));
+    }
+
+    private static JsonNode goal(CheckAnswer answer, String kind) {
+        return answer.json().path("goals").valueStream().filter(goal -> goal.path("kind").asText().equals(kind)).findFirst().orElseThrow();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"qnetd-without-place, site, qnetd, place", "sbd-disk-on-no-array, site, fence-sbd, volume",
+            "array-without-place, site, arr, place", "mount-on-no-array, site, fs, volume", "array-linked-to-nothing, site, arr, volume",
+            "switch-without-networks, network, n1/port1, switch", "network-without-subnet, network, lan, subnet",
+            "array-without-ports, network, arr, ports", "link-without-port, network, n3, ports"})
+    void aMissingFactIsACondition(String name, String kind, String object, String fact) {
+        JsonNode goal = goal(CheckAnswer.to(file(name)), kind);
+
+        assertThat(goal.path("verdict").asText()).isEqualTo("unknown");
+        assertThat(goal.path("conditions").valueStream().map(each -> each.path("object").asText() + " " + each.path("fact").asText()))
+                .contains(object + " " + fact);
+    }
+
+    @Test
+    void onlyTheKindThatTheFactCanChangeIsConditional() {
+        CheckAnswer answer = CheckAnswer.to(file(QNETD));
+
+        assertThat(GoalCases.verdicts(answer)).containsExactly("shop host met", "shop site unknown");
+        assertThat(goal(answer, "site").path("missing").asText()).isEqualTo("Met if qnetd is in neither east nor west.");
+    }
+
+    @Test
+    void aConditionalGoalIsNotCalledPassedAndFailsOnlyAStricterCheck() {
+        Answer answer = Answer.to("check", file(QNETD));
+
+        assertThat(answer.code()).isZero();
+        assertThat(answer.out()).startsWith("Check incomplete: 0 errors, 0 warnings").contains("Met if qnetd is in neither east");
+        assertThat(Answer.to("check", file(QNETD), "--fail-on", "warning").code()).isOne();
+    }
+
+    @Test
+    void aGoalThatIsMissedUnderTheBestAnswerIsNotMet() throws IOException {
+        String oneSite = text(QNETD).replace("name: n2, place: west", "name: n2, place: east");
+
+        assertThat(GoalCases.verdicts(CheckAnswer.typing(oneSite))).contains("shop site not-met");
+    }
+
+    @Test
+    void anAcceptedAssumptionIsNeverMet() throws IOException {
+        String accepted =
+                text(QNETD) + "settings:\n  waivers: [{rule: GOAL-01, object: qnetd, failure: 'assumed:place', reason: Rented}]\n";
+
+        JsonNode goal = goal(CheckAnswer.typing(accepted), "site");
+
+        assertThat(goal.path("verdict").asText()).isEqualTo("accepted");
+        assertThat(goal.at("/conditions/0/accepted").asBoolean()).isTrue();
+    }
+
+    @Test
+    void aDatabaseThatStartsInTheTimeLeftMeetsItsGoal() throws IOException {
+        String untimed = text("array-linked-to-nothing").replace(", times: {start: 10}", ", description: db").replace("{survive: [site]}",
+                "{survive: [host], within: 200}");
+        String condition = goal(CheckAnswer.typing(untimed), "host").at("/conditions/0/condition").asText();
+        assertThat(condition).matches("pg starts within \\d+ s");
+
+        String timed = untimed.replace("description: db", "times: {start: %s}".formatted(condition.replaceAll("\\D", "")));
+
+        assertThat(GoalCases.verdicts(CheckAnswer.typing(timed))).containsExactly("db host met");
+    }
+}
