@@ -53,7 +53,8 @@ public final class StorageUse {
         return !primitive.isFenceDevice() && devices(primitive).anyMatch(lun::holds);
     }
 
-    Stream<String> devices(Primitive primitive) {
+    /// Returns the device paths that a resource uses.
+    public Stream<String> devices(Primitive primitive) {
         AgentBehaviour agent = facts.agent(primitive);
         return Stream.of(primitive.parameter("device").stream(), agent.owned(Asset.DEVICE), agent.value(Verb.WRITES).stream())
                 .flatMap(each -> each);

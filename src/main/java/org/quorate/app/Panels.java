@@ -48,10 +48,11 @@ record Panels(PalettePanel palette, OutlinePanel outline, InspectorPanel inspect
     /// @param field  puts the cursor into a field of the inspector
     /// @param remedy applies a remedy that was not shown
     /// @param preview shows an edit with some remarks, and commits it if the user agrees
+    /// @param goalData asks for the data that the goals lack
     record Requests(Consumer<ElementId> go, Consumer<List<ElementId>> choose, Consumer<List<ElementId>> show, Consumer<List<ElementId>> seek,
                     Consumer<Finding> reveal, Consumer<Finding> why, PreviewPanel.Saving save,
                     DoubleConsumer room, Consumer<String> field, Consumer<Fix> remedy, Consumer<List<PathTrace>> highlight,
-                    BiConsumer<Edit, List<String>> preview) {
+                    BiConsumer<Edit, List<String>> preview, Runnable goalData) {
     }
 
     static Panels of(Workspace work, Dialogs dialogs, PaletteTarget target, Notices notices, Requests requests) {
@@ -61,11 +62,12 @@ record Panels(PalettePanel palette, OutlinePanel outline, InspectorPanel inspect
         return new Panels(new PalettePanel(target),
                 new OutlinePanel(work.session(), work.selection(), work.check(), new OutlinePanel.Requests(requests.show(), requests.seek())),
                 new InspectorPanel(work.session(), work.selection(), work.check(), work.tasks(), requests.why(), guardedFix, requests.go(),
-                        work.actions(), requests.highlight()),
+                        work.actions(), requests.highlight(), work.goals()),
                 new PreviewPanel(work.session(), work.selection(), work.check(), work.goals(), work.store(), Formats.all(work.store()),
                         work.tasks(), work.actions(), dialogs, requests.save()),
                 new ProblemsPanel(work.session(), work.selection(), work.check(), work.checker(), work.tasks(), work.actions(),
-                        new ProblemsPanel.Requests(requests.go(), requests.reveal(), requests.room(), requests.field(), requests.remedy())),
+                        new ProblemsPanel.Requests(requests.go(), requests.reveal(), requests.room(), requests.field(), requests.remedy(),
+                                requests.goalData())),
                 new FencingPanel(work.matrix(), requests.go(), setUpFencing),
                 new QuorumPanel(work.session(), work.tasks(), requests.go()),
                 new StatusPanel(work.session(), work.selection(), work.tasks(), () -> Prediction.of(work.session()), requests.choose()),

@@ -56,7 +56,7 @@ final class WorkArea {
         cluster = new ClusterView(work.session(), work.selection(), program.themes(), work.tasks(), work.actions());
         TablesView table = new TablesView(tables, TableTabs.of(tables), canvas);
         GoalsView goals = new GoalsView(work.session(), work.tasks(), work.goals(), dialogs,
-                new GoalNavigation(scenario -> play.accept(scenario), this::showInHardware, this::editTimes, this::editHardware),
+                new GoalNavigation(scenario -> play.accept(scenario), this::showInHardware, this::inspect),
                 new RemedyPane(work.session(), work.tasks(), work.checker(), (edit, remarks) -> preview.accept(edit, remarks)),
                 work.sight()::showsFixes);
         views = new Views(List.of(canvas, cluster, new ServicesView(work.session(), work.selection(), program.themes(), work.tasks()),
@@ -65,7 +65,7 @@ final class WorkArea {
         panels = Panels.of(work, dialogs, paletteTarget(), notices, new Panels.Requests(this::go, this::choose, views::reveal,
                 ids -> views.shown().seek(ids),
                 this::reveal, this::explain, exports, this::makeRoom, this::focusField, new UnseenRemedy(work.session(), notices),
-                canvas.model()::highlight, (edit, remarks) -> preview.accept(edit, remarks)));
+                canvas.model()::highlight, (edit, remarks) -> preview.accept(edit, remarks), () -> askForGoalData(goals)));
         frame = new WindowFrame(views, panels.side(), panels.lower(), panels.right());
         // Each view remembers whether the side panels are folded; outside Hardware they are at first.
         Map<DesignView, Boolean> folded = new HashMap<>();
@@ -158,15 +158,15 @@ final class WorkArea {
         views.show(canvas);
     }
 
-    private void editTimes(ElementId id) {
-        work.selection().set(id);
+    private void inspect(List<ElementId> ids, String component) {
+        work.selection().set(ids);
         frame.open(panels.inspector());
-        Platform.runLater(() -> focusField("times"));
+        Platform.runLater(() -> focusField(component));
     }
 
-    private void editHardware() {
-        views.show(canvas);
-        showInspector();
+    private void askForGoalData(GoalsView goals) {
+        work.actions().run(goals.command());
+        goals.askForMissingData();
     }
 
     private void showFindings() {

@@ -6,12 +6,19 @@ import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Pdu;
+import org.quorate.model.PowerFeed;
 import org.quorate.model.edit.Edit;
 
 /// A power feed that a site does not have yet, for power distribution units that are to draw from it.
 public final class NewFeed {
 
     private NewFeed() {
+    }
+
+    /// A feed that has no site and supplies nothing yet.
+    public static Offer unused(Design design, Facts facts) {
+        PowerFeed feed = new NewPlace(new Draft(design, facts)).newFeed(Optional.empty());
+        return Offer.adding("Add " + feed.name(), feed.name() + " becomes a power feed", List.of(feed));
     }
 
     /// @param facts of the design

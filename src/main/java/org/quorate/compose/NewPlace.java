@@ -80,7 +80,7 @@ final class NewPlace {
         return Offer.adding("Add " + feed.name(), Names.listed(units.stream().map(Pdu::name).toList()) + " on " + feed.name(), made);
     }
 
-    private PowerFeed newFeed(Optional<ElementId> site) {
+    PowerFeed newFeed(Optional<ElementId> site) {
         List<String> letters = feeds(site).flatMap(feed -> feed.letter().stream()).toList();
         String letter = Stream.iterate('A', c -> (char) (c + 1)).map(String::valueOf).filter(c -> !letters.contains(c)).findFirst().orElseThrow();
         String name = fresh.wanted("feed-" + letter.toLowerCase(java.util.Locale.ROOT));

@@ -31,7 +31,9 @@ import org.quorate.model.Site;
 import org.quorate.report.AcceptanceTest.Deed;
 import org.quorate.report.AcceptanceTest.Line;
 import org.quorate.report.AcceptanceTest.Stage;
+import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalTrial;
+import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.sweep.FailureList;
 import org.quorate.simulate.sweep.SingleFailures;
 import org.quorate.simulate.whatif.Outcome;
@@ -193,9 +195,12 @@ public final class AcceptanceTests {
 
     /// The other tests begin with a fresh start, which need not be the worst case of a goal.
     private Optional<Trial> slowestRequired() {
-        return review.goals().required().stream().filter(cell -> cell.misses().isEmpty()).flatMap(cell -> cell.trials().stream())
+        List<GoalCell> cells = review.goals().required().stream().filter(cell -> cell.misses().isEmpty()).toList();
+        boolean arePromised = cells.stream().allMatch(cell -> cell.is(GoalVerdict.MET));
+        String title = "The slowest %s failover".formatted(arePromised ? "promised" : "required");
+        return cells.stream().flatMap(cell -> cell.trials().stream())
                 .filter(trial -> trial.effect().downtime().isPresent()).max(GoalTrial.BY_IMPACT)
-                .flatMap(trial -> scenario(new Scenario("The slowest promised failover", "", trial.steps(), Scenario.Expectation.NONE)));
+                .flatMap(trial -> scenario(new Scenario(title, "", trial.steps(), Scenario.Expectation.NONE)));
     }
 
     /// Returns the longest typical time that a test compares with a goal.

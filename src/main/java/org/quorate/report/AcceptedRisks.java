@@ -10,11 +10,13 @@ import org.quorate.finding.SimilarFindings;
 import org.quorate.model.Elements;
 import org.quorate.model.Settings;
 import org.quorate.rules.CheckResult;
+import org.quorate.simulate.goal.AlikeConditions;
+import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.text.Groups;
 import org.quorate.text.Ranges;
 
-/// Lists the accepted goals, scenarios and findings, with reason, owner and date.
+/// Lists the accepted goals, assumptions, scenarios and findings, with reason, owner and date.
 final class AcceptedRisks {
 
     private final Review review;
@@ -28,6 +30,8 @@ final class AcceptedRisks {
         words = new FailureWords(review, results);
         List<GoalMiss> misses = review.goals().misses().stream().filter(miss -> !miss.isOpen()).toList();
         Groups.of(misses, miss -> terms(miss.waiver().orElseThrow())).forEach(this::addGoals);
+        List<Assumption> assumptions = review.goals().assumptions().stream().filter(each -> !each.isOpen()).toList();
+        Groups.of(assumptions, each -> terms(each.waiver().orElseThrow())).forEach(this::addAssumptions);
         review.goals().scenarios().forEach(saved -> saved.waiver().ifPresent(
                 waiver -> add(List.of("Scenario: " + saved.scenario().name(), Html.of("small", String.join(" ", saved.problems()))),
                         waiver)));
@@ -58,6 +62,14 @@ final class AcceptedRisks {
         String others = notRequired.isEmpty() ? "" : " Also down, outside any goal: %s.".formatted(Ranges.sorted(notRequired));
         add(List.of(words.named(accepted), Html.of("small", words.wholeImpact(accepted) + others)),
                 misses.getFirst().waiver().orElseThrow());
+    }
+
+    private void addAssumptions(List<Assumption> assumptions) {
+        for (AlikeConditions alike : AlikeConditions.of(assumptions)) {
+            String missing = "The design does not specify the %s of %s.".formatted(alike.fact().label(), alike.objects());
+            add(List.of("Assumed: %s.".formatted(alike.clause()), Html.of("small", missing)),
+                    assumptions.getFirst().waiver().orElseThrow());
+        }
     }
 
     private void addFindings(List<CheckResult.Muted> muted) {

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.analysis.Part;
+import org.quorate.simulate.goal.AlikeConditions;
+import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.GoalCause;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalGap;
@@ -15,7 +17,7 @@ import org.quorate.simulate.goal.ScenarioVerdict;
 import org.quorate.text.Groups;
 import org.quorate.text.Names;
 
-/// Lists what must be decided before sign-off: missed goals, failed scenarios, unknown verdicts, and outages without a goal.
+/// Lists what must be decided before sign-off: missed goals, failed scenarios, conditions, unknown verdicts, and outages without a goal.
 final class Decisions {
 
     private static final int MOST_ROWS = 20;
@@ -33,6 +35,7 @@ final class Decisions {
         words = new FailureWords(review, results);
         addMissedGoals();
         addScenarios();
+        addConditions();
         addUnknownGoals();
         if (!review.isRefused()) {
             words.folded(results.in(FailureResults.Category.UNDECIDED).stream().map(results::open).toList())
@@ -71,8 +74,22 @@ final class Decisions {
         }
     }
 
+    private void addConditions() {
+        for (AlikeConditions alike : AlikeConditions.openIn(review.goals().cells())) {
+            Set<Assumption> own = Set.copyOf(alike.all());
+            List<GoalCell> cells = review.goals().cells().stream()
+                    .filter(cell -> cell.isConditional() && cell.conditions().stream().anyMatch(own::contains)).toList();
+            String services = Wording.services(cells.stream().map(cell -> cell.service().name()).distinct().toList());
+            add(Sign.UNKNOWN, Wording.capitalised(Promises.failures(review, cells)),
+                    "The goal of %s is met only if %s.".formatted(services, alike.clause()),
+                    "Specify the %s of %s, or accept the assumption.".formatted(alike.fact().label(), alike.objects()),
+                    List.of("add data", "accept"));
+        }
+    }
+
     private void addUnknownGoals() {
-        List<GoalCell> unknown = review.goals().cells().stream().filter(cell -> cell.is(GoalVerdict.UNKNOWN)).toList();
+        List<GoalCell> unknown =
+                review.goals().cells().stream().filter(cell -> cell.is(GoalVerdict.UNKNOWN) && !cell.isConditional()).toList();
         for (List<GoalCell> cells : Groups.of(unknown, cell -> cell.gap().map(GoalGap::label))) {
             String services = Wording.services(cells.stream().map(cell -> cell.service().name()).toList());
             add(Sign.UNKNOWN, Wording.capitalised(Promises.failures(review, cells)),
@@ -88,9 +105,12 @@ final class Decisions {
     }
 
     private void add(Sign sign, String failure, String impact, String detail) {
+        add(sign, failure, impact, detail, List.of(sign == Sign.UNKNOWN ? "add data" : "accept", "change"));
+    }
+
+    private void add(Sign sign, String failure, String impact, String detail, List<String> options) {
         if (++count <= MOST_ROWS) {
-            Html choices = Html.of("td", Html.of("div", Table.box(), sign == Sign.UNKNOWN ? " add data" : " accept"),
-                    Html.of("div", Table.box(), " change")).styled("dec");
+            Html choices = Html.of("td", options.stream().map(option -> Html.of("div", Table.box(), " " + option)).toList()).styled("dec");
             table.row(List.of(sign.html(), failure), List.of(impact, Html.of("small", detail)), choices, Table.blank());
         }
     }

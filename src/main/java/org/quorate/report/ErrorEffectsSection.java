@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Node;
+import org.quorate.finding.Severity;
 import org.quorate.model.CibBoolean;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.whatif.Outcome;
@@ -48,12 +49,18 @@ final class ErrorEffectsSection {
             if (!follows.isEmpty()) {
                 table.row(event("The cluster starts without any failure"), follows);
             }
-            split().ifPresent(event -> row(table, event));
+            split().filter(_ -> hasErrorOfMembership()).ifPresent(event -> row(table, event));
             FailureWords words = new FailureWords(review, results);
             words.folded(results.in(FailureResults.Category.UNDECIDED).stream().map(results::open).toList()).stream().findFirst()
                     .ifPresent(worst -> table.row(event(words.named(worst)), words.wholeImpact(worst)));
         }
         return table.isEmpty() ? List.of() : List.of(Html.of("h2", "Impact of unfixed errors"), table.html("survive"));
+    }
+
+    /// Only errors in quorum and fencing change the result of a split.
+    private boolean hasErrorOfMembership() {
+        return review.result().findings().stream().filter(finding -> finding.severity() == Severity.ERROR)
+                .anyMatch(finding -> finding.rule().startsWith("QUO-") || finding.rule().startsWith("FEN-"));
     }
 
     private static List<Html> event(String text) {
@@ -85,8 +92,14 @@ final class ErrorEffectsSection {
         List<String> sentences = new ArrayList<>();
         long acting = outcome.partitions().stream().filter(PartitionOutcome::acts).count();
         if (outcome.partitions().size() > 1 && acting > 1) {
-            sentences.add(outcome.fenced().isEmpty() ? "All partitions continue, and each may start the same services (split-brain)."
-                    : "All partitions continue and fence each other. The survivor is unpredictable.");
+            SplitSurvivor survivor = new SplitSurvivor(review.facts(), outcome);
+            // With two_node, both nodes are meant to continue until a delay decides.
+            boolean isIntended = review.facts().votes().twoNode() && !survivor.isSimultaneous();
+            if (outcome.fenced().isEmpty()) {
+                sentences.add("All partitions continue, and each may start the same services (split-brain).");
+            } else if (!isIntended && !survivor.fenced().isEmpty()) {
+                sentences.add("All partitions continue and fence each other. " + survivor.sentence());
+            }
         }
         List<String> unfenced = outcome.fenced().stream().filter(fencing -> !fencing.possible()).map(FencingOutcome::node).toList();
         if (!unfenced.isEmpty()) {

@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.quorate.analysis.Durations;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Gap;
 import org.quorate.analysis.Node;
@@ -24,8 +23,6 @@ import org.quorate.rules.CheckResult;
 import org.quorate.simulate.quorum.QuorumTable;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.event.Event;
-import org.quorate.simulate.whatif.fencing.FencingOutcome;
-import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.text.Count;
 import org.quorate.text.Folds;
 import org.quorate.text.Names;
@@ -176,19 +173,9 @@ final class EvidenceSections {
         }
         Outcome split = review.whatIf().next(review.whatIf().running(),
                 List.of(new Event.Split(nodes.stream().map(node -> Set.of(node.name())).toList())));
-        boolean isChance =
-                split.warnings().stream().anyMatch(each -> each instanceof Warning.RandomRace || each instanceof Warning.FencingRace);
-        boolean isByPriority =
-                review.design().topology().cluster().property("priority-fencing-delay").flatMap(Durations::millis).orElse(0L) > 0;
-        List<String> fenced = split.fenced().stream().filter(FencingOutcome::possible).map(FencingOutcome::node).toList();
-        return fenced.size() != 1 ? Optional.empty()
-                : Optional.of("In a split, each of the two nodes tries to fence the other. "
-                        + (isChance ? "The survivor is unpredictable%s.".formatted(
-                                split.warnings().stream().anyMatch(Warning.FencingRace.class::isInstance) ? ", and both nodes may be fenced"
-                                        : "")
-                                : isByPriority ? "priority-fencing-delay favours the node whose resources have the higher priority."
-                                : "Because of the fencing delay, %s is fenced, even if it runs the services."
-                                        .formatted(fenced.getFirst())));
+        SplitSurvivor survivor = new SplitSurvivor(review.facts(), split);
+        return survivor.fenced().size() != 1 ? Optional.empty()
+                : Optional.of("In a split, each of the two nodes tries to fence the other. " + survivor.sentence());
     }
 
     /// What nodes of one row have in common: each may have a device that is named after it.
@@ -319,7 +306,7 @@ final class EvidenceSections {
                         .formatted(rules, silent == 0 ? "none" : silent + " of them", Count.of(failures, "failure")));
         Set<String> stated = Stream.of(gaps.stream().map(gap -> gap.text() + ".").toList(), review.granted().quorum(),
                 review.granted().fencing(), review.granted().storage()).flatMap(List::stream).collect(Collectors.toSet());
-        review.goals().assumptions().stream().map(each -> each.text()).filter(text -> !stated.contains(text)).forEach(lines::add);
+        review.otherAssumptions().stream().filter(text -> !stated.contains(text)).forEach(lines::add);
         List<Verdict.Reason> reasons = review.facts().fencingMatrix().byDevice().flatMap(row -> row.ways().stream())
                 .flatMap(way -> way.cells().stream()).map(FencingMatrix.Cell::verdict)
                 .filter(verdict -> verdict.kind() == Verdict.Kind.CONDITIONAL).flatMap(verdict -> verdict.reasons().stream())

@@ -1,6 +1,7 @@
 package org.quorate.report;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +11,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Gap;
+import org.quorate.model.FailureKind;
+import org.quorate.simulate.goal.GoalCell;
+import org.quorate.simulate.goal.GoalColumn;
+import org.quorate.simulate.goal.GoalFailure;
+import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.PredictionCaveats;
 import org.quorate.simulate.whatif.event.Event;
@@ -117,8 +123,21 @@ final class FailuresSection {
                 .ifPresent(cautions::add);
         outcomes.stream().flatMap(each -> PredictionCaveats.ofStorage(review.facts(), each::isDown).stream()).findFirst()
                 .ifPresent(_ -> cautions.add("The impact on resources without a linked volume is unknown."));
+        notPromised(group).ifPresent(cautions::add);
         unfenced(group).ifPresent(nodes -> cautions.add("Until the repair, %s cannot be fenced.".formatted(nodes)));
         return cautions;
+    }
+
+    /// The simulation tolerates these failures, but does not account for open conditions and accepted risks.
+    private Optional<String> notPromised(List<FailureResult> group) {
+        Set<GoalFailure> failures = group.stream().map(FailureResult::failure).collect(Collectors.toSet());
+        List<GoalCell> cells = review.goals().cells().stream()
+                .filter(cell -> cell.isConditional() || (cell.is(GoalVerdict.ACCEPTED) && cell.misses().isEmpty())).toList();
+        Set<FailureKind> kinds = review.goals().columns().stream().filter(column -> column.failures().stream().anyMatch(failures::contains))
+                .map(GoalColumn::kind).collect(Collectors.toSet());
+        return cells.stream().filter(cell -> kinds.contains(cell.kind())).map(cell -> cell.verdict().orElseThrow())
+                .min(Comparator.naturalOrder()).map(verdict -> "Not promised: see the %s on page 1."
+                        .formatted(verdict == GoalVerdict.ACCEPTED ? "accepted risks" : "conditions"));
     }
 
     /// One device may be the only one for several nodes.

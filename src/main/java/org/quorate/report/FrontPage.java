@@ -24,8 +24,9 @@ import org.quorate.rules.FixForecast;
 import org.quorate.rules.Harm;
 import org.quorate.rules.RulePage;
 import org.quorate.simulate.StartState;
+import org.quorate.simulate.goal.AlikeConditions;
 import org.quorate.simulate.goal.GoalMatrix;
-import org.quorate.simulate.goal.GoalSearch;
+import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -35,6 +36,7 @@ import org.quorate.text.Ranges;
 final class FrontPage {
 
     private static final String OTHER = "Other findings";
+    private static final int MOST_ASSUMPTIONS = 3;
 
     private final Review review;
     private final int decisions;
@@ -115,7 +117,8 @@ final class FrontPage {
             return withPromises(Sign.of(goals.verdict().orElseThrow()), "Not ready: " + Character.toLowerCase(headline.charAt(0))
                     + headline.substring(1), "The design can be signed once %s. %s".formatted(Names.listed(open), found));
         }
-        return withPromises(open.isEmpty() ? Sign.OK : Sign.ONLY,
+        boolean hasAcceptedRisk = goals.verdict().filter(GoalVerdict.ACCEPTED::equals).isPresent();
+        return withPromises(open.isEmpty() && !hasAcceptedRisk ? Sign.OK : Sign.ONLY,
                 "Ready for acceptance tests" + (open.isEmpty() ? "" : ", once " + Names.listed(open)), goals.headline() + ". " + found);
     }
 
@@ -124,8 +127,21 @@ final class FrontPage {
         if (review.goals().cells().isEmpty()) {
             return verdict(sign, headline, summary, "The cluster has no services, so the report cannot predict downtime.", right());
         }
-        return verdict(sign, headline, summary, List.of(Html.of("b", "Promised: "), promises.promised()),
+        return verdict(sign, headline, summary, List.of(Html.of("b", "Promised: "), promises.promised()), conditions(promises),
                 List.of(Html.of("b", "Not promised: "), promises.notPromised()), promises.slowest(), Html.of("small", right()));
+    }
+
+    /// Returns the conditional promises, with a numbered line for each kind of condition; an empty text if there are none.
+    private Object conditions(Promises promises) {
+        List<AlikeConditions> open = AlikeConditions.openIn(review.goals().cells());
+        if (open.isEmpty()) {
+            return "";
+        }
+        List<Object> lines = new ArrayList<>(List.of(Html.of("b", "Only under conditions: "), promises.conditional()));
+        for (int i = 0; i < open.size(); i++) {
+            lines.addAll(List.of(Html.of("br"), " %d. Met if %s.".formatted(i + 1, open.get(i).clause())));
+        }
+        return lines;
     }
 
     /// @param paragraphs empty ones are left out
@@ -171,9 +187,8 @@ final class FrontPage {
         sentences.add("Quorum: %s%s.".formatted(review.allowance(),
                 review.facts().origins().corosync() ? "" : ", assuming default settings in corosync.conf"));
         unproven().ifPresent(nodes -> sentences.add("Fencing of %s is assumed to work and must be tested.".formatted(nodes)));
-        GoalSearch.mirrors(review.facts()).forEach(sentences::add);
         sentences.addAll(review.granted().hosts());
-        review.granted().storage().stream().findFirst().ifPresent(sentences::add);
+        sentences.addAll(assumptions());
         List<String> idle = review.idle();
         if (!idle.isEmpty()) {
             sentences.add("The cluster does not start %s. The predictions cover only running resources.".formatted(Ranges.of(idle)));
@@ -185,6 +200,17 @@ final class FrontPage {
             sentences.add("The predictions use assumed values (%s).".formatted(String.join("; ", guessed)));
         }
         return String.join(" ", sentences);
+    }
+
+    /// Assumed values have their own sentence.
+    private List<String> assumptions() {
+        List<String> values = gaps.stream().map(gap -> gap.text() + ".").toList();
+        List<String> all = review.otherAssumptions().stream().filter(text -> !values.contains(text)).toList();
+        List<String> shown = new ArrayList<>(all.stream().limit(MOST_ASSUMPTIONS).toList());
+        if (all.size() > shown.size()) {
+            shown.add(Count.of(all.size() - shown.size(), "more assumption follows", "more assumptions follow") + " on later pages.");
+        }
+        return shown;
     }
 
     /// The nodes of which the design does not show that fencing works.

@@ -26,8 +26,8 @@ final class MatrixSection {
         Table table = new Table().column("Service and goal", 100 - width * columns.size());
         columns.forEach(column -> table.column(lines(cluster.heading(column)), width));
         review.goals().rows().stream().sorted(Comparator.comparingInt(MatrixSection::rank)).forEach(row -> add(table,
-                new ClusterRows.Entry(row.label(), limits(row)), columns.stream().map(column -> cell(row.cell(column.kind())))));
-        add(table, cluster.quorumHeading(), columns.stream().map(cluster::quorum).map(MatrixSection::lines));
+                new ClusterRows.Entry(row.label(), limits(row)), columns.stream().map(column -> cell(row.cell(column.kind()), review))));
+        add(table, cluster.quorumHeading(), columns.stream().map(column -> lines(cluster.quorum(column, review.goals()))));
         add(table, cluster.fencingHeading(), columns.stream().map(cluster::fencing).map(MatrixSection::lines));
         return new FirstPage.Section("Which service survives what", table, "goals", legend(review));
     }
@@ -50,21 +50,34 @@ final class MatrixSection {
         return List.of(new Html.Text(entry.value()), Html.of("small", new Html.Text(entry.detail())));
     }
 
-    private static Html cell(GoalCell cell) {
-        return Html.of("td", cell.verdict().map(MatrixSection::sign).stream().toList(),
-                lines(new ClusterRows.Entry(cell.value(), cell.detail())),
-                cell.mayLoseData() ? Html.of("small", "may lose data") : "").styled(cell.verdict().map(GoalVerdict::word).orElse("none"));
+    private static Html cell(GoalCell cell, Review review) {
+        String style = cell.verdict().filter(verdict -> !isWithheld(verdict, review)).map(GoalVerdict::word).orElse("none");
+        return Html.of("td", cell.verdict().map(verdict -> sign(verdict, review)).stream().toList(),
+                lines(ClusterRows.entry(cell)),
+                cell.mayLoseData() ? Html.of("small", "may lose data") : "").styled(style);
     }
 
-    private static Html sign(GoalVerdict verdict) {
-        return Sign.of(verdict).html(verdict.text());
+    /// A tick is a promise, and a design with errors gets none.
+    private static boolean isWithheld(GoalVerdict verdict, Review review) {
+        return verdict == GoalVerdict.MET && review.isRefused();
+    }
+
+    private static Html sign(GoalVerdict verdict, Review review) {
+        return isWithheld(verdict, review) ? Sign.WITHHELD.html() : Sign.of(verdict).html(verdict.text());
+    }
+
+    private static String meaning(GoalVerdict verdict, Review review) {
+        if (verdict == GoalVerdict.UNKNOWN && review.goals().cells().stream().anyMatch(GoalCell::isConditional)) {
+            return "unknown, or met if…";
+        }
+        return isWithheld(verdict, review) ? "met, but not promised until the errors are fixed" : verdict.text();
     }
 
     private static List<Object> legend(Review review) {
         List<Object> parts = new ArrayList<>(
                 List.of("Each cell shows the worst failure of its kind and the typical downtime (+ ?: plus an unknown time). "));
         for (GoalVerdict verdict : List.of(GoalVerdict.values()).reversed()) {
-            parts.addAll(List.of(Html.of("span", sign(verdict), verdict.text() + ";").styled("nb"), " "));
+            parts.addAll(List.of(Html.of("span", sign(verdict, review), meaning(verdict, review) + ";").styled("nb"), " "));
         }
         parts.add("no sign: not required. ");
         List<ScenarioVerdict> saved = review.goals().scenarios();

@@ -34,8 +34,19 @@ record Promises(Review review) {
     String promised() {
         List<GoalCell> kept = cells(cell -> cell.is(GoalVerdict.MET));
         if (kept.isEmpty()) {
-            return review.goals().required().isEmpty() ? "Nothing. Add goals to specify what each service must survive." : "Nothing yet.";
+            return review.goals().required().isEmpty() ? "Nothing. Add goals to specify what each service must survive."
+                    : review.hasOpenGoals() ? "Nothing yet." : "Nothing. Each goal depends on an accepted risk.";
         }
+        return recoveries(kept);
+    }
+
+    /// Returns what holds only if the open conditions do; empty if no verdict is conditional.
+    String conditional() {
+        List<GoalCell> cells = cells(GoalCell::isConditional);
+        return cells.isEmpty() ? "" : recoveries(cells);
+    }
+
+    private String recoveries(List<GoalCell> kept) {
         List<List<GoalCell>> byService =
                 Groups.of(kept, cell -> List.of(cell.service().name(), cell.kind() == FailureKind.NODES, terms(cell)));
         List<String> sentences = Groups.of(byService, own -> promise(own, 1)).stream()
@@ -68,6 +79,8 @@ record Promises(Review review) {
         sentences.addAll(risks(GoalCell::mayLoseData, "can lose committed data"));
         sentences.addAll(risks(stops, "can stay down until repair"));
         sentences.addAll(risks(stops.negate().and(cell -> !cell.misses().isEmpty()), "can miss a goal"));
+        sentences.addAll(risks(cell -> cell.is(GoalVerdict.ACCEPTED) && cell.misses().isEmpty() && !stops.test(cell),
+                "can miss a goal, because of an accepted risk,"));
         return "Results without a tick below, other combinations of failures, and times if a step is slower than typical. "
                 + abridged(sentences, "The table shows more risks.");
     }

@@ -31,6 +31,7 @@ import org.quorate.rules.FixForecast;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.StartState;
+import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.quorum.QuorumOutlook;
@@ -210,6 +211,11 @@ public record Review(
     /// Whether a goal or a saved scenario is missed or unknown.
     boolean hasOpenGoals() {
         return goals.verdict().filter(worst -> worst == GoalVerdict.NOT_MET || worst == GoalVerdict.UNKNOWN).isPresent();
+    }
+
+    /// Returns the assumptions of the predictions that are no condition of a verdict.
+    List<String> otherAssumptions() {
+        return goals.assumptions().stream().filter(each -> !each.isCondition()).map(Assumption::text).toList();
     }
 
     /// What the cluster runs for its users: no fence devices, and no connections to nodes.

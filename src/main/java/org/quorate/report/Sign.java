@@ -21,6 +21,9 @@ enum Sign {
             "error",
             "<path d=\"M5 1H11L15 5V11L11 15H5L1 11V5Z\" fill=\"#CF222E\"/>"
                     + "<path d=\"M8 4V9M8 10.6V12.4\" stroke=\"#fff\" stroke-width=\"1.8\"/>"),
+    WITHHELD(
+            "not promised",
+            "<circle cx=\"8\" cy=\"8\" r=\"6.7\" fill=\"none\" stroke=\"#57606A\" stroke-width=\"1.5\"/>"),
     UNKNOWN(
             "unknown",
             "<circle cx=\"8\" cy=\"8\" r=\"6.7\" fill=\"none\" stroke=\"#57606A\" stroke-width=\"1.5\" stroke-dasharray=\"2.2 1.6\"/>"

@@ -44,12 +44,21 @@ record CellFocus(GoalMatrix matrix, GoalRow row, GoalCell cell, Optional<GoalTri
             return cell.verdict();
         }
         return miss().map(each -> each.isOpen() ? GoalVerdict.NOT_MET : GoalVerdict.ACCEPTED)
-                .or(() -> cell.requirement().map(requirement -> requirement.verdict(trial.orElseThrow().effect())));
+                .or(() -> cell.requirement().map(requirement -> requirement.verdict(trial.orElseThrow().effect())).map(this::atBest));
+    }
+
+    /// The conditions and accepted findings of a cell apply to each of its failures.
+    private GoalVerdict atBest(GoalVerdict simulated) {
+        boolean isQualified = cell.isConditional() || (cell.is(GoalVerdict.ACCEPTED) && cell.misses().isEmpty());
+        return simulated == GoalVerdict.MET && isQualified ? cell.verdict().orElseThrow() : simulated;
     }
 
     /// Returns a sentence without a full stop: `If sw-san fails, shop stops`.
     String title() {
         if (trial.isEmpty()) {
+            if (cell.isConditional()) {
+                return "The goal of %s is met only under conditions".formatted(row.label());
+            }
             return cell.gap().isPresent() ? "The result for %s is unknown".formatted(row.label())
                     : "No %s interrupts %s".formatted(noun(), row.label());
         }

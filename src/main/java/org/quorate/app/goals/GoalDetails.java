@@ -17,11 +17,11 @@ import javafx.scene.control.Separator;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.app.control.Labels;
 import org.quorate.app.finding.Verdicts;
+import org.quorate.app.goals.answer.Answers;
 import org.quorate.app.goals.remedy.RemedyPane;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
@@ -29,22 +29,21 @@ import org.quorate.drawing.goals.GoalOverview;
 import org.quorate.drawing.goals.GoalTable;
 import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
-import org.quorate.model.Primitive;
-import org.quorate.model.Resource;
 import org.quorate.model.Settings;
 import org.quorate.simulate.goal.CauseChain;
+import org.quorate.simulate.goal.ClusterRows;
 import org.quorate.simulate.goal.GoalColumn;
 import org.quorate.simulate.goal.GoalFailure;
+import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalSearch;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.ScenarioVerdict;
 import org.quorate.simulate.whatif.WhatIf;
-import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
 
-/// The side panel of the Goals view. It explains a cell, or lists the scenarios.
+/// The side panel of the Goals view. It explains a cell and asks for its conditions, or lists the scenarios or the missing data.
 final class GoalDetails extends VBox {
 
     private static final int LISTED = 50;
@@ -53,6 +52,7 @@ final class GoalDetails extends VBox {
     private final GoalNavigation navigation;
     private final Newest explaining;
     private final RemedyPane remedy;
+    private final Answers answers;
     private final BooleanSupplier offersFixes;
 
     GoalDetails(GoalEditing editing, GoalNavigation navigation, Tasks tasks, RemedyPane remedy, BooleanSupplier offersFixes) {
@@ -61,6 +61,7 @@ final class GoalDetails extends VBox {
         this.editing = editing;
         this.navigation = navigation;
         explaining = new Newest(tasks);
+        answers = new Answers(editing.session(), new Answers.Requests(editing::acceptAssumptions, editing::reopen, navigation.inspect()));
         setId("goal-details");
     }
 
@@ -82,10 +83,8 @@ final class GoalDetails extends VBox {
     void show(CellFocus focus) {
         begin(focus.title(), focus.verdict());
         requirement(focus);
-        focus.cell().gap().ifPresent(gap -> {
-            add(Labels.wrapped(gap.text()));
-            missingData(focus).ifPresent(open -> add(link("goal-add-data", "Add missing data…", open)));
-        });
+        focus.cell().gap().filter(_ -> !focus.cell().isConditional()).ifPresent(gap -> add(Labels.wrapped(gap.text())));
+        getChildren().addAll(answers.cards(focus.row().cells(focus.cell().kind())));
         focus.trial().ifPresent(trial -> explain(focus, trial));
     }
 
@@ -105,19 +104,14 @@ final class GoalDetails extends VBox {
         add(box);
     }
 
-    /// Returns the way to the hardware if there is nothing to simulate, or to the resource whose typical time is missing.
-    private Optional<Runnable> missingData(CellFocus focus) {
-        if (focus.cell().isCutShort()) {
-            return Optional.empty();
-        }
-        if (focus.trial().isEmpty()) {
-            return Optional.of(navigation.editHardware());
-        }
-        Facts facts = editing.session().facts();
-        Resource service = focus.cell().service().resource();
-        ElementId target = facts.resources().primitives(service).filter(each -> facts.agent(each).is(AgentTrait.DATABASE))
-                .map(Primitive::id).findFirst().orElse(service.id());
-        return focus.trial().get().effect().downtime().filter(Downtime::isPartial).map(_ -> () -> navigation.editTimes().accept(target));
+    /// Whether [#showMissingData] has a field or an accepted assumption to show.
+    boolean hasMissingData(GoalMatrix matrix) {
+        return answers.existFor(matrix.required());
+    }
+
+    void showMissingData(GoalMatrix matrix) {
+        begin("Missing data", Optional.empty());
+        getChildren().addAll(answers.cards(matrix.required()));
     }
 
     private void explain(CellFocus focus, GoalTrial trial) {
@@ -198,11 +192,14 @@ final class GoalDetails extends VBox {
         return link;
     }
 
-    void showQuorum(GoalColumn column) {
+    void showQuorum(GoalColumn column, GoalMatrix matrix) {
         List<GoalFailure> lost = column.withoutQuorum();
         if (lost.isEmpty()) {
             showText("Quorum", column.failures().isEmpty() ? "The design has no object that can fail in this way."
                     : "After each failure of this kind, one partition keeps quorum.");
+            if (ClusterRows.isRequiredDuringMaintenance(matrix, column.kind())) {
+                note("This row is without maintenance. The rows of the services include it.");
+            }
             return;
         }
         showText("Quorum is lost after " + Count.of(lost.size(), "failure"), "Select a failure to play it in what-if.");

@@ -21,6 +21,8 @@ import org.quorate.model.ServiceGoal;
 import org.quorate.model.Settings;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Waiving;
+import org.quorate.simulate.goal.AlikeConditions;
+import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalRow;
 import org.quorate.simulate.goal.GoalService;
@@ -111,8 +113,26 @@ record GoalEditing(DesignSession session, Dialogs dialogs) {
         });
     }
 
+    void acceptAssumptions(List<Assumption> assumptions) {
+        AcceptanceFields fields = new AcceptanceFields("Why is this assumption acceptable?", AcceptanceFields.likelyOwner(session.design()),
+                LocalDate.now(ZoneId.systemDefault()));
+        VBox form = new VBox(8, Labels.wrapped("Assumed: %s.".formatted(new AlikeConditions(assumptions).clause())),
+                Labels.wrapped("Goals that depend on it are shown as accepted, not as met.", "muted"), fields);
+        form.setPrefWidth(480);
+        ask("Accept this assumption", form, List.of("Accept", CANCEL), _ -> {
+            if (fields.reason().isEmpty()) {
+                throw new IllegalArgumentException("Enter a reason.");
+            }
+            return Waiving.of(
+                    assumptions.stream().map(each -> each.acceptance(fields.reason(), fields.owner(), fields.until())).distinct().toList());
+        });
+    }
+
     void reopen(CellFocus focus) {
-        List<Settings.Waiver> ended = focus.missesOfFailure().stream().flatMap(miss -> miss.waiver().stream()).toList();
+        reopen(focus.missesOfFailure().stream().flatMap(miss -> miss.waiver().stream()).toList());
+    }
+
+    void reopen(List<Settings.Waiver> ended) {
         session.commit(Edit.of("Reopen risk", design -> design.withSettings(
                 design.settings().withWaivers(design.settings().waivers().stream().filter(each -> !ended.contains(each)).toList()))));
     }

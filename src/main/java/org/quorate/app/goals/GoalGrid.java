@@ -125,8 +125,9 @@ final class GoalGrid extends ScrollPane {
     @Override
     protected void layoutChildren() {
         double before = getViewportBounds().getWidth();
+        double contentBefore = content.getWidth();
         super.layoutChildren();
-        if (getViewportBounds().getWidth() != before) {
+        if (getViewportBounds().getWidth() != before || content.getWidth() != contentBefore) {
             scrollToColumn();
         }
     }

@@ -1,6 +1,7 @@
 package org.quorate.app.goals;
 
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.quorate.model.ElementId;
 import org.quorate.model.Scenario;
@@ -9,10 +10,8 @@ import org.quorate.model.Scenario;
 ///
 /// @param play       plays events in what-if
 /// @param inHardware selects objects in the Hardware view
-/// @param editTimes  opens the typical times of a resource in the inspector
-/// @param editHardware  opens the Hardware view and the inspector
-public record GoalNavigation(Consumer<Scenario> play, Consumer<List<ElementId>> inHardware, Consumer<ElementId> editTimes,
-        Runnable editHardware) {
+/// @param inspect    opens a field of some objects in the inspector
+public record GoalNavigation(Consumer<Scenario> play, Consumer<List<ElementId>> inHardware, BiConsumer<List<ElementId>, String> inspect) {
 
     void playSteps(List<List<String>> steps) {
         play.accept(new Scenario("", "", steps, Scenario.Expectation.NONE));

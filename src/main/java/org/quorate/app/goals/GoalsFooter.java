@@ -11,7 +11,8 @@ import javafx.scene.layout.VBox;
 import org.quorate.app.control.Labels;
 import org.quorate.app.finding.Verdicts;
 import org.quorate.drawing.goals.GoalOverview;
-import org.quorate.simulate.goal.Assumption;
+import org.quorate.simulate.goal.AlikeConditions;
+import org.quorate.simulate.goal.GoalMatrix;
 
 /// The scenarios and assumptions below the matrix.
 final class GoalsFooter extends HBox {
@@ -30,7 +31,7 @@ final class GoalsFooter extends HBox {
     }
 
     void show(GoalOverview overview) {
-        getChildren().setAll(scenarios(overview), assumptions(overview.matrix().assumptions().stream().map(Assumption::text).toList()));
+        getChildren().setAll(scenarios(overview), assumptions(overview.matrix()));
     }
 
     private Node scenarios(GoalOverview overview) {
@@ -43,9 +44,10 @@ final class GoalsFooter extends HBox {
         return box;
     }
 
-    private Node assumptions(List<String> sentences) {
+    private Node assumptions(GoalMatrix matrix) {
+        List<String> sentences = AlikeConditions.sentences(matrix.assumptions());
         Hyperlink add = GoalControls.link("goals-add-data", "Add missing data…", addData);
-        add.setVisible(!sentences.isEmpty());
+        add.setVisible(details.hasMissingData(matrix));
         String text = sentences.isEmpty() ? "None" : String.join("\n", sentences);
         ScrollPane list = GoalControls.scrolling(Labels.wrapped(text));
         list.setPrefHeight(Math.min(HIGHEST_LIST, 18 + 24 * sentences.size()));

@@ -21,6 +21,7 @@ import org.quorate.drawing.goals.GoalOverview;
 import org.quorate.drawing.goals.GoalTable;
 import org.quorate.model.FailureKind;
 import org.quorate.simulate.goal.GoalColumn;
+import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalRow;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.GoalVerdict;
@@ -40,6 +41,8 @@ final class GoalsPage extends BorderPane {
     private Optional<GoalTable> table = Optional.empty();
     /// Until the user chooses a cell, the worst one is current.
     private boolean isChosen;
+    /// Whether the side panel lists the missing data of all goals instead of the current cell.
+    private boolean isAsking;
 
     GoalsPage(GoalTask task, GoalEditing editing, GoalNavigation navigation, GoalDetails details) {
         this.task = task;
@@ -47,7 +50,7 @@ final class GoalsPage extends BorderPane {
         this.navigation = navigation;
         this.details = details;
         header = new GoalsHeader(editing, task);
-        footer = new GoalsFooter(details, navigation.editHardware());
+        footer = new GoalsFooter(details, this::askForMissingData);
         VBox main = new VBox(header, grid, Labels.wrapped(GoalTable.NOTE + "; press Space to require or release one.", "muted"), footer);
         main.setId("goals-main");
         main.setMinSize(0, 0);
@@ -72,6 +75,7 @@ final class GoalsPage extends BorderPane {
         shown = Optional.empty();
         table = Optional.empty();
         isChosen = false;
+        isAsking = false;
         header.show("Simulating failures…", "");
         grid.show(new GoalTable(List.of(), List.of(), List.of()));
         footer.getChildren().clear();
@@ -90,6 +94,14 @@ final class GoalsPage extends BorderPane {
             selectWorst(IntStream.of(line));
             moved();
         });
+    }
+
+    /// Lists the missing data of all goals, until it is complete or the user chooses a cell.
+    void askForMissingData() {
+        isAsking = true;
+        if (shown.isPresent()) {
+            explain();
+        }
     }
 
     private void update() {
@@ -143,6 +155,9 @@ final class GoalsPage extends BorderPane {
 
     /// Identifies the content of the side panel, which stays when only other columns arrive.
     private Optional<Object> explained() {
+        if (isAsking && shown.isPresent()) {
+            return Optional.of(shown.get().overview().matrix().required().size());
+        }
         return focus().map(focus -> List.of(focus.row().label(), focus.cell().kind()));
     }
 
@@ -156,17 +171,22 @@ final class GoalsPage extends BorderPane {
 
     private void moved() {
         isChosen = true;
+        isAsking = false;
         explain();
     }
 
     private void explain() {
         Optional<GoalColumn> column = column();
-        if (column.isEmpty()) {
+        Optional<GoalMatrix> matrix = shown.map(result -> result.overview().matrix());
+        isAsking = isAsking && matrix.map(details::hasMissingData).orElse(true);
+        if (isAsking && matrix.isPresent()) {
+            details.showMissingData(matrix.get());
+        } else if (column.isEmpty()) {
             details.showText("Simulating failures…", "");
         } else if (row().isPresent()) {
             focus().ifPresent(details::show);
         } else if (grid.current().line() == table.orElseThrow().quorumLine()) {
-            details.showQuorum(column.get());
+            details.showQuorum(column.get(), matrix.orElseThrow());
         } else {
             details.showFencing(column.get());
         }

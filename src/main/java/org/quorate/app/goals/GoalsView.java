@@ -60,6 +60,11 @@ public final class GoalsView implements DesignView {
         page = new GoalsPage(task, editing, navigation, details);
     }
 
+    /// Lists the conditions and the missing data of all goals in the side panel.
+    public void askForMissingData() {
+        page.askForMissingData();
+    }
+
     @Override
     public Command command() {
         return Command.VIEW_GOALS;

@@ -34,6 +34,7 @@ import org.quorate.app.control.Labels;
 import org.quorate.app.control.WhenVisible;
 import org.quorate.app.document.Derived;
 import org.quorate.app.document.DesignSession;
+import org.quorate.app.document.GoalTask;
 import org.quorate.app.document.Selection;
 import org.quorate.app.explain.WhyQuestion;
 import org.quorate.app.explain.WhySection;
@@ -110,7 +111,7 @@ public final class InspectorPanel implements Panel {
     /// @param remedy applies a remedy if it is safe
     /// @param go    leads to an element
     public InspectorPanel(DesignSession session, Selection selection, Derived<?, CheckResult> check, Tasks tasks, Consumer<Finding> why,
-                          Consumer<Fix> remedy, Consumer<ElementId> go, Actions actions, Consumer<List<PathTrace>> highlight) {
+                          Consumer<Fix> remedy, Consumer<ElementId> go, Actions actions, Consumer<List<PathTrace>> highlight, GoalTask goals) {
         this.session = session;
         this.selection = selection;
         this.check = check;
@@ -125,7 +126,7 @@ public final class InspectorPanel implements Panel {
         explanation = new WhySection(tasks, go);
         fencing = new FencingSummary(() -> actions.run(Command.FENCE_ALL));
         nodeSections = new NodeSections(session, tasks, actions, go);
-        dependsOn = new DependsOnSection(tasks, actions, highlight);
+        dependsOn = new DependsOnSection(tasks, actions, highlight, goals);
         Region slack = new Region();
         scroll.setContent(new VBox(head, locks, fencing, resources.node(), dependsOn.node(), explanation.node(), new VBox(slack, body)));
         anchor = new ScrollAnchor(scroll, slack);

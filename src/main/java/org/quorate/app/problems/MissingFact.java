@@ -4,9 +4,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.MissingData;
+import org.quorate.simulate.goal.GoalMiss;
 
 /// A fact without which some rules cannot judge.
 ///
@@ -22,6 +24,7 @@ record MissingFact(String reason, List<String> rules, MissingData missing) {
         DESIGN("Edit design properties"),
         ADDRESSES("Assign IP addresses…"),
         QUORUM_DEVICE("Edit quorum device"),
+        GOALS("Answer in Goals"),
         HOSTS("Edit hosts");
 
         private final String words;
@@ -49,8 +52,15 @@ record MissingFact(String reason, List<String> rules, MissingData missing) {
         };
     }
 
-    /// Where it can be entered.
-    Place place() {
+    /// Where it can be entered; empty: only the reason describes it.
+    Optional<Place> place() {
+        if (rules.contains(GoalMiss.RULE)) {
+            return Optional.of(Place.GOALS);
+        }
+        return missing == MissingData.OTHER ? Optional.empty() : Optional.of(placeOfData());
+    }
+
+    private Place placeOfData() {
         return switch (missing) {
             case FILE, CLUSTER_PARTS -> Place.FILE;
             case ADDRESSES -> Place.ADDRESSES;

@@ -26,10 +26,12 @@ import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
+import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.QuorumDevice;
+import org.quorate.model.Topology;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 
@@ -45,6 +47,7 @@ public final class ProblemsPanel implements Panel {
     private final Function<Design, Checker> checker;
     private final Actions actions;
     private final Consumer<String> field;
+    private final Runnable goalData;
     private final Newest judging;
     private final ProblemRows rows;
     private final ProblemFilter filter;
@@ -62,8 +65,9 @@ public final class ProblemsPanel implements Panel {
     /// @param room   asks for a height
     /// @param field  puts the cursor into a field of the inspector, by its component
     /// @param remedy applies a remedy that was not shown
+    /// @param goalData asks for the data that the goals lack
     public record Requests(Consumer<ElementId> go, Consumer<Finding> reveal, DoubleConsumer room, Consumer<String> field,
-            Consumer<Fix> remedy) {
+            Consumer<Fix> remedy, Runnable goalData) {
     }
 
     /// @param checker by which a design is judged
@@ -75,6 +79,7 @@ public final class ProblemsPanel implements Panel {
         this.checker = checker;
         this.actions = actions;
         field = requests.field();
+        goalData = requests.goalData();
         judging = new Newest(tasks);
         rows = new ProblemRows(session, tasks, new ProblemRows.Requests(finding -> {
             selection.set(finding.subjects().stream().filter(session.design().topology().elements()::contains).toList());
@@ -212,12 +217,25 @@ public final class ProblemsPanel implements Panel {
     }
 
     private void tell(MissingFact fact) {
-        switch (fact.place()) {
+        switch (fact.place().orElseThrow()) {
+            case GOALS -> goalData.run();
             case FILE -> actions.run(Command.IMPORT_INTO);
             case ADDRESSES -> actions.run(Command.NUMBER_ADDRESSES);
             case DESIGN -> edit(List.of(), fact);
             case QUORUM_DEVICE -> edit(session.design().topology().all(QuorumDevice.class).map(QuorumDevice::id).toList(), fact);
-            case HOSTS -> edit(session.design().topology().all(Host.class).map(Host::id).toList(), fact);
+            case HOSTS -> editHosts(fact);
+        }
+    }
+
+    /// Without hosts, the first missing fact is the host of a node.
+    private void editHosts(MissingFact fact) {
+        Topology topology = session.design().topology();
+        List<ElementId> hosts = topology.all(Host.class).map(Host::id).toList();
+        if (hosts.isEmpty()) {
+            selection.set(topology.all(ClusterNode.class).limit(1).map(ClusterNode::id).toList());
+            field.accept("machine");
+        } else {
+            edit(hosts, fact);
         }
     }
 

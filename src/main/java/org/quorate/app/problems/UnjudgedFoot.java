@@ -68,7 +68,9 @@ final class UnjudgedFoot extends HBox {
         VBox card = new VBox();
         card.getStyleClass().add("telling");
         facts.forEach(fact -> {
-            Hyperlink link = new Hyperlink(fact.place().words());
+            Hyperlink link = new Hyperlink(fact.place().map(MissingFact.Place::words).orElse(""));
+            link.setVisible(fact.place().isPresent());
+            link.setManaged(link.isVisible());
             link.setOnAction(_ -> {
                 card.getScene().getWindow().hide();
                 open.accept(fact);

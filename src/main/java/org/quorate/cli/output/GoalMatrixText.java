@@ -82,7 +82,9 @@ record GoalMatrixText(Facts facts, GoalMatrix matrix, TextOutput out) {
             lines.add(new Line("  goal", column -> text(row.cell(column.kind()))));
         }
         ClusterRows cluster = new ClusterRows(facts);
-        lines.add(new Line(cluster.quorumHeading().value(), column -> cluster.quorum(column).value()));
+        lines.add(new Line(cluster.quorumHeading().value(), column -> cluster.quorum(column, matrix).value()));
+        lines.add(new Line("  maintenance",
+                column -> ClusterRows.isRequiredDuringMaintenance(matrix, column.kind()) ? "not included" : ""));
         lines.add(new Line(cluster.fencingHeading().value(), column -> cluster.fencing(column).value()));
         return lines;
     }

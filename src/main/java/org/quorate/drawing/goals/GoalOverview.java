@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
+import org.quorate.simulate.goal.AlikeConditions;
 import org.quorate.simulate.goal.CauseChain;
 import org.quorate.simulate.goal.GoalGap;
 import org.quorate.simulate.goal.GoalMatrix;
@@ -36,12 +37,17 @@ public record GoalOverview(GoalMatrix matrix, GoalTable table, String causes) {
                 .forEach(miss -> byFailure.putIfAbsent(miss.trial().failure().name(), miss));
         List<String> clauses = byFailure.values().stream().limit(NAMED)
                 .map(miss -> CauseChain.of(GoalSearch.of(facts).whatIf(), miss).clause()).distinct().toList();
-        List<String> gaps = matrix.required().stream().filter(cell -> cell.is(GoalVerdict.UNKNOWN)).flatMap(cell -> cell.gap().stream())
-                .map(GoalGap::label).distinct().toList();
+        List<String> gaps = matrix.required().stream().filter(cell -> cell.is(GoalVerdict.UNKNOWN) && !cell.isConditional())
+                .flatMap(cell -> cell.gap().stream()).map(GoalGap::label).distinct().toList();
         List<String> sentences = new ArrayList<>();
         if (!clauses.isEmpty()) {
             String label = byFailure.size() > NAMED ? "Among the causes" : Count.form(clauses.size(), "Cause", "Causes");
             sentences.add("%s: %s.".formatted(label, String.join("; ", clauses)));
+        }
+        List<String> conditions = AlikeConditions.openIn(matrix.cells()).stream().map(AlikeConditions::clause).toList();
+        if (!conditions.isEmpty()) {
+            sentences.add(
+                    "Met if %s%s.".formatted(conditions.getFirst(), conditions.size() > 1 ? ", and under the other conditions below" : ""));
         }
         if (!gaps.isEmpty()) {
             sentences.add("Some goals cannot be decided: %s.".formatted(Names.first(gaps, NAMED)));

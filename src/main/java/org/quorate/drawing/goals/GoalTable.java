@@ -36,14 +36,14 @@ public record GoalTable(List<FailureKind> kinds, List<Entry> headings, List<Line
     public record Line(Entry heading, List<Box> boxes, Optional<GoalRow> row) {
     }
 
-    public record Box(Entry text, Optional<GoalVerdict> verdict, boolean mayLoseData) {
+    public record Box(Entry text, Optional<GoalVerdict> verdict, boolean mayLoseData, boolean isConditional) {
 
         private static Box plain(Entry text) {
-            return new Box(text, Optional.empty(), false);
+            return new Box(text, Optional.empty(), false, false);
         }
 
         private static Box of(GoalCell cell) {
-            return new Box(new Entry(cell.value(), cell.detail()), cell.verdict(), cell.mayLoseData());
+            return new Box(ClusterRows.entry(cell), cell.verdict(), cell.mayLoseData(), cell.isConditional());
         }
     }
 
@@ -60,7 +60,8 @@ public record GoalTable(List<FailureKind> kinds, List<Entry> headings, List<Line
             List<Box> boxes = boxes(columns.values(), column -> Box.of(row.cell(column.kind())));
             lines.add(new Line(new Entry(row.label(), row.description()), boxes, Optional.of(row)));
         }
-        lines.add(new Line(cluster.quorumHeading(), boxes(columns.values(), each -> Box.plain(cluster.quorum(each))), Optional.empty()));
+        List<Box> quorum = boxes(columns.values(), each -> Box.plain(cluster.quorum(each, matrix)));
+        lines.add(new Line(cluster.quorumHeading(), quorum, Optional.empty()));
         lines.add(new Line(cluster.fencingHeading(), boxes(columns.values(), each -> Box.plain(cluster.fencing(each))), Optional.empty()));
         return new GoalTable(List.copyOf(columns.keySet()), List.copyOf(headings), List.copyOf(lines));
     }
@@ -78,7 +79,8 @@ public record GoalTable(List<FailureKind> kinds, List<Entry> headings, List<Line
     public String spoken(int line, int column) {
         Line own = lines.get(line);
         Box box = own.boxes().get(column);
-        String verdict = box.verdict().map(each -> "goal " + each.text()).orElse(own.row().isPresent() ? "not required" : "");
+        String verdict = box.verdict().map(each -> box.isConditional() ? "goal met only under conditions" : "goal " + each.text())
+                .orElse(own.row().isPresent() ? "not required" : "");
         String result = Stream.of(box.text().value(), box.text().detail(), box.mayLoseData() ? DATA_LOSS : "", verdict)
                 .filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
         return "%s, %s: %s".formatted(own.heading().value(), kinds.get(column).label(), box.equals(PENDING) ? "computing" : result);

@@ -10,6 +10,7 @@ import org.quorate.drawing.Token;
 import org.quorate.drawing.View;
 import org.quorate.drawing.sketch.Sketch;
 import org.quorate.layout.Rect;
+import org.quorate.simulate.goal.AlikeConditions;
 import org.quorate.simulate.goal.ClusterRows.Entry;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalVerdict;
@@ -59,7 +60,7 @@ public final class GoalsDrawing {
         }
         if (!matrix.assumptions().isEmpty()) {
             paragraph("Assumptions", Sketch.NAME);
-            matrix.assumptions().forEach(each -> paragraph(each.text(), Sketch.TEXT));
+            AlikeConditions.sentences(matrix.assumptions()).forEach(each -> paragraph(each, Sketch.TEXT));
         }
         return new DisplayList(View.at(1), new Rect(0, 0, width, top), groups);
     }
@@ -126,7 +127,8 @@ public final class GoalsDrawing {
         for (GoalVerdict verdict : GoalVerdict.values()) {
             VerdictLook look = VerdictLook.of(verdict);
             sketch.icon(x, top + 10, 16, look.icon(), look.ink());
-            x = sketch.text(x + 20, top + 22, verdict.text(), Sketch.TEXT, Token.INK, width) + 3 * GAP;
+            String text = verdict == GoalVerdict.UNKNOWN ? "unknown, or met if…" : verdict.text();
+            x = sketch.text(x + 20, top + 22, text, Sketch.TEXT, Token.INK, width) + 3 * GAP;
         }
         append(sketch, "Legend", 32);
     }

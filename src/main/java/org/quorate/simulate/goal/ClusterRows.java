@@ -3,6 +3,7 @@ package org.quorate.simulate.goal;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
@@ -20,6 +21,11 @@ public record ClusterRows(Facts facts) {
 
     /// The two lines of a heading or cell. The second can be empty.
     public record Entry(String value, String detail) {
+    }
+
+    /// Returns the lines of a service's cell in a table that has no other place for the verdict.
+    public static Entry entry(GoalCell cell) {
+        return new Entry(cell.value(), cell.isConditional() ? "Met if…" : cell.detail());
     }
 
     /// Returns the kind and the number of its failures: `Network`, `9 parts`.
@@ -52,13 +58,22 @@ public record ClusterRows(Facts facts) {
         return new Entry("Quorum", "%s, %d required".formatted(Count.of(votes.expected(), "vote"), votes.quorum()));
     }
 
-    /// Returns `Kept`, or `Lost` with a failure that causes it.
-    public Entry quorum(GoalColumn column) {
+    /// Returns `Kept`, or `Lost` with a failure that causes it. The row is for a cluster without maintenance.
+    public Entry quorum(GoalColumn column, GoalMatrix matrix) {
         List<GoalFailure> lost = column.withoutQuorum();
         if (lost.isEmpty()) {
-            return column.failures().isEmpty() ? NOTHING : new Entry("Kept", "");
+            boolean isAssumed = matrix.cells().stream().anyMatch(cell -> cell.kind() == column.kind() && cell.isConditional());
+            String limit = isRequiredDuringMaintenance(matrix, column.kind()) ? "if all nodes run" : isAssumed ? "as assumed" : "";
+            return column.failures().isEmpty() ? NOTHING : new Entry("Kept", limit);
         }
         return new Entry("Lost", lost.getFirst().label() + (lost.size() > 1 ? " +" + (lost.size() - 1) : ""));
+    }
+
+    /// Whether cells of a column also include failures during maintenance.
+    public static boolean isRequiredDuringMaintenance(GoalMatrix matrix, FailureKind kind) {
+        return matrix.cells().stream().filter(cell -> cell.kind() == kind)
+                .flatMap(cell -> Stream.concat(cell.requirement().stream(), cell.misses().stream().map(GoalMiss::requirement)))
+                .anyMatch(Requirement::duringMaintenance);
     }
 
     public Entry fencingHeading() {

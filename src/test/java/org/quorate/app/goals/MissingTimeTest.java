@@ -20,9 +20,9 @@ class MissingTimeTest {
         window.settle();
         window.clickOn("#goal-0-host");
         window.settle();
-        window.fire("#goal-add-data");
+        window.fire("#answer-inspector");
 
-        Frames.until(() -> window.lookup("#field-times").tryQuery().filter(field -> field.isFocusWithin()).isPresent());
+        Frames.until(() -> window.lookup("#inspector #field-times").tryQuery().filter(field -> field.isFocusWithin()).isPresent());
         assertThat(window.selection().ids()).hasSize(1);
     }
 }

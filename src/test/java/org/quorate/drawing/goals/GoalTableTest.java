@@ -2,11 +2,14 @@ package org.quorate.drawing.goals;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.quorate.analysis.Facts;
+import org.quorate.designfile.DesignText;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
 import org.quorate.simulate.goal.GoalSearch;
@@ -26,5 +29,17 @@ class GoalTableTest {
                 .anyMatch(text -> text.contains(GoalTable.DATA_LOSS));
         assertThat(rack.spoken(0, column)).endsWith("computing");
         assertThat(rack.completedFrom(host).spoken(0, column)).isEqualTo(host.spoken(0, column));
+    }
+
+    @Test
+    void theQuorumRowStatesThatItLeavesOutMaintenance() throws Exception {
+        String yaml = Files.readString(Path.of("src/test/resources/conditions/file-server.yaml"));
+        Design design = DesignText.parse("design.yaml", yaml.replace("within: 180", "duringMaintenance: true")).design();
+        Facts facts = Facts.of(design.topology());
+        List<FailureKind> kinds = List.of(FailureKind.HOST, FailureKind.RACK);
+        GoalTable table = GoalTable.of(GoalSearch.of(facts).matrix(design, LocalDate.EPOCH, kinds), facts);
+
+        assertThat(kinds).map(kind -> table.spoken(table.quorumLine(), table.kinds().indexOf(kind)))
+                .containsExactly("Quorum, Host: Kept, if all nodes run", "Quorum, Rack: Kept");
     }
 }

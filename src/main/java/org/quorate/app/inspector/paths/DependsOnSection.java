@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.css.PseudoClass;
+import javafx.scene.control.Label;
 import javafx.scene.control.Toggle;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.ToggleGroup;
@@ -14,15 +15,19 @@ import org.quorate.analysis.Route;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.control.Labels;
+import org.quorate.app.document.GoalTask;
 import org.quorate.app.inspector.editor.FoldingSection;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
 import org.quorate.drawing.PathTrace;
 import org.quorate.model.Element;
+import org.quorate.simulate.goal.AlikeConditions;
+import org.quorate.simulate.goal.Assumption;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
-/// Lists the flows of the selected object, and highlights the paths of the chosen row. Computes the rows in the background.
+/// Lists the goal conditions and the flows of the selected object, and highlights the paths of the chosen row.
+/// Computes the rows in the background.
 public final class DependsOnSection {
 
     private static final PseudoClass CHOSEN = PseudoClass.getPseudoClass("chosen");
@@ -30,24 +35,30 @@ public final class DependsOnSection {
 
     private final Newest asking;
     private final Actions actions;
+    private final GoalTask goals;
     private final Consumer<List<PathTrace>> highlight;
     private final ToggleGroup choice = new ToggleGroup();
     private final VBox body = new VBox(2);
-    private final FoldingSection section = new FoldingSection("Depends on", body).folded();
+    private final Label conditions = Labels.wrapped("", "flow-assumed");
+    private final VBox whole = new VBox(2, conditions, body);
+    private final FoldingSection section = new FoldingSection("Depends on", whole).folded();
     private final VBox content = new VBox(section);
     private Optional<Element> subject = Optional.empty();
     private Optional<Facts> askedIn = Optional.empty();
     private List<FlowRow> rows = List.of();
     private boolean isFilling;
 
-    public DependsOnSection(Tasks tasks, Actions actions, Consumer<List<PathTrace>> highlight) {
+    public DependsOnSection(Tasks tasks, Actions actions, Consumer<List<PathTrace>> highlight, GoalTask goals) {
+        this.goals = goals;
         this.actions = actions;
         this.highlight = highlight;
         asking = new Newest(tasks);
         section.setId("depends-on");
-        List.of(content, section).forEach(part -> part.managedProperty().bind(part.visibleProperty()));
+        conditions.setId("depends-on-conditions");
+        goals.listen(this::showConditions);
+        List.of(content, section, conditions).forEach(part -> part.managedProperty().bind(part.visibleProperty()));
         choice.selectedToggleProperty().addListener((_, _, _) -> showChosen());
-        List.of(body, section).forEach(part -> part.visibleProperty().addListener((_, _, _) -> release()));
+        List.of(whole, section).forEach(part -> part.visibleProperty().addListener((_, _, _) -> release()));
     }
 
     public Region node() {
@@ -79,9 +90,19 @@ public final class DependsOnSection {
         subject = next;
         askedIn = Optional.of(facts);
         content.setVisible(next.isPresent());
+        showConditions();
         // A lesson disables this command when failures would give its answer away.
         actions.find(Command.FAIL_SELECTION).ifPresent(action -> section.visibleProperty().bind(action.enabledProperty()));
         next.ifPresentOrElse(element -> asking.run(() -> FlowRow.of(element, facts), this::fill), asking::forget);
+    }
+
+    private void showConditions() {
+        List<Assumption> own = List.of();
+        if (subject.isPresent() && askedIn.isPresent() && goals.required().isPresent()) {
+            own = new ObjectConditions(goals.required().get(), askedIn.get()).of(subject.get());
+        }
+        conditions.setText("Goals:\n" + String.join("\n", AlikeConditions.sentences(own)));
+        conditions.setVisible(!own.isEmpty());
     }
 
     private Optional<FlowRow> chosen() {

@@ -1,0 +1,190 @@
+package org.quorate.app.goals.answer;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.Hyperlink;
+import javafx.scene.control.Label;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.VBox;
+import org.quorate.agents.AgentCatalogue;
+import org.quorate.analysis.Facts;
+import org.quorate.app.control.Buttons;
+import org.quorate.app.control.Labels;
+import org.quorate.app.document.DesignSession;
+import org.quorate.app.goals.answer.NewAnswers.Creation;
+import org.quorate.app.inspector.editor.Editor;
+import org.quorate.app.inspector.editor.EditorType;
+import org.quorate.app.inspector.editor.Field;
+import org.quorate.app.inspector.editor.FormContext;
+import org.quorate.model.Design;
+import org.quorate.model.ElementId;
+import org.quorate.model.edit.Edit;
+import org.quorate.simulate.goal.AlikeConditions;
+import org.quorate.simulate.goal.Assumption;
+import org.quorate.text.Ranges;
+
+/// Asks for one fact, of one object or of several alike. The design changes only with Apply, as one undo step.
+final class AnswerCard extends VBox {
+
+    private final List<FactField> all;
+    private final DesignSession session;
+    private final Answers.Requests requests;
+    private final Label title = Labels.wrapped("", "strong");
+    private final VBox form = new VBox();
+    private final Label warning = Labels.wrapped("This value does not satisfy the condition.", "goal-problem");
+    private final FlowPane creations = new FlowPane(10, 2);
+    private final Button apply = Buttons.of("Apply", this::apply);
+    private List<FactField> chosen = List.of();
+    /// One for each chosen field.
+    private List<Object> values = new ArrayList<>();
+    /// Adds the new objects that the values refer to.
+    private Edit additions = Edit.of("", design -> design);
+    private Design draft;
+    private Optional<Editor<Object>> editor = Optional.empty();
+
+    AnswerCard(List<FactField> all, DesignSession session, Answers.Requests requests) {
+        super(6);
+        this.all = all;
+        this.session = session;
+        this.requests = requests;
+        draft = session.design();
+        getStyleClass().addAll("goal-cause", "goal-answer");
+        form.getStyleClass().add("form");
+        warning.managedProperty().bind(warning.visibleProperty());
+        apply.setId("answer-apply");
+        getChildren().add(title);
+        if (all.size() > 1) {
+            getChildren().add(objectChoice());
+        }
+        FlowPane actions = new FlowPane(8, 4, apply, link("answer-inspector", "Open in inspector", this::openInspector));
+        getChildren().addAll(form, creations, warning, actions);
+        if (!all.getFirst().question().assumptions().isEmpty()) {
+            getChildren().add(link("answer-accept", "Accept this assumption…", () -> requests.accept().accept(assumptions())));
+        }
+        choose(List.of(all.getFirst()));
+    }
+
+    private Node objectChoice() {
+        ComboBox<String> box = new ComboBox<>();
+        box.setId("answer-object");
+        box.setAccessibleText("Object");
+        box.setMaxWidth(Double.MAX_VALUE);
+        box.getItems().add("All %d: %s".formatted(all.size(), names(all)));
+        all.forEach(field -> box.getItems().add("%s (1 of %d)".formatted(field.name(), all.size())));
+        box.getSelectionModel().select(1);
+        box.getSelectionModel().selectedIndexProperty()
+                .subscribe((_, index) -> choose(index.intValue() <= 0 ? all : List.of(all.get(index.intValue() - 1))));
+        return box;
+    }
+
+    @SuppressWarnings("unchecked") // The value of a field has the type of its editor.
+    private void choose(List<FactField> fields) {
+        chosen = fields;
+        values = new ArrayList<>(fields.stream().map(FactField::value).toList());
+        additions = Edit.of("", design -> design);
+        draft = session.design();
+        title.setText(assumptions().isEmpty() ? "Specify the %s of %s.".formatted(label(), names(chosen))
+                : "Met if %s.".formatted(new AlikeConditions(assumptions()).clause()));
+        FormContext context = new FormContext(() -> draft.topology(), id -> requests.inspect().accept(List.of(id), "name"),
+                AgentCatalogue::bundled, this::addFeed, session::facts, Set.of()).editing(objects());
+        Field field = fields.getFirst().field();
+        Editor<Object> created = ((EditorType<Object>) field.editor()).create(context, this::change);
+        created.node().setId("answer-" + field.component());
+        String subject = field.label().isEmpty() ? label().substring(0, 1).toUpperCase(Locale.ROOT) + label().substring(1) : field.label();
+        Label caption = Labels.wrapped("%s of %s".formatted(subject, names(chosen)), "field-label");
+        caption.setLabelFor(created.node());
+        form.getChildren().setAll(new VBox(3, caption, created.node()));
+        editor = Optional.of(created);
+        creations.getChildren().clear();
+        List<Creation> offers = offers(session.facts());
+        for (int i = 0; i < offers.size(); i++) {
+            int position = i;
+            creations.getChildren().add(link("answer-new-" + (i + 1), offers.get(i).label(), () -> create(position)));
+        }
+        showValues();
+    }
+
+    private List<Creation> offers(Facts facts) {
+        return new NewAnswers(draft, facts).of(chosen.getFirst());
+    }
+
+    /// The list of feeds has its own entry for a new one.
+    private void addFeed() {
+        create(0);
+    }
+
+    /// A list can take several new objects. In other fields, a new object replaces the previous one.
+    private void create(int position) {
+        if (values.getFirst() instanceof Optional<?>) {
+            additions = Edit.of("", design -> design);
+            draft = session.design();
+        }
+        offers(Facts.of(draft.topology())).stream().skip(position).findFirst().ifPresent(creation -> {
+            additions = additions.then(creation.edit());
+            draft = creation.edit().apply(draft);
+            change(value -> creation.usedIn(chosen.getFirst().field().component(), value));
+        });
+    }
+
+    private void change(UnaryOperator<Object> change) {
+        values = new ArrayList<>(values.stream().map(change).toList());
+        showValues();
+    }
+
+    private void showValues() {
+        editor.ifPresent(shown -> {
+            shown.about(chosen.stream().map(field -> (Record) field.object()).toList());
+            shown.showAll(values);
+        });
+        boolean isAvoided = false;
+        for (int i = 0; i < chosen.size(); i++) {
+            List<ElementId> avoided = chosen.get(i).question().assumptions().stream().flatMap(each -> each.avoided().stream()).toList();
+            isAvoided |= values.get(i) instanceof Optional<?> value && value.filter(avoided::contains).isPresent();
+        }
+        warning.setVisible(isAvoided);
+    }
+
+    private void apply() {
+        // A text field gives up its value when it loses the focus.
+        apply.requestFocus();
+        Edit edit = Edit.of("Set %s of %s".formatted(label(), names(chosen)), design -> design).then(additions);
+        for (int i = 0; i < chosen.size(); i++) {
+            edit = edit.then(chosen.get(i).edit().apply(values.get(i)));
+        }
+        session.commit(edit);
+    }
+
+    private void openInspector() {
+        requests.inspect().accept(objects(), chosen.getFirst().component());
+    }
+
+    private List<ElementId> objects() {
+        return chosen.stream().map(field -> field.object().id()).distinct().toList();
+    }
+
+    private List<Assumption> assumptions() {
+        return chosen.stream().flatMap(field -> field.question().assumptions().stream()).distinct().toList();
+    }
+
+    private String label() {
+        return all.getFirst().question().fact().label();
+    }
+
+    private static String names(List<FactField> fields) {
+        return Ranges.of(fields.stream().map(FactField::name).distinct().toList());
+    }
+
+    static Hyperlink link(String id, String text, Runnable action) {
+        Hyperlink link = new Hyperlink(text);
+        link.setId(id);
+        link.setOnAction(_ -> action.run());
+        return link;
+    }
+}
