@@ -111,7 +111,8 @@ public final class InspectorPanel implements Panel {
     /// @param remedy applies a remedy if it is safe
     /// @param go    leads to an element
     public InspectorPanel(DesignSession session, Selection selection, Derived<?, CheckResult> check, Tasks tasks, Consumer<Finding> why,
-                          Consumer<Fix> remedy, Consumer<ElementId> go, Actions actions, Consumer<List<PathTrace>> highlight, GoalTask goals) {
+                          Consumer<Fix> remedy, Consumer<ElementId> go, Actions actions, Consumer<List<PathTrace>> highlight,
+                          GoalTask goals) {
         this.session = session;
         this.selection = selection;
         this.check = check;
