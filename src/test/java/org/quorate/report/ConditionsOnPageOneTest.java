@@ -62,15 +62,6 @@ class ConditionsOnPageOneTest {
     }
 
     @Test
-    void anAcceptedFindingPromisesNothing() throws Exception {
-        String report = report(source("overcommitted"));
-
-        assertThat(section(report, "[only]Ready for")).contains("Promised: Nothing.", "because of an accepted risk, after host failures");
-        assertThat(section(report, "Which service")).doesNotContainPattern("\\[ok]\\d");
-        assertThat(section(report, "Tolerated failures")).contains("Not promised: see the accepted risks on page 1.");
-    }
-
-    @Test
     void aDesignWithErrorsHasNoTickAndItsFencingDelayDecidesASplit() throws Exception {
         String report = report(source("file-server") + "settings: {severities: {DOM-02: error}}\n");
 

@@ -138,10 +138,10 @@ class SignOffTest {
     }
 
     @Test
-    void theSlowestPromiseIsTestedAfterAMove() throws Exception {
+    void theSlowestFailoverIsTestedAfterAMove() throws Exception {
         Review review = withGoals("idle-node", "goals: [{survive: [power], within: 100}]\n");
         AcceptanceTest test =
-                AcceptanceTests.of(review).stream().filter(each -> each.title().equals("The slowest promised failover")).findFirst()
+                AcceptanceTests.of(review).stream().filter(each -> each.title().equals("The slowest required failover")).findFirst()
                         .orElseThrow();
 
         assertThat(test.stages().getFirst().deeds()).map(Deed::text)
