@@ -63,7 +63,7 @@ public final class PortSwitches {
     }
 
     /// Connects each port that has only one candidate.
-    static Topology inferredIn(Topology topology) {
+    public static Topology inferredIn(Topology topology) {
         List<Element> open = topology.all(Switch.class).findAny().isEmpty() ? List.of()
                 : topology.elements().stream().filter(each -> ports(each).anyMatch(port -> port.through().isEmpty())).toList();
         if (open.isEmpty()) {

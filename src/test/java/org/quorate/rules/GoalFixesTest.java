@@ -23,6 +23,7 @@ import org.quorate.model.FailureKind;
 import org.quorate.model.Host;
 import org.quorate.model.ServiceGoal;
 import org.quorate.model.SharedStorage;
+import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.GoalCause;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalMatrix;
@@ -67,8 +68,11 @@ class GoalFixesTest {
         Design changed = found.edit().apply(design);
 
         assertThat(found.changes()).hasSize(3);
-        assertThat(found.hardware()).containsExactly("1 array", "1 switch", "1 port", "4 power connections");
-        assertThat(matrix(changed).verdict()).contains(GoalVerdict.MET);
+        assertThat(found.hardware()).containsExactly("1 site", "1 array", "1 switch", "2 site links", "1 port", "4 power connections",
+                "1 qnetd host");
+        GoalCell cell = matrix(changed).cell("shop", FailureKind.SITE).orElseThrow();
+        assertIsMetOnStatedConditions(cell, found, design);
+        assertThat(cell.conditions()).extracting(Assumption::name).containsOnly("feed-a", "feed-b");
         SharedStorage mirror = changed.topology().named(SharedStorage.class, "array-a-2").orElseThrow();
         assertThat(mirror.ports()).isNotEmpty().allMatch(port -> port.address().isEmpty());
         assertThat(mirror.supplies()).hasSize(2).allMatch(supply -> supply.source().isPresent() && supply.outlet().isEmpty());
@@ -145,13 +149,22 @@ class GoalFixesTest {
                 suggestions++;
                 Design saved = DesignText.parse("saved", DesignText.print(found.edit().apply(design), Comments.NONE)).design();
                 GoalMatrix after = matrix(saved);
-                assertThat(verdict(after, cell)).as(found.edit().label()).isEqualTo(GoalVerdict.MET);
+                assertIsMetOnStatedConditions(after.cell(cell.service().name(), cell.kind()).orElseThrow(), found, design);
                 before.required().forEach(
                         other -> assertThat(verdict(after, other)).as(found.edit().label()).isGreaterThanOrEqualTo(verdict(before, other)));
                 assertThat(errors(saved)).as(found.edit().label()).isSubsetOf(errors(design));
             }
         }
         assertThat(suggestions).isGreaterThan(3);
+    }
+
+    /// Only facts that the design lacked before can be conditions.
+    private static void assertIsMetOnStatedConditions(GoalCell cell, GoalAdvice.Found found, Design before) {
+        assertThat(cell.is(GoalVerdict.MET) || cell.isConditional()).as(found.edit().label()).isTrue();
+        assertThat(cell.conditions()).allSatisfy(condition -> {
+            assertThat(found.result()).contains(condition.condition());
+            assertThat(condition.object().flatMap(before.topology()::find)).as(condition.text()).isPresent();
+        });
     }
 
     @ParameterizedTest

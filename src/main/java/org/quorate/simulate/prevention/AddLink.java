@@ -45,7 +45,7 @@ final class AddLink implements Countermeasure {
                         Optional.of(link.network().id()), Effort.CONFIGURATION, link::in)).forEach(candidates::add);
         Network own = new Network(NaturalId.free(trouble.topology().elements(), Network.class, "new-network"), "new-network", Network.Purpose.CLUSTER, Optional.empty(), false);
         candidates.add(Candidate.of("Add Corosync link %d on a separate network and switch".formatted(number), Optional.empty(), Effort.EQUIPMENT,
-                design -> new NewLink(number, own).in(NewLink.drawn(design, own))));
+                design -> new NewLink(number, own).in(NewLink.drawn(design, own, new Installation(trouble)))));
         return candidates.stream();
     }
 

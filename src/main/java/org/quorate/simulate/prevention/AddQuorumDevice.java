@@ -1,9 +1,9 @@
 package org.quorate.simulate.prevention;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Votes;
@@ -41,7 +41,15 @@ final class AddQuorumDevice implements Countermeasure {
     public List<Candidate> against(Trouble trouble) {
         boolean enablesWatchdog = trouble.harm().has(Harm.Kind.UNFENCED) && fits(trouble) && !SbdSetup.isSafeWithoutDisks(trouble.facts());
         boolean isUseful = canHelp(trouble) || enablesWatchdog;
-        return isUseful && trouble.topology().quorumDevice().isEmpty() ? adding(trouble, third(trouble)) : List.of();
+        if (!isUseful || trouble.topology().quorumDevice().isPresent()) {
+            return List.of();
+        }
+        List<Destination> places = independentPlaces(trouble);
+        if (!places.isEmpty()) {
+            return AddGateway.completing(places.stream().map(place -> adding(trouble, Optional.of(place))).toList(), trouble);
+        }
+        Optional<ElementId> onlySite = new Installation(trouble).clusterSites().stream().findFirst();
+        return List.of(adding(trouble, onlySite.map(site -> Destination.existing(site, trouble))));
     }
 
     /// Two nodes need a quorum device before they can use watchdog fencing.
@@ -60,11 +68,15 @@ final class AddQuorumDevice implements Countermeasure {
                 && !trouble.topology().cluster().name().isBlank();
     }
 
-    private static List<Candidate> adding(Trouble trouble, Optional<Element> place) {
+    /// @param target empty if the design has no racks or sites
+    private static Candidate adding(Trouble trouble, Optional<Destination> target) {
         String algorithm = trouble.facts().votes().nodes().size() % 2 == 0 ? "ffsplit" : "lms";
-        Edit edit = Edit.of("Add a quorum device (%s) %s".formatted(algorithm, where(trouble, place)), design -> added(design, algorithm, place.map(Element::id)));
-        return List.of(new Candidate(edit.assuming(List.of(Assumed.quorumHost(HOST))), place.map(Element::id), Effort.MACHINE)
-                .withCaveat(INDEPENDENT));
+        String label = "Add a quorum device (%s) in %s".formatted(algorithm, target.map(Destination::phrase).orElse("a separate location"));
+        Optional<ElementId> place = target.map(Destination::place);
+        Edit edit = Edit.put(label, target.map(Destination::added).orElse(List.of()))
+                .then(Edit.of(label, design -> added(design, algorithm, place)));
+        Optional<ElementId> shown = place.flatMap(trouble.topology()::find).map(Element::id);
+        return new Candidate(edit.assuming(List.of(Assumed.quorumHost(HOST))), shown, Effort.MACHINE).withCaveat(INDEPENDENT);
     }
 
     private static Design added(Design design, String algorithm, Optional<ElementId> place) {
@@ -81,20 +93,25 @@ final class AddQuorumDevice implements Countermeasure {
         return SbdSetup.outlastingQuorumDevice(Edit.put("", device).apply(free));
     }
 
-    /// a site, else a rack, that is well and has no cluster node; empty: none is drawn
-    static Optional<Element> third(Trouble trouble) {
-        return Stream.concat(trouble.topology().all(Site.class), trouble.topology().all(Rack.class)).map(Element.class::cast)
+    /// Returns working places without cluster nodes: one that the design has, and a new one unless that is a site. A cluster in several
+    /// sites needs a site, and one in racks needs a rack.
+    static List<Destination> independentPlaces(Trouble trouble) {
+        Optional<Element> drawn = Stream.<Element>concat(trouble.topology().all(Site.class), trouble.topology().all(Rack.class))
                 .filter(place -> trouble.outage().works(place.id()) && !hasMembers(place.id(), trouble)).findFirst();
+        List<Destination> places = new ArrayList<>();
+        drawn.ifPresent(place -> places.add(Destination.existing(place.id(), trouble)));
+        List<ElementId> sites = new Installation(trouble).clusterSites();
+        boolean needsSite = sites.size() > 1 || !sites.stream().allMatch(trouble.outage()::works);
+        if (needsSite && drawn.filter(Site.class::isInstance).isEmpty()) {
+            places.add(Destination.newSite("qnetd-site", false, trouble));
+        } else if (drawn.isEmpty() && trouble.topology().all(Rack.class).findAny().isPresent()) {
+            places.add(Destination.newRack("qnetd-rack", sites.stream().findFirst(), trouble));
+        }
+        return places;
     }
 
     private static boolean hasMembers(ElementId place, Trouble trouble) {
         return trouble.facts().failureDomains().find(place).map(FailureDomain::machines).stream().anyMatch(machines ->
                 trouble.facts().nodes().clusterNodes().stream().anyMatch(node -> node.machine().filter(machines::contains).isPresent()));
-    }
-
-    static String where(Trouble trouble, Optional<Element> place) {
-        String failed = trouble.outage().failed().stream().flatMap(part -> trouble.topology().find(part.element()).stream())
-                .filter(element -> element instanceof Site || element instanceof Rack).map(Element::name).distinct().collect(Collectors.joining(" and "));
-        return place.map(found -> "in " + found.name()).orElse(failed.isEmpty() ? "in a separate location" : "outside " + failed);
     }
 }

@@ -23,6 +23,8 @@ record Candidate(Edit edit, Optional<ElementId> element, Effort effort, Optional
         OPTION,
         /// a constraint, a fence device, a fencing level
         CONFIGURATION,
+        /// an existing network cable or power cord in another socket
+        RECABLING,
         /// a cable, a power supply, a watchdog
         EQUIPMENT,
         /// a machine in another place

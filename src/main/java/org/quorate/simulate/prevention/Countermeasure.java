@@ -27,6 +27,11 @@ interface Countermeasure {
         return false;
     }
 
+    /// Whether it shortens a recovery without any drawback, so that a fix with little time to spare includes it.
+    default boolean savesTimeForFree() {
+        return false;
+    }
+
     /// Whether its candidates for several objects count as one change.
     default boolean isRepeatable() {
         return !relocates();

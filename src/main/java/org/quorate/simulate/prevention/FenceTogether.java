@@ -16,6 +16,11 @@ final class FenceTogether implements Countermeasure {
     }
 
     @Override
+    public boolean savesTimeForFree() {
+        return true;
+    }
+
+    @Override
     public List<Candidate> against(Trouble trouble) {
         boolean several = trouble.outcomes().stream().anyMatch(outcome -> outcome.fenced().size() > 1);
         boolean harm = trouble.harm().has(Harm.Kind.UNFENCED) || trouble.harm().has(Harm.Kind.SLOW);

@@ -16,10 +16,10 @@ public sealed interface GoalAdvice {
 
     /// Changes that were simulated to meet the goal, without making another goal worse or adding an error.
     ///
-    /// @param changes  one to three imperatives
+    /// @param changes  one to three imperatives, and possibly a free setting that saves time
     /// @param hardware phrases such as `1 switch`
-    /// @param result   a sentence that names the services which then meet the goal
-    /// @param prices   the reasons why they are unsafe anyway
+    /// @param result   a sentence that names the services which then meet the goal, and the conditions that remain
+    /// @param prices   the reasons why they are unsafe anyway, and new conditions of other goals
     /// @param caveats  sentences about what the changes need outside the design
     /// @param edit     all changes as one step
     record Found(List<String> changes, List<String> hardware, String result, List<Price> prices, List<String> caveats, Edit edit)

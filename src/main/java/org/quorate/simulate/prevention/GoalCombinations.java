@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.LongWork;
-import org.quorate.model.edit.Edit;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.ReplayedMiss;
@@ -167,13 +166,37 @@ final class GoalCombinations {
             extend(changed, misses);
             return Optional.empty();
         }
-        Edit edit = changed.edit();
         ChangeGuard guard = ChangeGuard.ofGoalFix(unchanged, checked);
-        Optional<String> objection = target.objection(after).or(() -> guard.objection().map(Price::text));
+        Optional<String> objection = objection(after, guard);
         if (objection.isPresent()) {
-            closest = closest.or(() -> Optional.of("Closest attempt: %s. %s".formatted(edit.label(), objection.get())));
+            closest = closest.or(() -> Optional.of("Closest attempt: %s. %s".formatted(changed.edit().label(), objection.get())));
             return Optional.empty();
         }
-        return Optional.of(changed.advice(start.design(), target.result(after), guard.prices()));
+        Optional<GoalAdvice> faster = target.tightestRecovery(after).filter(Recovery::isThin).flatMap(thin -> withSpareTime(changed, thin));
+        return faster.or(() -> Optional.of(changed.advice(start.design(), target.result(after), guard.prices())));
+    }
+
+    private Optional<String> objection(GoalMatrix after, ChangeGuard guard) {
+        return target.objection(after).or(() -> guard.objection().map(Price::text));
+    }
+
+    /// Adds a free setting to a confirmed fix, if that leaves more time.
+    private Optional<GoalAdvice> withSpareTime(ChangedDesign fixed, Recovery thin) {
+        List<ChangedDesign> variants = new ArrayList<>();
+        replay(fixed, thin.asMiss()).map(fixed::trouble).ifPresent(trouble -> {
+            for (Countermeasure measure : measures.stream().filter(Countermeasure::savesTimeForFree).toList()) {
+                measure.against(trouble).forEach(candidate -> fixed.with(measure, candidate).ifPresent(variants::add));
+            }
+        });
+        for (ChangedDesign variant : variants) {
+            CheckedDesign checked = unchanged.after(variant.design(), variant.facts());
+            GoalMatrix after = checked.simulatedGoals();
+            ChangeGuard guard = ChangeGuard.ofGoalFix(unchanged, checked);
+            boolean isFaster = target.tightestRecovery(after).filter(each -> each.secondsLeft() > thin.secondsLeft()).isPresent();
+            if (isFaster && target.missesIn(after).isEmpty() && objection(after, guard).isEmpty()) {
+                return Optional.of(variant.advice(start.design(), target.result(after), guard.prices()));
+            }
+        }
+        return Optional.empty();
     }
 }

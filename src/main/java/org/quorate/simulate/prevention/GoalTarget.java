@@ -1,13 +1,16 @@
 package org.quorate.simulate.prevention;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.model.FailureKind;
+import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.goal.MissingFact;
 import org.quorate.simulate.goal.Requirement;
 import org.quorate.simulate.safety.GoalChanges;
 import org.quorate.text.Ranges;
@@ -44,18 +47,32 @@ record GoalTarget(GoalMatrix before, List<GoalCell> cells) {
         if (lost.isPresent()) {
             return Optional.of("The goal would no longer apply to %s.".formatted(lost.get().service().name()));
         }
-        return targets(after).filter(cell -> cell.is(GoalVerdict.UNKNOWN)).findFirst().map(GoalChanges::unknownVerdict);
+        return targets(after).filter(cell -> cell.is(GoalVerdict.UNKNOWN) && !cell.isConditional()).findFirst()
+                .map(GoalChanges::unknownVerdict);
     }
 
-    /// Returns a sentence such as `Afterwards shop meets the goal for network failures.`
+    /// Returns the recovery that leaves the least time, if the goal has a time limit.
+    Optional<Recovery> tightestRecovery(GoalMatrix after) {
+        return targets(after).flatMap(Recovery::of).min(Recovery.TIGHTEST_FIRST);
+    }
+
+    /// Returns a sentence such as `Afterwards shop can survive any network failure.`, with the conditions that remain.
     String result(GoalMatrix after) {
         FailureKind kind = cells.getFirst().kind();
         List<GoalCell> gained = before.cells().stream().filter(cell -> cell.kind() == kind && cell.is(GoalVerdict.NOT_MET))
-                .flatMap(cell -> same(cell, after).stream()).filter(GoalChanges::isSatisfied).toList();
+                .flatMap(cell -> same(cell, after).stream()).filter(GoalChanges::isPromised).toList();
         List<Requirement> all = gained.stream().flatMap(cell -> cell.requirement().stream()).toList();
         Requirement common = all.stream().map(each -> each.text(kind)).distinct().count() == 1 ? all.getFirst()
                 : new Requirement(Optional.empty(), all.stream().allMatch(Requirement::mustSurvive), Optional.empty(), 1, false);
-        return "Afterwards %s can %s%s.".formatted(Ranges.of(gained.stream().map(cell -> cell.service().name()).toList()),
-                common.text(kind), gained.stream().anyMatch(cell -> cell.is(GoalVerdict.ACCEPTED)) ? ", apart from accepted risks" : "");
+        boolean hasRisks = gained.stream().anyMatch(cell -> cell.is(GoalVerdict.ACCEPTED) || !cell.misses().isEmpty());
+        return "Afterwards %s can %s%s%s.".formatted(Ranges.of(gained.stream().map(cell -> cell.service().name()).toList()),
+                common.text(kind), hasRisks ? ", apart from accepted risks" : "", conditions(gained));
+    }
+
+    /// The time that is left for a database comes first, so that it is always named.
+    private static String conditions(List<GoalCell> gained) {
+        List<Assumption> open = gained.stream().flatMap(cell -> cell.conditions().stream()).filter(Assumption::isOpen)
+                .sorted(Comparator.comparing(each -> each.fact() != MissingFact.TIMES)).toList();
+        return open.isEmpty() ? "" : ", but " + GoalChanges.onlyIf(open);
     }
 }

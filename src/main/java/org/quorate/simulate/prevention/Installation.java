@@ -9,11 +9,13 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Part;
+import org.quorate.analysis.PortSwitches;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Equipment;
 import org.quorate.model.Host;
 import org.quorate.model.Machine;
+import org.quorate.model.NaturalId;
 import org.quorate.model.Pdu;
 import org.quorate.model.Port;
 import org.quorate.model.PowerFeed;
@@ -22,6 +24,7 @@ import org.quorate.model.Rack;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Site;
 import org.quorate.model.Switch;
+import org.quorate.model.edit.Edit;
 
 /// Chooses a location, power and switches for hardware that is added or moved. New hardware that lacked them could never fail with a rack
 /// or feed, and would seem better than it is.
@@ -50,6 +53,11 @@ record Installation(Trouble trouble) {
         return trouble.topology().all(Host.class).filter(host -> host.place().equals(Optional.of(place))).count();
     }
 
+    /// Returns the sites that are known to have cluster nodes.
+    List<ElementId> clusterSites() {
+        return trouble.facts().nodes().clusterNodes().stream().flatMap(node -> site(node.machine()).stream()).distinct().toList();
+    }
+
     boolean hasClusterNodes(Optional<ElementId> place) {
         return trouble.facts().nodes().clusterNodes().stream().anyMatch(node -> isSameSite(node.machine(), place));
     }
@@ -63,19 +71,68 @@ record Installation(Trouble trouble) {
         return place.map(id -> " in " + trouble.name(id)).orElse("");
     }
 
-    /// Returns as many supplies as the model has, without outlets. Sources that the model does not use come first.
-    List<PowerSupply> supplies(Equipment model, Optional<ElementId> place) {
-        List<ElementId> used = model.supplies().stream().flatMap(supply -> supply.source().stream()).map(this::feed).toList();
-        List<ElementId> sources = sources(place).stream().sorted(Comparator.comparing(source -> used.contains(feed(source)))).toList();
-        return IntStream.range(0, model.supplies().size())
-                .mapToObj(i -> sources.isEmpty() ? Optional.<ElementId>empty() : Optional.of(sources.get(i % sources.size())))
-                .map(source -> new PowerSupply(source, Optional.empty())).toList();
+    /// An object in its place, and the feeds that the place lacked.
+    record Installed(Equipment equipment, List<PowerFeed> feeds) {
+
+        List<Element> elements() {
+            return Stream.<Element>concat(feeds.stream(), Stream.of(equipment)).toList();
+        }
     }
 
-    private List<ElementId> sources(Optional<ElementId> place) {
+    /// Puts an object in an existing place, and connects it to the power and the switches there.
+    Installed installed(Equipment equipment, Optional<ElementId> place) {
+        Installed powered = powered(equipment, place, site(place));
+        return new Installed((Equipment) withPorts(powered.equipment(), reconnected(ports(equipment), place)), powered.feeds());
+    }
+
+    /// Puts an object in a place, with as many supplies as it has, but without outlets. Sources that it does not use yet come first.
+    Installed powered(Equipment equipment, Optional<ElementId> place, Optional<ElementId> site) {
+        List<ElementId> present = equipment.supplies().stream().flatMap(supply -> supply.source().stream()).distinct().toList();
+        List<ElementId> used = present.stream().map(this::feed).toList();
         List<ElementId> pdus = trouble.topology().all(Pdu.class).filter(pdu -> pdu.rack().equals(place)).map(Pdu::id).toList();
-        return !pdus.isEmpty() ? pdus
-                : trouble.topology().all(PowerFeed.class).filter(feed -> isSameSite(feed.site(), place)).map(PowerFeed::id).toList();
+        List<ElementId> sources = new ArrayList<>(pdus.isEmpty() ? feeds(site) : pdus);
+        sources.sort(Comparator.comparing(source -> used.contains(feed(source))));
+        if (sources.isEmpty() && place.equals(equipment.place())) {
+            sources.addAll(present);
+        }
+        List<PowerFeed> added = sources.isEmpty() ? newFeeds(site, present.size()) : List.of();
+        added.forEach(feed -> sources.add(feed.id()));
+        List<PowerSupply> supplies = IntStream.range(0, equipment.supplies().size())
+                .mapToObj(i -> sources.isEmpty() ? Optional.<ElementId>empty() : Optional.of(sources.get(i % sources.size())))
+                .map(source -> new PowerSupply(source, Optional.empty())).toList();
+        return new Installed(equipment.withPlace(place).withSupplies(supplies), added);
+    }
+
+    /// Returns a host that is installed like another one, and beside it.
+    Equipment hostBeside(Host model, String wanted) {
+        String name = trouble.freeName(wanted);
+        Host host = Host.named(NaturalId.free(trouble.topology().elements(), Host.class, name), name).withPlace(model.place())
+                .withSupplies(model.supplies()).withPorts(withoutAddresses(model.ports()));
+        return installedBeside(host);
+    }
+
+    /// Gives the copy of an object its own power connections. That needs no new feed, because the original has power there.
+    Equipment installedBeside(Equipment copy) {
+        return powered(copy, copy.place(), site(copy.place())).equipment();
+    }
+
+    /// Returns the feeds that may serve a site.
+    List<ElementId> feeds(Optional<ElementId> site) {
+        return trouble.topology().all(PowerFeed.class).filter(feed -> site.isEmpty() || feed.site().isEmpty() || feed.site().equals(site))
+                .map(PowerFeed::id).toList();
+    }
+
+    List<PowerFeed> newFeeds(Optional<ElementId> site, int count) {
+        String prefix = site.map(id -> trouble.topology().find(id).map(Element::name).orElse(id.value())).orElse("new");
+        List<PowerFeed> feeds = new ArrayList<>();
+        for (int number = 1; feeds.size() < count; number++) {
+            String name = prefix + "-feed" + (number == 1 ? "" : "-" + number);
+            if (trouble.freeName(name).equals(name)) {
+                ElementId id = NaturalId.free(trouble.topology().elements(), PowerFeed.class, name);
+                feeds.add(new PowerFeed(id, name, site, Optional.empty(), Optional.empty(), false));
+            }
+        }
+        return feeds;
     }
 
     private ElementId feed(ElementId source) {
@@ -90,7 +147,7 @@ record Installation(Trouble trouble) {
     }
 
     /// Spreads ports over the switches at a location. A port keeps its switch if there is none.
-    List<Port> reconnected(List<Port> ports, Optional<ElementId> place) {
+    private List<Port> reconnected(List<Port> ports, Optional<ElementId> place) {
         List<Port> result = new ArrayList<>();
         for (Port port : ports) {
             List<ElementId> local = switches(port.network(), place);
@@ -99,6 +156,14 @@ record Installation(Trouble trouble) {
                     : new Port(port.network(), Optional.of(local.get(earlier % local.size())), port.address()));
         }
         return result;
+    }
+
+    /// Returns an edit that puts objects into a design. Before a new switch, it writes down the cables that follow from there being
+    /// only one switch.
+    Edit putting(String label, List<Element> changed) {
+        boolean addsSwitch = changed.stream().anyMatch(each -> each instanceof Switch && trouble.topology().find(each.id()).isEmpty());
+        Edit put = Edit.put(label, changed);
+        return addsSwitch ? Edit.of(label, design -> design.withTopology(PortSwitches.inferredIn(design.topology()))).then(put) : put;
     }
 
     static List<Port> withoutAddresses(List<Port> ports) {

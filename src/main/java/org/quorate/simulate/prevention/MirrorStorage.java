@@ -6,12 +6,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Flow;
+import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.NaturalId;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.SharedStorage.Lun;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.prevention.Candidate.Effort;
+import org.quorate.simulate.prevention.Installation.Installed;
 
 /// Mirrors the volumes of an unreachable array to an existing array or a new one. SBD disks are not mirrored, because each partition
 /// could then read its own copy.
@@ -33,7 +35,8 @@ final class MirrorStorage implements Countermeasure {
         for (SharedStorage array : lost.stream().limit(MOST_ARRAYS).toList()) {
             trouble.topology().all(SharedStorage.class).filter(other -> !lost.contains(other) && trouble.outage().works(other.id()))
                     .filter(other -> other.luns().isEmpty() || !other.luns().stream().allMatch(lun -> isSbdDisk(lun, trouble)))
-                    .limit(MOST_ARRAYS).forEach(other -> candidates.add(mirror(array, other, other.name(), Effort.EQUIPMENT, trouble)));
+                    .limit(MOST_ARRAYS).forEach(other -> candidates
+                            .add(mirror(array, new Installed(other, List.of()), other.name(), Effort.EQUIPMENT, trouble)));
             places(array, new Installation(trouble)).forEach(place -> candidates.add(toNewArray(array, place, trouble)));
         }
         return candidates;
@@ -50,23 +53,24 @@ final class MirrorStorage implements Countermeasure {
     private static Candidate toNewArray(SharedStorage array, Optional<ElementId> place, Trouble trouble) {
         Installation installation = new Installation(trouble);
         String name = trouble.freeName(array.name());
-        SharedStorage second = new SharedStorage(NaturalId.free(trouble.topology().elements(), SharedStorage.class, name), name, place,
-                array.protocol(), List.of(), installation.supplies(array, place),
-                installation.reconnected(Installation.withoutAddresses(array.ports()), place));
-        return mirror(array, second, "a second array" + installation.in(place), Effort.MACHINE, trouble);
+        SharedStorage copy = new SharedStorage(NaturalId.free(trouble.topology().elements(), SharedStorage.class, name), name,
+                array.place(), array.protocol(), List.of(), array.supplies(), Installation.withoutAddresses(array.ports()));
+        return mirror(array, installation.installed(copy, place), "a second array" + installation.in(place), Effort.MACHINE, trouble);
     }
 
-    private static Candidate mirror(SharedStorage array, SharedStorage second, String target, Effort effort, Trouble trouble) {
+    private static Candidate mirror(SharedStorage array, Installed second, String target, Effort effort, Trouble trouble) {
         List<Lun> luns = new ArrayList<>(array.luns());
         if (luns.stream().allMatch(lun -> isSbdDisk(lun, trouble))) {
             // VMs can use an array that lists no volume for them.
             luns.add(new Lun("vm-disks", Optional.empty(), Optional.empty(), List.of()));
         }
         luns.replaceAll(lun -> isSbdDisk(lun, trouble) ? lun
-                : lun.withMirrors(Stream.concat(lun.mirrors().stream(), Stream.of(second.id())).distinct().toList()));
+                : lun.withMirrors(Stream.concat(lun.mirrors().stream(), Stream.of(second.equipment().id())).distinct().toList()));
         SharedStorage mirrored =
                 new SharedStorage(array.id(), array.name(), array.place(), array.protocol(), luns, array.supplies(), array.ports());
-        return new Candidate(Edit.put("Mirror %s to %s".formatted(array.name(), target), List.of(mirrored, second)),
+        List<Element> changed = new ArrayList<>(second.elements());
+        changed.addFirst(mirrored);
+        return new Candidate(Edit.put("Mirror %s to %s".formatted(array.name(), target), changed),
                 Optional.of(array.id()), effort).withCaveat("The mirror must be synchronous and fail over automatically.");
     }
 

@@ -12,7 +12,6 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Equipment;
 import org.quorate.model.Host;
 import org.quorate.model.Machine;
-import org.quorate.model.NaturalId;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Switch;
 import org.quorate.model.VirtualMachine;
@@ -67,11 +66,8 @@ final class MoveDependency implements Countermeasure {
     }
 
     private static Candidate toPlace(Equipment equipment, ElementId target, Trouble trouble) {
-        Installation installation = new Installation(trouble);
-        Optional<ElementId> place = Optional.of(target);
-        Element moved = Installation.withPorts(equipment.withPlace(place).withSupplies(installation.supplies(equipment, place)),
-                installation.reconnected(Installation.ports(equipment), place));
-        return moving(equipment, trouble.name(target), List.of(moved), Effort.EQUIPMENT);
+        List<Element> moved = new Installation(trouble).installed(equipment, Optional.of(target)).elements();
+        return moving(equipment, trouble.name(target), moved, Effort.EQUIPMENT);
     }
 
     /// Tries the working host with the fewest nodes, and a new host beside the failed one.
@@ -82,10 +78,7 @@ final class MoveDependency implements Countermeasure {
                 .min(Comparator.comparingLong(host -> nodesOn(host, trouble))).ifPresent(host -> candidates
                         .add(moving(guest, host.name(), List.of(placed.apply(Optional.of(host.id()))), Effort.CONFIGURATION)));
         trouble.topology().find(failed, Host.class).filter(old -> trouble.works(old.place())).ifPresent(old -> {
-            String name = trouble.freeName(guest.name() + "-host");
-            Host host = Host.named(NaturalId.free(trouble.topology().elements(), Host.class, name), name).withPlace(old.place())
-                    .withSupplies(new Installation(trouble).supplies(old, old.place()))
-                    .withPorts(Installation.withoutAddresses(old.ports()));
+            Equipment host = new Installation(trouble).hostBeside(old, guest.name() + "-host");
             candidates.add(moving(guest, "a separate host", List.of(host, placed.apply(Optional.of(host.id()))), Effort.MACHINE));
         });
         return candidates;

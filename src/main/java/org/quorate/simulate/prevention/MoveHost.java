@@ -7,17 +7,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.Node;
-import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
-import org.quorate.model.NaturalId;
 import org.quorate.model.Pdu;
 import org.quorate.model.PhysicalElement;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.PowerSupply;
 import org.quorate.model.Rack;
 import org.quorate.model.Site;
+import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.prevention.Candidate.Effort;
 
@@ -47,49 +46,53 @@ final class MoveHost implements Countermeasure {
                 .limit(MOST).toList();
     }
 
-    private static Stream<PhysicalElement> places(Host host, Trouble trouble) {
+    private static Stream<Destination> places(Host host, Trouble trouble) {
         Optional<Rack> rack = trouble.topology().find(host.place(), Rack.class);
         Optional<ElementId> site = rack.isPresent() ? rack.flatMap(Rack::site) : host.place();
-        Site own = new Site(NaturalId.free(trouble.topology().elements(), Site.class, "new-site"), "new-site");
-        return Stream.concat(rack.isPresent() ? racks(site, trouble) : emptiest(Site.class, trouble), Stream.of(own).filter(_ -> !trouble.works(site)));
+        Stream<Destination> drawn = emptiest(rack.isPresent() ? Rack.class : Site.class, trouble);
+        if (!trouble.works(site)) {
+            return Stream.concat(drawn, Stream.of(Destination.newSite("new-site", rack.isPresent(), trouble)));
+        }
+        return rack.isPresent() ? Stream.concat(drawn, Stream.of(Destination.newRack("new-rack", site, trouble))) : drawn;
     }
 
-    /// the emptiest that is well, and a new one
-    private static Stream<PhysicalElement> racks(Optional<ElementId> site, Trouble trouble) {
-        return Stream.concat(emptiest(Rack.class, trouble), Stream.of(new Rack(NaturalId.free(trouble.topology().elements(), Rack.class, "new-rack"), "new-rack", site))
-                .filter(_ -> trouble.works(site)));
-    }
-
-    private static Stream<PhysicalElement> emptiest(Class<? extends PhysicalElement> kind, Trouble trouble) {
+    private static Stream<Destination> emptiest(Class<? extends PhysicalElement> kind, Trouble trouble) {
         return trouble.topology().all(kind).filter(place -> trouble.outage().works(place.id())).map(PhysicalElement.class::cast)
-                .min(Comparator.comparing(place -> trouble.topology().all(Host.class).filter(each -> each.place().equals(Optional.of(place.id()))).count())).stream();
+                .min(Comparator.comparing(place -> trouble.topology().all(Host.class).filter(each -> each.place().equals(Optional.of(place.id()))).count())).stream()
+                .map(place -> Destination.existing(place.id(), trouble));
     }
 
-    private static Candidate moving(Node node, Host host, PhysicalElement place, Trouble trouble) {
-        boolean drawn = trouble.topology().find(place.id()).isPresent();
-        String where = drawn ? place.name() : place instanceof Rack ? "a separate rack" : "a separate site";
-        return Candidate.of("Move %s to %s".formatted(node.name(), where), Optional.of(host.id()), Effort.MACHINE, design -> moved(design, host, place));
+    private static Candidate moving(Node node, Host host, Destination target, Trouble trouble) {
+        List<Element> changed = new ArrayList<>(target.added());
+        changed.addAll(moved(host, target, trouble));
+        Edit edit = Edit.put("Move %s to %s".formatted(node.name(), target.phrase()), changed);
+        return new Candidate(edit, Optional.of(host.id()), Effort.MACHINE);
     }
 
-    private static Design moved(Design design, Host host, PhysicalElement place) {
+    /// The host keeps its feeds if they serve the new place.
+    private static List<Element> moved(Host host, Destination target, Trouble trouble) {
+        Topology topology = trouble.topology();
         List<PowerSupply> supplies = new ArrayList<>();
         for (PowerSupply supply : host.supplies()) {
-            Optional<Pdu> old = design.topology().find(supply.source(), Pdu.class);
-            Optional<ElementId> source = old.isEmpty() ? supply.source() : counterpart(design, old.get(), place).map(Element::id);
-            supplies.add(new PowerSupply(source.filter(each -> serves(design, each, place)), Optional.empty()));
+            Optional<Pdu> old = topology.find(supply.source(), Pdu.class);
+            Optional<ElementId> source = old.isEmpty() ? supply.source() : counterpart(topology, old.get(), target);
+            if (supply.source().isPresent() && source.filter(each -> serves(topology, each, target)).isEmpty()) {
+                return new Installation(trouble).powered(host, Optional.of(target.place()), target.site()).elements();
+            }
+            supplies.add(new PowerSupply(source, Optional.empty()));
         }
-        return Edit.put("", List.of(place, host.withPlace(Optional.of(place.id())).withSupplies(supplies))).apply(design);
+        return List.of(host.withPlace(Optional.of(target.place())).withSupplies(supplies));
     }
 
     /// the PDU of the rack on the same feed, else the feed itself
-    private static Optional<Element> counterpart(Design design, Pdu old, PhysicalElement place) {
-        return design.topology().all(Pdu.class).filter(pdu -> pdu.rack().equals(Optional.of(place.id())) && pdu.feed().equals(old.feed())).map(Element.class::cast).findFirst()
-                .or(() -> old.feed().flatMap(design.topology()::find));
+    private static Optional<ElementId> counterpart(Topology topology, Pdu old, Destination target) {
+        return topology.all(Pdu.class).filter(pdu -> pdu.rack().equals(Optional.of(target.place())) && pdu.feed().equals(old.feed()))
+                .map(Pdu::id).findFirst().or(old::feed);
     }
 
     /// a feed serves its own site only; what feeds another one is not known
-    private static boolean serves(Design design, ElementId source, PhysicalElement place) {
-        Optional<ElementId> site = place instanceof Rack rack ? rack.site() : Optional.of(place.id());
-        return design.topology().find(source, PowerFeed.class).flatMap(PowerFeed::site).map(own -> site.equals(Optional.of(own))).orElse(true);
+    private static boolean serves(Topology topology, ElementId source, Destination target) {
+        return topology.find(source, PowerFeed.class).flatMap(PowerFeed::site)
+                .map(own -> target.site().equals(Optional.of(own))).orElse(true);
     }
 }

@@ -1,14 +1,16 @@
 package org.quorate.simulate.prevention;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.quorate.analysis.Endpoints;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
-import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.Equipment;
 import org.quorate.model.Host;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Rack;
@@ -24,6 +26,8 @@ import org.quorate.simulate.prevention.Candidate.Effort;
 /// Moves a qnetd host that is down because of its location. No location helps if the host itself fails.
 final class MoveQuorumDevice implements Countermeasure {
 
+    private static final String NEW_HOST = "qnetd-host";
+
     @Override
     public String kind() {
         return "another location for the qnetd host";
@@ -31,10 +35,13 @@ final class MoveQuorumDevice implements Countermeasure {
 
     @Override
     public List<Candidate> against(Trouble trouble) {
-        return trouble.topology().quorumDevice().stream()
+        List<Candidate> candidates = trouble.topology().quorumDevice().stream()
                 .filter(device -> AddQuorumDevice.canHelp(trouble) && trouble.facts().endpoints().place(device).isPresent())
                 .filter(device -> !trouble.outage().works(device.id()) && !trouble.outage().failed().contains(Part.of(device.id())))
-                .map(device -> moving(device, trouble)).toList();
+                .flatMap(device -> moves(device, trouble).stream()
+                        .map(edit -> new Candidate(edit, Optional.of(device.id()), Effort.MACHINE)))
+                .map(candidate -> candidate.withCaveat(AddQuorumDevice.INDEPENDENT)).toList();
+        return AddGateway.completing(candidates, trouble);
     }
 
     /// Leaves a separate qnetd VM whose host fails to [MoveDependency], which keeps its address.
@@ -48,20 +55,38 @@ final class MoveQuorumDevice implements Countermeasure {
         return host.map(Part::of).filter(trouble.outage().failed()::contains).isPresent() ? List.of() : against(trouble);
     }
 
+    /// A new host beside a failed one comes before a new rack or site.
+    private static List<Edit> moves(QuorumDevice device, Trouble trouble) {
+        List<Edit> moves = new ArrayList<>();
+        List<Destination> targets = AddQuorumDevice.independentPlaces(trouble);
+        targets.stream().filter(target -> isDrawn(target, trouble)).forEach(target -> moves.add(moving(device, target, trouble)));
+        Endpoints endpoints = trouble.facts().endpoints();
+        Optional<ElementId> host = endpoints.place(device).flatMap(place -> endpoints.of(Part.of(place)).host());
+        trouble.topology().find(host, Host.class).filter(old -> trouble.works(old.place())).ifPresent(old -> {
+            Equipment added = new Installation(trouble).hostBeside(old, NEW_HOST);
+            moves.add(onNewHost("Run %s on a new qnetd host".formatted(device.name()), List.of(added), device, added.name(), added.id()));
+        });
+        targets.stream().filter(target -> !isDrawn(target, trouble)).forEach(target -> moves.add(moving(device, target, trouble)));
+        return moves;
+    }
+
+    private static boolean isDrawn(Destination target, Trouble trouble) {
+        return trouble.topology().find(target.place()).isPresent();
+    }
+
     /// The address stays with its machine, so either that machine moves or the device gets another address.
-    private static Candidate moving(QuorumDevice device, Trouble trouble) {
-        Optional<Element> target = AddQuorumDevice.third(trouble);
-        Optional<ElementId> place = target.map(Element::id);
-        String where = AddQuorumDevice.where(trouble, target);
-        Edit edit = switch (trouble.facts().endpoints().place(device).flatMap(trouble.topology()::find).orElse(null)) {
-            case Host host when target.isPresent() && isMovable(host, trouble) ->
-                    Edit.of("Move the qnetd host %s to %s".formatted(host.name(), target.get().name()),
-                            design -> withMovedHost(design, device, host.id(), place, trouble));
-            case Site _, Rack _ -> Edit.of("Run the qnetd host %s %s".formatted(device.name(), where),
-                    design -> Changes.element(design, device.id(), QuorumDevice.class, each -> each.withPlace(place)));
-            case null, default -> onNewHost(device, trouble.freeName("qnetd-host"), place, where);
+    private static Edit moving(QuorumDevice device, Destination target, Trouble trouble) {
+        Optional<ElementId> place = Optional.of(target.place());
+        return switch (trouble.facts().endpoints().place(device).flatMap(trouble.topology()::find).orElse(null)) {
+            case Host host when isDrawn(target, trouble) && isMovable(host, trouble) ->
+                    changing("Move the qnetd host %s to %s".formatted(host.name(), target.phrase()), target.added(), device,
+                            each -> each.withPlace(each.place().map(_ -> host.id())))
+                            .then(Edit.put("", new Installation(trouble).installed(host, place).elements()));
+            case Site _, Rack _ -> changing("Run the qnetd host %s in %s".formatted(device.name(), target.phrase()), target.added(), device,
+                    each -> each.withPlace(place));
+            case null, default -> onNewHost("Run %s on a new qnetd host in %s".formatted(device.name(), target.phrase()), target.added(),
+                    device, trouble.freeName(NEW_HOST), target.place());
         };
-        return new Candidate(edit, Optional.of(device.id()), Effort.MACHINE).withCaveat(AddQuorumDevice.INDEPENDENT);
     }
 
     private static boolean isMovable(Host host, Trouble trouble) {
@@ -71,16 +96,13 @@ final class MoveQuorumDevice implements Countermeasure {
                 && !trouble.outage().failed().contains(Part.of(host.id()));
     }
 
-    private static Design withMovedHost(Design design, QuorumDevice device, ElementId host, Optional<ElementId> place, Trouble trouble) {
-        Installation installation = new Installation(trouble);
-        Design moved = Changes.element(design, host, Host.class, each -> each.withPlace(place)
-                .withSupplies(installation.supplies(each, place)).withPorts(installation.reconnected(each.ports(), place)));
-        return Changes.element(moved, device.id(), QuorumDevice.class, each -> each.withPlace(each.place().map(_ -> host)));
+    private static Edit onNewHost(String label, List<? extends Element> added, QuorumDevice device, String name, ElementId place) {
+        UnaryOperator<QuorumDevice> moved =
+                each -> each.withPlace(Optional.of(place)).withNet(Changes.option(each.net(), "host", Optional.of(name)));
+        return changing(label, added, device, moved).assuming(List.of(Assumed.quorumHost(name)));
     }
 
-    private static Edit onNewHost(QuorumDevice device, String name, Optional<ElementId> place, String where) {
-        UnaryOperator<QuorumDevice> moved = each -> each.withPlace(place).withNet(Changes.option(each.net(), "host", Optional.of(name)));
-        return Edit.of("Run %s on a new qnetd host %s".formatted(device.name(), where),
-                design -> Changes.element(design, device.id(), QuorumDevice.class, moved)).assuming(List.of(Assumed.quorumHost(name)));
+    private static Edit changing(String label, List<? extends Element> added, QuorumDevice device, UnaryOperator<QuorumDevice> change) {
+        return Edit.put(label, added).then(Edit.of(label, design -> Changes.element(design, device.id(), QuorumDevice.class, change)));
     }
 }

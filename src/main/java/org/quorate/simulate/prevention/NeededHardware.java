@@ -7,6 +7,7 @@ import java.util.function.ToLongFunction;
 import org.quorate.analysis.Endpoints;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Element;
+import org.quorate.model.ElementId;
 import org.quorate.model.Equipment;
 import org.quorate.model.Host;
 import org.quorate.model.Machine;
@@ -32,7 +33,7 @@ final class NeededHardware {
     }
 
     private static final List<Item> ITEMS = List.of(new Item("site", "sites", Site.class), new Item("rack", "racks", Rack.class),
-            new Item("host", "hosts", Host.class), new Item("qnetd host", "qnetd hosts", NeededHardware::separateQnetdHosts),
+            new Item("host", "hosts", Host.class),
             new Item("array", "arrays", SharedStorage.class), new Item("switch", "switches", Switch.class),
             new Item("site link", "site links", SiteLink.class), new Item("power feed", "power feeds", PowerFeed.class),
             new Item("port", "ports", topology -> topology.all(Equipment.class).mapToLong(each -> Installation.ports(each).size()).sum()),
@@ -52,6 +53,9 @@ final class NeededHardware {
                 needed.add(Count.of(added, item.one(), item.many()));
             }
         }
+        if (!placesOfQnetd(before).containsAll(placesOfQnetd(after))) {
+            needed.add("1 qnetd host");
+        }
         return List.copyOf(needed);
     }
 
@@ -60,8 +64,10 @@ final class NeededHardware {
                 + topology.all(Host.class).filter(host -> host.controller().flatMap(ManagementController::power).isPresent()).count();
     }
 
-    private static long separateQnetdHosts(Topology topology) {
+    /// Returns the place of a qnetd host that is not one of the design's machines. The place itself can be unknown.
+    private static List<Optional<ElementId>> placesOfQnetd(Topology topology) {
         Endpoints endpoints = Facts.withoutFixes(topology, Optional.empty()).endpoints();
-        return topology.all(QuorumDevice.class).filter(device -> topology.find(endpoints.place(device), Machine.class).isEmpty()).count();
+        return topology.all(QuorumDevice.class).map(endpoints::place).filter(place -> topology.find(place, Machine.class).isEmpty())
+                .toList();
     }
 }

@@ -1,6 +1,7 @@
 package org.quorate.simulate.prevention;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import org.quorate.model.ClusterNode;
 import org.quorate.model.Corosync;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
+import org.quorate.model.Equipment;
 import org.quorate.model.Machine;
 import org.quorate.model.NaturalId;
 import org.quorate.model.Network;
@@ -28,14 +30,20 @@ import org.quorate.model.edit.Edit;
 /// @param network it runs over
 record NewLink(int number, Network network) {
 
-    /// The design with the network, on a switch of its own into which every machine with a cluster node is plugged.
-    static Design drawn(Design design, Network network) {
+    /// The design with the network, on a switch of its own into which every machine with a cluster node is plugged. The switch has a place
+    /// and power, and the network a subnet, if others have.
+    static Design drawn(Design design, Network network, Installation installation) {
         Facts facts = Facts.of(design.topology());
-        Switch device = new Switch(NaturalId.free(design.topology().elements(), Switch.class, "new-switch"), "new-switch", Optional.empty(), List.of(network.id()), List.of());
+        Optional<Switch> model = design.topology().all(Switch.class).max(Comparator.comparing(each -> each.place().isPresent()));
+        Equipment device = installation.installedBeside(new Switch(NaturalId.free(design.topology().elements(), Switch.class, "new-switch"),
+                "new-switch", model.flatMap(Switch::place), List.of(network.id()), model.map(Switch::supplies).orElse(List.of())));
         Set<Machine> machines = new LinkedHashSet<>();
         facts.nodes().clusterNodes().forEach(node -> facts.links().plugged(node.machine()).ifPresent(machines::add));
         String prefix = prefix(design.topology());
-        Design drawn = Edit.put("", List.of(network, device)).apply(design);
+        boolean hasSubnets = design.topology().all(Network.class).anyMatch(each -> each.subnet().isPresent());
+        Optional<String> subnet = hasSubnets ? Optional.of(prefix + "0/24") : Optional.empty();
+        Network added = new Network(network.id(), network.name(), network.purpose(), subnet, network.bonded());
+        Design drawn = Edit.put("", List.of(added, device)).apply(design);
         int host = 1;
         for (Machine machine : machines) {
             List<Port> ports = new ArrayList<>(machine.ports());
@@ -45,11 +53,12 @@ record NewLink(int number, Network network) {
         return drawn;
     }
 
-    /// `10.N.0.` of which no address of a node or a port is
+    /// `10.N.0.` of which no subnet, and no address of a node or a port is
     private static String prefix(Topology topology) {
         Set<String> used = new LinkedHashSet<>();
         topology.all(ClusterNode.class).forEach(node -> used.addAll(node.addresses()));
         topology.all(Machine.class).forEach(machine -> machine.ports().forEach(port -> port.address().ifPresent(used::add)));
+        topology.all(Network.class).forEach(each -> each.subnet().ifPresent(used::add));
         return Stream.iterate(1, octet -> octet + 1).map("10.%d.0."::formatted).filter(prefix -> used.stream().noneMatch(address -> address.startsWith(prefix))).findFirst().orElseThrow();
     }
 

@@ -1,10 +1,13 @@
 package org.quorate.simulate.prevention;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.quorate.analysis.Part;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
+import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.prevention.Candidate.Effort;
@@ -28,15 +31,18 @@ final class PowerController implements Countermeasure {
         if (hosts.isEmpty()) {
             return List.of();
         }
-        Source source = Source.in(Optional.empty(), hosts.getFirst().supplies(), trouble);
-        return List.of(Candidate.of("Power the %s of %s from %s".formatted(Count.form(hosts.size(), "BMC", "BMCs"), Names.listed(hosts.stream().map(Element::name).toList(), 3), source.name()),
-                Optional.of(hosts.getFirst().id()), Effort.EQUIPMENT, design -> powered(design, hosts, source)));
+        Map<ElementId, Source> sources = new LinkedHashMap<>();
+        hosts.forEach(host -> sources.put(host.id(), Source.in(Optional.empty(), host, hosts.getFirst().supplies(), trouble)));
+        String from = Names.listed(sources.values().stream().map(Source::name).distinct().toList(), 3);
+        String names = Names.listed(hosts.stream().map(Element::name).toList(), 3);
+        return List.of(Candidate.of("Power the %s of %s from %s".formatted(Count.form(hosts.size(), "BMC", "BMCs"), names, from),
+                Optional.of(hosts.getFirst().id()), Effort.EQUIPMENT, design -> powered(design, sources)));
     }
 
-    private static Design powered(Design design, List<Host> hosts, Source source) {
-        List<Host> changed = hosts.stream().flatMap(host -> design.topology().elements().find(host.id(), Host.class).stream())
-                .map(host -> host.withController(host.controller().map(controller -> controller.withPower(Optional.of(source.id())))))
+    private static Design powered(Design design, Map<ElementId, Source> sources) {
+        List<Host> changed = sources.keySet().stream().flatMap(id -> design.topology().elements().find(id, Host.class).stream())
+                .map(host -> host.withController(host.controller().map(bmc -> bmc.withPower(Optional.of(sources.get(host.id()).id())))))
                 .toList();
-        return Edit.put("", changed).apply(Source.drawn(design, List.of(source)));
+        return Edit.put("", changed).apply(Source.drawn(design, List.copyOf(sources.values())));
     }
 }

@@ -28,10 +28,15 @@ final class SecondFeed implements Countermeasure {
 
     @Override
     public List<Candidate> against(Trouble trouble) {
-        List<Equipment> dark = trouble.topology().all(Equipment.class).filter(each -> isDark(each, trouble)).toList();
-        return Stream.of(Host.class, Switch.class, SharedStorage.class, Equipment.class)
-                .map(kind -> dark.stream().filter(kind::isInstance).toList()).distinct()
-                .flatMap(some -> feeding(some, trouble).stream()).toList();
+        List<Equipment> dark = withoutPower(trouble);
+        List<Equipment> withSeveralCords = dark.stream().filter(each -> each.supplies().size() > 1).toList();
+        Stream<List<Equipment>> byKind = Stream.of(Host.class, Switch.class, SharedStorage.class, Equipment.class)
+                .map(kind -> dark.stream().filter(kind::isInstance).toList());
+        return Stream.concat(byKind, Stream.of(withSeveralCords)).distinct().flatMap(some -> feeding(some, trouble).stream()).toList();
+    }
+
+    static List<Equipment> withoutPower(Trouble trouble) {
+        return trouble.topology().all(Equipment.class).filter(each -> isDark(each, trouble)).toList();
     }
 
     private static boolean isDark(Equipment thing, Trouble trouble) {
@@ -45,12 +50,15 @@ final class SecondFeed implements Countermeasure {
             return Optional.empty();
         }
         Map<ElementId, Source> sources = new LinkedHashMap<>();
-        dark.forEach(thing -> sources.put(thing.id(), Source.in(thing.place(), thing.supplies(), trouble)));
+        dark.forEach(thing -> sources.put(thing.id(), Source.in(thing.place(), thing, thing.supplies(), trouble)));
         String from = Names.listed(sources.values().stream().map(Source::name).distinct().toList(), 3);
         boolean single = dark.stream().allMatch(thing -> thing.supplies().size() == 1);
         String names = Names.listed(dark.stream().map(Element::name).toList(), 3);
         String label = single ? "Add a second power supply to %s, connected to %s".formatted(names, from) : "Connect one power supply of %s to %s".formatted(names, from);
-        return Optional.of(Candidate.of(label, Optional.of(dark.getFirst().id()), Effort.EQUIPMENT, design -> fed(design, sources)));
+        boolean onlyMovesCords = dark.stream().allMatch(thing -> thing.supplies().size() > 1)
+                && sources.values().stream().allMatch(source -> source.added().isEmpty());
+        Effort effort = onlyMovesCords ? Effort.RECABLING : Effort.EQUIPMENT;
+        return Optional.of(Candidate.of(label, Optional.of(dark.getFirst().id()), effort, design -> fed(design, sources)));
     }
 
     private static Design fed(Design design, Map<ElementId, Source> sources) {

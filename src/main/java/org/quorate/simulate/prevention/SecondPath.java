@@ -13,9 +13,10 @@ import org.quorate.model.NaturalId;
 import org.quorate.model.PhysicalElement;
 import org.quorate.model.Port;
 import org.quorate.model.Switch;
+import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
-import org.quorate.model.edit.Edit;
 import org.quorate.simulate.prevention.Candidate.Effort;
+import org.quorate.simulate.prevention.Installation.Installed;
 import org.quorate.text.Names;
 
 /// Adds a path around a failed switch or port: second ports, on an existing switch or on a new one.
@@ -44,13 +45,14 @@ final class SecondPath implements Countermeasure {
         Machine owner = trouble.topology().find(failed.element(), Machine.class).orElseThrow();
         ElementId network = owner.ports().get(failed.number() - 1).network();
         List<Element> bonded = new ArrayList<>();
-        trouble.topology().all(owner.getClass()).filter(machine -> portsOn(network, machine).size() == 1).forEach(machine -> {
+        trouble.facts().topology().all(owner.getClass()).filter(machine -> portsOn(network, machine).size() == 1).forEach(machine -> {
             Optional<ElementId> through = portsOn(network, machine).getFirst().through().map(first -> new Installation(trouble)
                     .switches(network, Optional.of(first)).stream().filter(other -> !other.equals(first)).findFirst().orElse(first));
             bonded.add(withMore(machine, List.of(new Port(network, through, Optional.empty()))));
         });
         return bonded.isEmpty() ? Optional.empty()
-                : Optional.of(candidate("Add a second port on %s to %s".formatted(trouble.name(network), names(bonded)), owner, bonded));
+                : Optional.of(
+                        candidate("Add a second port on %s to %s".formatted(trouble.name(network), names(bonded)), owner, bonded, trouble));
     }
 
     private static List<Candidate> around(Switch failed, Trouble trouble) {
@@ -67,7 +69,8 @@ final class SecondPath implements Countermeasure {
                 .filter(other -> !other.uplinks().contains(failed.id())).findFirst().ifPresent(other -> {
                     List<Element> connected = connected(failed, other, networks, trouble);
                     if (!connected.isEmpty()) {
-                        candidates.add(candidate("Also connect %s to %s".formatted(names(connected), other.name()), other, connected));
+                        candidates.add(
+                                candidate("Also connect %s to %s".formatted(names(connected), other.name()), other, connected, trouble));
                     }
                 });
         candidates.add(secondSwitch(failed, networks, installation));
@@ -81,19 +84,22 @@ final class SecondPath implements Countermeasure {
                 .filter(other -> installation.isSameSite(Optional.of(other), failed.place())).findFirst()
                 .orElse(trouble.outage().works(own) || places.isEmpty() ? own : places.getFirst()));
         String name = trouble.freeName(failed.name());
-        Switch second = new Switch(NaturalId.free(trouble.topology().elements(), Switch.class, name), name, place, networks,
-                installation.supplies(failed, place), failed.uplinks());
+        Installed installed = installation.installed(new Switch(NaturalId.free(trouble.topology().elements(), Switch.class, name), name,
+                failed.place(), networks, failed.supplies(), failed.uplinks()), place);
+        Switch second = (Switch) installed.equipment();
         boolean isBeside = installation.isSameSite(place, failed.place());
         List<Element> changed =
                 new ArrayList<>(isBeside ? connected(failed, second, networks, trouble) : local(failed, second, installation));
-        changed.addFirst(second);
+        changed.addAll(0, installed.elements());
         String carried = Names.listed(networks.stream().map(trouble::name).toList(), NAMED);
-        Candidate candidate = candidate("Add a second switch for %s%s".formatted(carried, installation.in(place)), failed, changed);
+        Candidate candidate =
+                candidate("Add a second switch for %s%s".formatted(carried, installation.in(place)), failed, changed, trouble);
         return isBeside ? candidate : candidate.withCaveat("Move the cables in that site from %s to %s.".formatted(failed.name(), name));
     }
 
     /// Returns the objects in the site of the second switch, which use it instead of the failed switch in another site.
     private static List<Element> local(Switch failed, Switch second, Installation installation) {
+        Topology cabled = installation.trouble().facts().topology();
         Predicate<Port> moves = port -> port.through().equals(Optional.of(failed.id())) && second.carries(port.network());
         List<Element> changed = new ArrayList<>();
         for (Element bonded : connected(failed, second, second.networks(), installation.trouble())) {
@@ -101,7 +107,7 @@ final class SecondPath implements Countermeasure {
             if (bonded instanceof Switch || site.isEmpty()) {
                 changed.add(bonded);
             } else if (site.equals(installation.site(second.place()))) {
-                List<Port> ports = new ArrayList<>(Installation.ports(installation.trouble().topology().find(bonded.id()).orElseThrow()));
+                List<Port> ports = new ArrayList<>(Installation.ports(cabled.find(bonded.id()).orElseThrow()));
                 ports.replaceAll(port -> moves.test(port) ? new Port(port.network(), Optional.of(second.id()), port.address()) : port);
                 changed.add(Installation.withPorts(bonded, ports));
             }
@@ -112,7 +118,7 @@ final class SecondPath implements Countermeasure {
     /// Returns the objects that depend on the failed switch, each with ports or an uplink to the second one.
     private static List<Element> connected(Switch failed, Switch second, List<ElementId> networks, Trouble trouble) {
         List<Element> changed = new ArrayList<>();
-        trouble.topology().all(PhysicalElement.class).forEach(element -> {
+        trouble.facts().topology().all(PhysicalElement.class).forEach(element -> {
             List<Port> added = networks.stream().filter(network -> dependsOn(failed, portsOn(network, element), trouble))
                     .map(network -> new Port(network, Optional.of(second.id()), Optional.empty())).toList();
             if (!added.isEmpty()) {
@@ -143,9 +149,9 @@ final class SecondPath implements Countermeasure {
         return Names.listed(elements.stream().map(Element::name).toList(), NAMED);
     }
 
-    private static Candidate candidate(String label, Element shown, List<Element> changed) {
+    private static Candidate candidate(String label, Element shown, List<Element> changed, Trouble trouble) {
         Effort effort = changed.stream().allMatch(VirtualMachine.class::isInstance) ? Effort.OPTION : Effort.EQUIPMENT;
-        Candidate candidate = new Candidate(Edit.put(label, changed), Optional.of(shown.id()), effort);
-        return changed.stream().allMatch(Switch.class::isInstance) ? candidate : candidate.withCaveat(BONDING);
+        Candidate candidate = new Candidate(new Installation(trouble).putting(label, changed), Optional.of(shown.id()), effort);
+        return changed.stream().allMatch(each -> Installation.ports(each).isEmpty()) ? candidate : candidate.withCaveat(BONDING);
     }
 }

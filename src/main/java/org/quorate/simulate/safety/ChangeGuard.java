@@ -42,14 +42,14 @@ public final class ChangeGuard {
 
     /// Judges a suggestion, which must also make no single failure worse. A saved scenario may expect the outage that it prevents.
     public static ChangeGuard ofSuggestion(CheckedDesign before, CheckedDesign after, BooleanSupplier cancelled) {
-        return common(before, after, Set.of(Kind.REMOTE_WATCHDOG, Kind.SCENARIO))
+        return common(before, after, Set.of(Kind.REMOTE_WATCHDOG, Kind.SCENARIO, Kind.CONDITION))
                 .comparing(() -> WorseFailures.between(before.facts(), after.facts(), cancelled))
                 .comparing(() -> GoalChanges.broken(before, after));
     }
 
     /// Judges a change that meets a goal. It must not make a missed goal graver either.
     public static ChangeGuard ofGoalFix(CheckedDesign before, CheckedDesign after) {
-        return common(before, after, Set.of(Kind.REMOTE_WATCHDOG)).comparing(() -> GoalChanges.worsened(before, after));
+        return common(before, after, Set.of(Kind.REMOTE_WATCHDOG, Kind.CONDITION)).comparing(() -> GoalChanges.worsened(before, after));
     }
 
     /// Judges a step towards a goal. No goal may be missed after another failure, or by more than before.
@@ -57,8 +57,12 @@ public final class ChangeGuard {
         return ofGoalFix(before, after).comparing(() -> GoalChanges.widened(before, after));
     }
 
-    /// Rejects a candidate for advice without rules or simulations: Corosync must start, and each fencing method must work.
+    /// Rejects a candidate for advice without rules or simulations: it must erase no fact, Corosync must start, and each fencing
+    /// method must work.
     public static boolean passesScreening(Facts before, Facts after) {
+        if (!ErasedFacts.between(before.topology(), after.topology()).isEmpty()) {
+            return false;
+        }
         boolean starts = VoteRules.of(after).refusal().isEmpty() || VoteRules.of(before).refusal().isPresent();
         return starts && !FencingLoss.addsFailingMethod(before, after) && keepsFencing(before, after);
     }
@@ -74,7 +78,8 @@ public final class ChangeGuard {
     }
 
     private static ChangeGuard common(CheckedDesign before, CheckedDesign after, Set<Kind> tolerated) {
-        return new ChangeGuard(tolerated).comparing(() -> FencingLoss.lostMethods(before.facts(), after.facts()))
+        return new ChangeGuard(tolerated).comparing(() -> ErasedFacts.between(before, after))
+                .comparing(() -> FencingLoss.lostMethods(before.facts(), after.facts()))
                 .comparing(() -> FencingLoss.newRemoteWatchdogs(before.facts(), after.facts()))
                 .comparing(() -> StoppedServices.between(before, after)).comparing(() -> CausedFindings.between(before, after));
     }

@@ -4,14 +4,17 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import org.quorate.analysis.Facts;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Resource;
+import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalGap;
 import org.quorate.simulate.goal.GoalMatrix;
@@ -20,6 +23,7 @@ import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.Requirement;
 import org.quorate.simulate.goal.ScenarioVerdict;
 import org.quorate.simulate.sweep.ServiceEffect;
+import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// Compares the verdicts of goals and saved scenarios before and after a change.
@@ -56,16 +60,17 @@ public final class GoalChanges {
     private GoalChanges() {
     }
 
-    /// Finds the met goals and scenarios that are no longer met. A verdict that a finding puts in doubt does not count as met, because
+    /// Finds the promised goals and met scenarios that no longer hold. A verdict that a finding puts in doubt is no promise, because
     /// a fault can make a failure look harmless.
     static List<Price> broken(CheckedDesign before, CheckedDesign after) {
         GoalMatrix earlier = before.goals();
-        boolean meetsAny = earlier.cells().stream().anyMatch(GoalChanges::isSatisfied)
+        boolean meetsAny = earlier.cells().stream().anyMatch(GoalChanges::isPromised)
                 || earlier.scenarios().stream().map(ScenarioVerdict::verdict).anyMatch(GoalChanges::isSatisfied);
         if (!meetsAny) {
             return List.of();
         }
         List<Price> prices = brokenGoals(earlier, after.goals(), after.facts());
+        newConditions(earlier, after.goals(), after.facts(), GoalChanges::isSatisfied).ifPresent(prices::add);
         prices.addAll(worseScenarios(earlier, after.goals(), GoalChanges::isSatisfied));
         return prices;
     }
@@ -78,6 +83,7 @@ public final class GoalChanges {
         if (prices.isEmpty()) {
             graverMisses(earlier, later).stream().findFirst().map(GoalChanges::missedByMore).ifPresent(prices::add);
         }
+        newConditions(earlier, later, after.facts(), GoalChanges::isPromised).ifPresent(prices::add);
         prices.addAll(worseScenarios(earlier, later, _ -> true));
         return prices;
     }
@@ -110,7 +116,19 @@ public final class GoalChanges {
                 .formatted(cell.kind().word(), cell.service().name(), cell.gap().map(GoalGap::text).orElse("")).strip();
     }
 
-    public static boolean isSatisfied(GoalCell cell) {
+    /// Returns a clause such as `only if qnetd is not in east, and if db starts within 90 s`.
+    public static String onlyIf(List<Assumption> conditions) {
+        List<String> clauses = conditions.stream().map(Assumption::condition).distinct().toList();
+        String named = String.join(", and if ", clauses.subList(0, Math.min(NAMED, clauses.size())));
+        return "only if " + named + (clauses.size() > NAMED ? ", and under " + Count.of(clauses.size() - NAMED, "more condition") : "");
+    }
+
+    /// Whether a goal is met, possibly with accepted risks or on conditions.
+    public static boolean isPromised(GoalCell cell) {
+        return isSatisfied(cell) || cell.isConditional();
+    }
+
+    private static boolean isSatisfied(GoalCell cell) {
         return cell.verdict().filter(GoalChanges::isSatisfied).isPresent();
     }
 
@@ -121,9 +139,9 @@ public final class GoalChanges {
     private static List<Price> brokenGoals(GoalMatrix before, GoalMatrix after, Facts changed) {
         Map<String, List<String>> servicesByGoal = new LinkedHashMap<>();
         List<GoalCell> unknown = new ArrayList<>();
-        for (GoalCell met : before.cells().stream().filter(GoalChanges::isSatisfied).toList()) {
+        for (GoalCell met : before.cells().stream().filter(GoalChanges::isPromised).toList()) {
             Optional<GoalCell> same = sameCell(met, after, changed);
-            same.filter(cell -> cell.is(GoalVerdict.UNKNOWN)).ifPresent(unknown::add);
+            same.filter(cell -> cell.is(GoalVerdict.UNKNOWN) && !cell.isConditional()).ifPresent(unknown::add);
             if (same.filter(cell -> cell.is(GoalVerdict.NOT_MET)).isPresent()) {
                 String goal = same.get().requirement().orElseThrow().text(met.kind());
                 servicesByGoal.computeIfAbsent(goal, _ -> new ArrayList<>()).add(met.service().name());
@@ -134,6 +152,31 @@ public final class GoalChanges {
                 .add(new Price(Price.Kind.GOAL, "%s could no longer %s.".formatted(Names.listed(services, NAMED), goal))));
         unknown.stream().findFirst().ifPresent(cell -> prices.add(new Price(Price.Kind.GOAL, unknownVerdict(cell))));
         return prices;
+    }
+
+    /// Finds the open conditions that some cells did not have before.
+    private static Optional<Price> newConditions(GoalMatrix before, GoalMatrix after, Facts changed, Predicate<GoalCell> counts) {
+        Set<String> services = new LinkedHashSet<>();
+        Set<String> kinds = new LinkedHashSet<>();
+        List<Assumption> conditions = new ArrayList<>();
+        for (GoalCell earlier : before.cells().stream().filter(counts).toList()) {
+            List<Assumption> later =
+                    sameCell(earlier, after, changed).filter(GoalCell::isConditional).map(GoalCell::conditions).orElse(List.of());
+            for (Assumption condition : later) {
+                if (condition.isOpen() && !hasCondition(earlier, condition)) {
+                    services.add(earlier.service().name());
+                    kinds.add(earlier.kind().word());
+                    conditions.add(condition);
+                }
+            }
+        }
+        return conditions.isEmpty() ? Optional.empty()
+                : Optional.of(new Price(Price.Kind.CONDITION, "%s would survive %s failures %s.".formatted(
+                        Names.listed(List.copyOf(services), NAMED), Names.listed(List.copyOf(kinds)), onlyIf(conditions))));
+    }
+
+    private static boolean hasCondition(GoalCell cell, Assumption condition) {
+        return cell.conditions().stream().anyMatch(each -> each.fact() == condition.fact() && each.part().equals(condition.part()));
     }
 
     /// The change may rename the service, or put it into a group or clone.

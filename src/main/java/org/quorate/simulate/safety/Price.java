@@ -10,7 +10,7 @@ import org.quorate.finding.Finding;
 public record Price(Kind kind, String text, Optional<Finding> finding) {
 
     public enum Kind {
-        STOPPED_SERVICE, LOST_FENCING, REMOTE_WATCHDOG, WRONG_HOST, ERROR, WORSE_FAILURE, GOAL, SCENARIO
+        STOPPED_SERVICE, LOST_FENCING, REMOTE_WATCHDOG, WRONG_HOST, ERROR, WORSE_FAILURE, GOAL, SCENARIO, ERASED_FACT, CONDITION
     }
 
     Price(Kind kind, String text) {
@@ -19,6 +19,6 @@ public record Price(Kind kind, String text, Optional<Finding> finding) {
 
     /// Returns the line that the command and the window show.
     public String line() {
-        return "Unsafe: " + text;
+        return (kind == Kind.CONDITION ? "New condition: " : "Unsafe: ") + text;
     }
 }

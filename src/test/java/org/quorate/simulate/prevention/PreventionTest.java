@@ -132,7 +132,7 @@ class PreventionTest {
         return Stream.of(
                 row("of two halves one goes on", racks("A", "A", "B", "B"), "B", "Set auto_tie_breaker, so that the partition with node1 keeps quorum in an even split: quorum would be kept"),
                 row("the other half", racks("A", "A", "B", "B"), "A", "Set auto_tie_breaker with the highest node ID, so that the partition with node4 keeps quorum in an even split: quorum"),
-                row("a quorum device decides", racks("A", "A", "B", "B"), "B", "Add a quorum device (ffsplit) outside B: quorum would be kept (3 votes, 3 required)"),
+                row("a quorum device decides", racks("A", "A", "B", "B"), "B", "Add a quorum device (ffsplit) in a separate rack: quorum would be kept (3 votes, 3 required)"),
                 row("in a place of its own", racks("A", "A", "B", "B").rack("C"), "A", "Add a quorum device (ffsplit) in C: quorum would be kept"),
                 row("a watchdog behind the levels of a remote node", watched(web(3)).remote("r1").fenceAt("fence-r1", "fence_ipmilan", "r1").level("r1", 1, "fence-r1")
                         .resource("backup").location("backup", "r1", "100"), "fence-r1 r1-host", "Enable watchdog fencing for r1 (fence_watchdog): r1 would be fenced by the watchdog timeout"),
@@ -160,6 +160,8 @@ class PreventionTest {
                 row("a link over another network", twoNets("sw-m"), "sw", "Add Corosync link 1 on network m: quorum would be kept (3 votes, 2 required)"),
                 row("a link over a network of its own", net(), "sw", "Add Corosync link 1 on a separate network and switch: quorum would be kept"),
                 row("where the other network goes with the switch", twoNets("sw"), "sw", "Add Corosync link 1 on a separate network and switch: quorum would be kept"),
+                row("one of two links on another switch", twoNets("sw").switches("sw-m", "m").link(1, "m"), "sw",
+                        "Move one m cable of host1, host2 and host3 from sw to sw-m: quorum would be kept"),
                 row("a link with addresses", net().links(1), "sw", "Add Corosync link 1 on a separate network and switch: quorum would be kept"),
                 row("a line between sites", sites().resource("web").confine("web", "node3"), "X-Y", "Add a second site link between X and Y: "),
                 row("the controller that no device uses", controlled(), "apc host1", "Fence node1 through the BMC of host1 (fence_ipmilan): node1 would be fenced by fence-node1"),

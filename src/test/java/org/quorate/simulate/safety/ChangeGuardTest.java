@@ -21,6 +21,7 @@ import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
 import org.quorate.rules.Rules;
+import org.quorate.simulate.goal.WeakDesigns;
 import org.quorate.simulate.safety.Price.Kind;
 
 class ChangeGuardTest {
@@ -141,6 +142,42 @@ class ChangeGuardTest {
     @Test
     void aMetGoalCounts() {
         assertThat(kinds(cluster().survive(1), banned(cluster().survive(1), "node1", "node2"))).contains(Kind.GOAL);
+    }
+
+    @Test
+    void aConditionalGoalIsAPromise() {
+        Design conditional = WeakDesigns.read("qnetd-in-east", "qnetd, place: east", "qnetd");
+
+        assertThat(prices(conditional, WeakDesigns.read("qnetd-in-east"))).extracting(Price::text)
+                .contains("pg-clone and pg-vip could no longer survive any site failure within 300 s.");
+    }
+
+    @Test
+    void aGoalFixMayAddAConditionButStatesIt() {
+        CheckedDesign before = DesignCheck.of(CHECKER, WeakDesigns.read("array-on-one-switch"));
+        CheckedDesign after = before.after(WeakDesigns.read("array-on-one-switch", "dc-sw1(, address: 172.20.30.240)", "dc-sw3$1",
+                "dc-sw1}], luns", "dc-sw3}], luns", "  storage:\n", "    - {name: dc-sw3, place: dc, networks: [san]}\n$0"));
+        ChangeGuard guard = ChangeGuard.ofGoalFix(before, after);
+
+        assertThat(guard.objection()).isEmpty();
+        assertThat(guard.prices()).singleElement().extracting(Price::line).asString()
+                .startsWith("New condition: shop would survive power failures only if dc-sw3 ");
+        assertThat(ChangeGuard.ofFix(before, after).isSafe()).isFalse();
+    }
+
+    @Test
+    void aVaguerPlaceOrAnAmbiguousCableIsAnErasedFact() {
+        Design design = WeakDesigns.read("hospital");
+
+        assertThat(erased(design, WeakDesigns.read("hospital", "place: vm1", "place: site1"))).contains("the exact location of qnetd1");
+        assertThat(erased(design, WeakDesigns.read("hospital", "  storage:\n", "    - {name: sw-5, place: site1, networks: [ring0]}\n$0")))
+                .contains("a cable of node1");
+        assertThat(erased(design, Edit.remove("", List.of(Designs.id("san-2"))).apply(design))).contains("san-2");
+    }
+
+    private static String erased(Design before, Design after) {
+        CheckedDesign checked = DesignCheck.of(CHECKER, before);
+        return ErasedFacts.between(checked, checked.after(after)).stream().map(Price::text).findFirst().orElse("");
     }
 
     @Test

@@ -1,0 +1,153 @@
+package org.quorate.simulate.safety;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.quorate.model.ClusterNode;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.Equipment;
+import org.quorate.model.Host;
+import org.quorate.model.Machine;
+import org.quorate.model.ManagementController;
+import org.quorate.model.Network;
+import org.quorate.model.Pdu;
+import org.quorate.model.PhysicalElement;
+import org.quorate.model.Port;
+import org.quorate.model.PowerFeed;
+import org.quorate.model.Primitive;
+import org.quorate.model.QuorumDevice;
+import org.quorate.model.Rack;
+import org.quorate.model.SharedStorage;
+import org.quorate.model.SiteLink;
+import org.quorate.model.Switch;
+import org.quorate.model.Topology;
+import org.quorate.model.TypicalTimes;
+import org.quorate.model.VirtualMachine;
+import org.quorate.text.Names;
+
+/// Finds the stated facts that a change deletes. Simulations assume the best for a missing fact, so deleting one only looks like a cure.
+///
+/// A fact may get another value. A resource or quorum device may be removed with its facts, because that changes the real cluster.
+final class ErasedFacts {
+
+    private static final int NAMED = 3;
+    private static final String LOCATION = "the location";
+    private static final String POWER = "a power source";
+    private static final String ADDRESS = "an address";
+    private static final String NETWORKS = "the networks";
+
+    private ErasedFacts() {
+    }
+
+    /// Also compares what follows from the designs: a second switch leaves it open where the ports without a stated cable are connected.
+    static List<Price> between(CheckedDesign before, CheckedDesign after) {
+        List<Price> written = between(before.design().topology(), after.design().topology());
+        return written.isEmpty() ? between(before.facts().topology(), after.facts().topology()) : written;
+    }
+
+    static List<Price> between(Topology before, Topology after) {
+        Set<String> erased = new LinkedHashSet<>();
+        for (Element earlier : before.elements()) {
+            Optional<Element> later = after.find(earlier.id());
+            if (later.isEmpty() && earlier instanceof PhysicalElement) {
+                erased.add(earlier.name());
+            } else if (later.isPresent() && !later.get().equals(earlier)) {
+                lost(earlier, later.get(), before).forEach(fact -> erased.add(fact + " of " + earlier.name()));
+            }
+        }
+        return erased.isEmpty() ? List.of()
+                : List.of(new Price(Price.Kind.ERASED_FACT,
+                        "The design would no longer specify %s.".formatted(Names.listed(List.copyOf(erased), NAMED))));
+    }
+
+    private static List<String> lost(Element earlier, Element later, Topology before) {
+        List<String> lost = stated(earlier);
+        stated(later).forEach(lost::remove);
+        if (place(later).filter(surroundings(earlier, before)::contains).isPresent()) {
+            lost.add("the exact location");
+        }
+        return lost;
+    }
+
+    /// Returns the places that contain the place of an object, such as the site of its rack.
+    private static Set<ElementId> surroundings(Element element, Topology topology) {
+        Set<ElementId> outer = new LinkedHashSet<>();
+        Optional<ElementId> next = place(element).flatMap(topology::find).flatMap(ErasedFacts::place);
+        while (next.isPresent() && outer.add(next.get())) {
+            next = next.flatMap(topology::find).flatMap(ErasedFacts::place);
+        }
+        return outer;
+    }
+
+    private static Optional<ElementId> place(Element element) {
+        return switch (element) {
+            case Equipment equipment -> equipment.place();
+            case VirtualMachine vm -> vm.place();
+            case Rack rack -> rack.site();
+            case Pdu pdu -> pdu.rack();
+            case PowerFeed feed -> feed.site();
+            case QuorumDevice device -> device.place();
+            default -> Optional.empty();
+        };
+    }
+
+    /// Returns one phrase for each value that an object states.
+    private static List<String> stated(Element element) {
+        List<String> facts = new ArrayList<>();
+        place(element).ifPresent(_ -> facts.add(LOCATION));
+        if (element instanceof Equipment equipment) {
+            equipment.supplies().forEach(supply -> supply.source().ifPresent(_ -> facts.add(POWER)));
+        }
+        if (element instanceof Machine machine) {
+            machine.ports().forEach(port -> addPort(port, facts));
+        }
+        switch (element) {
+            case Host host -> host.controller().ifPresent(bmc -> addBmc(bmc, facts));
+            case VirtualMachine vm -> vm.storage().forEach(_ -> facts.add("the storage"));
+            case SharedStorage storage -> {
+                storage.ports().forEach(port -> addPort(port, facts));
+                storage.luns().forEach(_ -> facts.add("a volume"));
+            }
+            case Switch device -> {
+                device.uplinks().forEach(_ -> facts.add("an uplink"));
+                device.networks().stream().findAny().ifPresent(_ -> facts.add(NETWORKS));
+            }
+            case SiteLink link -> {
+                link.roundTrip().ifPresent(_ -> facts.add("the round-trip time"));
+                link.networks().stream().findAny().ifPresent(_ -> facts.add(NETWORKS));
+            }
+            case Pdu pdu -> {
+                pdu.feed().ifPresent(_ -> facts.add(POWER));
+                pdu.address().ifPresent(_ -> facts.add(ADDRESS));
+                pdu.port().ifPresent(port -> addPort(port, facts));
+            }
+            case Network network -> network.subnet().ifPresent(_ -> facts.add("the subnet"));
+            case QuorumDevice device -> device.host().ifPresent(_ -> facts.add(ADDRESS));
+            case ClusterNode node -> {
+                node.machine().ifPresent(_ -> facts.add("the host"));
+                node.addresses().forEach(_ -> facts.add(ADDRESS));
+            }
+            case Primitive resource -> TypicalTimes.OPERATIONS
+                    .forEach(operation -> resource.times().of(operation).ifPresent(_ -> facts.add("the typical " + operation + " time")));
+            default -> {
+                // Other objects state no more than their location.
+            }
+        }
+        return facts;
+    }
+
+    private static void addBmc(ManagementController bmc, List<String> facts) {
+        bmc.address().ifPresent(_ -> facts.add("the BMC address"));
+        bmc.power().ifPresent(_ -> facts.add("the BMC's power source"));
+        bmc.port().ifPresent(port -> addPort(port, facts));
+    }
+
+    private static void addPort(Port port, List<String> facts) {
+        facts.add("a port");
+        port.through().ifPresent(_ -> facts.add("a cable"));
+        port.address().ifPresent(_ -> facts.add(ADDRESS));
+    }
+}
