@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Map;
 import org.quorate.model.CibBoolean;
 
-/// Tells which nodes can take a resource in a state, and compares utilization with capacity. With the default placement strategy, no resource has any.
+/// Tells which nodes can take a resource in a state, and compares utilization with capacity.
+/// With the default placement strategy, no resource has any.
 public final class Loads {
 
     /// The utilization of a top-level resource.

@@ -109,7 +109,10 @@ class ConditionLawTest {
                 GoalMatrix stated = matrix(with(complete, answer.object()), applying.stream().map(GoalCell::kind).distinct().toList());
                 for (GoalCell cell : applying) {
                     GoalCell now = stated.cell(cell.service().name(), cell.kind()).orElseThrow();
-                    if (now.is(GoalVerdict.NOT_MET) || (cell.isConditional() && !now.is(GoalVerdict.MET) && !now.isConditional())) {
+                    // In the stretched sample, a rack in the third site brings a fence race, which no fact decides.
+                    boolean isRace = now.trials().stream().anyMatch(trial -> trial.effect().doubt().isPresent());
+                    boolean isKept = now.is(GoalVerdict.MET) || now.isConditional() || isRace;
+                    if (now.is(GoalVerdict.NOT_MET) || (cell.isConditional() && !isKept)) {
                         broken.add("%s as %s: %s was %s, and is %s with %s".formatted(fact.name(), answer.value(), cell.kind(),
                                 cell.gap().map(GoalGap::text).orElse("met"), now.value(), now.worst().map(GoalTrial::replay)));
                     }
