@@ -11,6 +11,8 @@ import org.quorate.agents.Traffic;
 import org.quorate.agents.Verb;
 import org.quorate.analysis.Flow.Purpose;
 import org.quorate.model.ElementId;
+import org.quorate.model.Network;
+import org.quorate.model.Port;
 import org.quorate.model.Primitive;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.VirtualMachine;
@@ -46,6 +48,8 @@ final class ResourceFlows {
         facts.agent(resource).values(Verb.DETECTS, "devices").flatMap(SEPARATOR::splitAsStream)
                 .forEach(device -> flows.addAll(toDevice(Purpose.CONNECTIVITY_TEST, node, device)));
         facts.agent(resource).owned(Asset.ADDRESS).forEach(address -> flows.add(clients(resource, node, address)));
+        facts.topology().find(resource.machine(), VirtualMachine.class).filter(vm -> facts.nodes().on(vm.id()).isEmpty())
+                .ifPresent(vm -> flows.addAll(clients(resource, vm, node)));
         return flows;
     }
 
@@ -98,6 +102,29 @@ final class ResourceFlows {
         Endpoint holder = holding(endpoints, node, address);
         return new Flow(Purpose.CLIENTS, resource.name(), network.map(anywhere::on).orElse(anywhere), List.of(holder),
                 servicePorts.get().at(resource));
+    }
+
+    /// Clients reach a VM that is not a node on each of its service networks or, if it has none, at any of its ports.
+    private List<Flow> clients(Primitive resource, VirtualMachine vm, Endpoint node) {
+        Endpoint anywhere = Endpoint.unknown("clients");
+        Endpoint own = endpoints.of(Part.of(vm.id()));
+        List<ElementId> all = vm.ports().stream().map(Port::network).distinct().toList();
+        List<ElementId> networks = all.size() == 1 ? all : all.stream().filter(this::isForService).toList();
+        if (networks.isEmpty() && !all.isEmpty()) {
+            return List.of(new Flow(Purpose.CLIENTS, resource.name(), anywhere, List.of(own.hostedOn(node)), List.of()));
+        }
+        List<Flow> flows = new ArrayList<>();
+        for (ElementId network : networks) {
+            Endpoint connected = own.on(network);
+            Optional<String> address = connected.attachments().stream().flatMap(each -> each.address().stream()).findFirst();
+            Endpoint destination = connected.withAddress(address).hostedOn(node);
+            flows.add(new Flow(Purpose.CLIENTS, resource.name(), anywhere.on(network), List.of(destination), List.of()));
+        }
+        return flows;
+    }
+
+    private boolean isForService(ElementId network) {
+        return facts.topology().find(network, Network.class).filter(each -> each.purpose() == Network.Purpose.SERVICE).isPresent();
     }
 
     /// Returns a node at a floating IP address.

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.AgentTrait;
@@ -26,6 +27,9 @@ public final class VolumeWriters {
     public record Writer(Kind kind, Element element, String device) {}
 
     public record Conflict(Writer first, Writer second) {}
+
+    /// A file server coordinates the clients of `host:/path` or `//host/share`.
+    private static final Pattern SHARE = Pattern.compile("[^/]+:/.*|//.+");
 
     private final Facts facts;
     private final List<SharedVolume> volumes;
@@ -77,6 +81,9 @@ public final class VolumeWriters {
 
     private void addVm(VirtualMachine vm) {
         for (String disk : vm.disks()) {
+            if (SHARE.matcher(disk).matches() && wholeVolume(disk).isPresent()) {
+                continue;
+            }
             boolean isSharedImage = !vm.storage().isEmpty() && !disk.startsWith("/dev/") && !disk.endsWith(".iso");
             wholeVolume(disk).or(() -> Optional.of(disk).filter(_ -> isSharedImage)).filter(whole -> !isLeftToCluster(vm, whole))
                     .ifPresent(whole -> add(whole, new Writer(Kind.VM, vm, disk)));

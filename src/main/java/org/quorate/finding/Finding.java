@@ -68,6 +68,11 @@ public record Finding(String rule, Severity severity, String message, List<Eleme
                 counterexample);
     }
 
+    public Finding withSeverity(Severity newSeverity) {
+        return new Finding(rule, newSeverity, message, subjects, because, fixes, meant, each, caseId, target, traits, parts,
+                counterexample);
+    }
+
     public Finding withParts(List<Finding> merged) {
         return new Finding(rule, severity, message, subjects, because, fixes, meant, each, caseId, target, traits, merged,
                 counterexample);

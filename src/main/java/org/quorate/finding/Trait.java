@@ -34,5 +34,7 @@ public enum Trait {
     /// The objects fail together, which can cause loss of quorum. The same applies.
     VOTES_FAIL_TOGETHER,
     /// Some of the objects are resources, which have no eligible node when another one fails. Their missed goals appear under the finding.
-    NO_FAILOVER_NODE
+    NO_FAILOVER_NODE,
+    /// The design has goals, and none of them covers the failure that causes the finding. It makes no verdict unknown.
+    NO_GOAL
 }

@@ -200,6 +200,11 @@ public final class Checker {
     }
 
     private CheckResult check(Rule rule, Design design, Facts facts) {
+        boolean hasOwnSeverity = severity(rule.id(), design.settings()).isPresent();
+        return UncoveredFailures.markedIn(apply(rule, design, facts), rule, design, facts, hasOwnSeverity);
+    }
+
+    private CheckResult apply(Rule rule, Design design, Facts facts) {
         if (isForCluster && !rule.appliesToClusters()) {
             return new CheckResult(List.of(), List.of(), List.of());
         }

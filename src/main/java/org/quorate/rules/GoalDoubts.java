@@ -6,6 +6,7 @@ import java.util.Map;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Pdu;
 import org.quorate.model.PowerFeed;
@@ -30,7 +31,7 @@ final class GoalDoubts {
     /// @param findings those that pass [#counts], the worst first
     GoalDoubts(Facts facts, List<Finding> findings) {
         this.facts = facts;
-        doubts = findings.stream().flatMap(each -> DoubtScope.of(facts, each)).toList();
+        doubts = findings.stream().flatMap(each -> DoubtScope.of(facts, each)).filter(each -> !each.finding().has(Trait.NO_GOAL)).toList();
     }
 
     static boolean counts(Rule rule, Severity severity, Rules known, Facts facts) {

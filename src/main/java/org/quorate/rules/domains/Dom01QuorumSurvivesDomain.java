@@ -18,6 +18,7 @@ import org.quorate.model.FailureKind;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.MissingData;
+import org.quorate.rules.OutageRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.RequirementRule;
@@ -29,7 +30,7 @@ import org.quorate.simulate.quorum.VoteState;
 import org.quorate.text.Count;
 import org.quorate.text.Ranges;
 
-final class Dom01QuorumSurvivesDomain implements RequirementRule {
+final class Dom01QuorumSurvivesDomain implements RequirementRule, OutageRule {
 
     @Override
     public String id() {

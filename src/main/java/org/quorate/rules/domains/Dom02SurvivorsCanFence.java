@@ -18,8 +18,8 @@ import org.quorate.finding.Trait;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.MissingData;
+import org.quorate.rules.OutageRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.prevention.Precautions;
 import org.quorate.simulate.quorum.QuorumOutlook;
 import org.quorate.simulate.whatif.WhatIf;
@@ -28,7 +28,7 @@ import org.quorate.simulate.whatif.membership.QuorumLoss;
 import org.quorate.simulate.whatif.reach.RemotesAtRisk;
 import org.quorate.text.Ranges;
 
-final class Dom02SurvivorsCanFence implements Rule {
+final class Dom02SurvivorsCanFence implements OutageRule {
 
     @Override
     public String id() {

@@ -13,6 +13,7 @@ import org.quorate.finding.Severity;
 import org.quorate.model.FailureKind;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.MissingData;
+import org.quorate.rules.OutageRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.RequirementRule;
@@ -21,7 +22,7 @@ import org.quorate.simulate.goal.GoalCause;
 import org.quorate.simulate.goal.Requirements;
 import org.quorate.simulate.quorum.QuorumOutlook;
 
-final class Dom03TwoSitesNeedThird implements RequirementRule {
+final class Dom03TwoSitesNeedThird implements RequirementRule, OutageRule {
 
     @Override
     public String id() {

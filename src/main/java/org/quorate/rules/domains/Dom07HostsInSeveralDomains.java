@@ -8,10 +8,10 @@ import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Node;
 import org.quorate.finding.Trait;
 import org.quorate.model.Primitive;
+import org.quorate.rules.OutageRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Dom07HostsInSeveralDomains implements Rule {
+final class Dom07HostsInSeveralDomains implements OutageRule {
 
     @Override
     public String id() {

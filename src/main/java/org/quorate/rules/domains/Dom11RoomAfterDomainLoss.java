@@ -14,12 +14,12 @@ import org.quorate.model.Element;
 import org.quorate.model.Resource;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.MissingData;
+import org.quorate.rules.OutageRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.headroom.CapacityShortage;
 import org.quorate.text.Names;
 
-final class Dom11RoomAfterDomainLoss implements Rule {
+final class Dom11RoomAfterDomainLoss implements OutageRule {
 
     @Override
     public String id() {

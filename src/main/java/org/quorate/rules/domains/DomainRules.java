@@ -22,6 +22,7 @@ public final class DomainRules {
                 new Dom09SuppliesOnTwoFeeds(),
                 new Dom10FallbackIsIndependent(),
                 new Dom11RoomAfterDomainLoss(),
-                new Dom12StorageUseIsKnown());
+                new Dom12StorageUseIsKnown(),
+                new Dom13ServiceNodesApart());
     }
 }

@@ -11,6 +11,7 @@ import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.finding.Severity;
+import org.quorate.model.ElementId;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
@@ -41,9 +42,12 @@ final class Net06LinksApart implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        if (facts.links().count() < 2) {
-            return Stream.empty();
-        }
+        List<Problem> ofLinks = facts.links().count() < 2 ? List.of() : links(facts).toList();
+        List<ElementId> reported = ofLinks.stream().map(problem -> problem.subjects().getFirst()).toList();
+        return Stream.concat(ofLinks.stream(), BondsOnOneSwitch.in(facts, reported, "bond"));
+    }
+
+    private static Stream<Problem> links(Facts facts) {
         List<Node> apart = facts.nodes().clusterNodes().stream().filter(node -> hasOnlyOtherPorts(facts, node)).toList();
         Stream<Problem> unplugged = apart.isEmpty() ? Stream.empty() : Stream.of(Problem
                 .of("No port of %s is connected to a corosync network.".formatted(names(apart)), apart.stream().map(Node::element).toList())

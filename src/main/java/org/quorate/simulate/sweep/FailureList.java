@@ -12,6 +12,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.model.Element;
+import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Host;
 import org.quorate.model.Machine;
@@ -55,7 +56,7 @@ public final class FailureList {
         addWithoutKind(facts.faultTree().cloudApis().stream());
         add(FailureKind.HOST, facts.topology().quorumDevice().stream().filter(this::lacksHost).map(device -> Part.of(device.id())));
         addWithoutKind(whole(QuorumDevice.class));
-        add(FailureKind.NETWORK, parts(Part.Aspect.PORT));
+        add(FailureKind.NETWORK, parts(Part.Aspect.PORT).filter(this::hasCable));
         add(FailureKind.POWER, parts(Part.Aspect.SUPPLY));
         addWithoutKind(parts(Part.Aspect.LINK));
     }
@@ -70,6 +71,11 @@ public final class FailureList {
             return crashes(condition);
         }
         return failing(part -> Optional.of(kind).equals(kinds.get(part)));
+    }
+
+    /// Returns the kind of goal that covers the failure of an object; empty: no goal can name it.
+    public Optional<FailureKind> kind(ElementId element) {
+        return kinds.getOrDefault(Part.of(element), Optional.empty());
     }
 
     /// Returns the failures of all kinds, and those of BMCs, fence devices, cloud APIs and managed VMs.
@@ -93,6 +99,11 @@ public final class FailureList {
             case Event.Crash crash -> Stream.of(crash.part());
             default -> Stream.<Part>empty();
         }).toList();
+    }
+
+    /// A virtual port has none.
+    private boolean hasCable(Part port) {
+        return facts.topology().find(port.element(), VirtualMachine.class).isEmpty();
     }
 
     private boolean isLogical(Part part) {

@@ -38,6 +38,17 @@ class Net06LinksApartTest {
     }
 
     @Test
+    void bothPortsOfABondAreOnOneSwitch() {
+        RuleVerdict.of(rule, bond("sw1")).finds(on("host1", "sw1", "lan").ofCase("bond"));
+        RuleVerdict.of(rule, bond("sw2")).findsNothing();
+    }
+
+    private static Designs bond(String second) {
+        return twoNetworks().network("lan", Network.Purpose.SERVICE).switches("sw1", "ring0", "lan").switches("sw2", "ring1", "lan")
+                .port("host1", "ring0", "sw1").port("host1", "ring1", "sw2").port("host1", "lan", "sw1").port("host1", "lan", second);
+    }
+
+    @Test
     void twoSwitches() {
         RuleVerdict.of(rule, twoNetworks().switches("sw1", "ring0").switches("sw2", "ring1")).findsNothing();
     }

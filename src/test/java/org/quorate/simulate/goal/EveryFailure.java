@@ -98,7 +98,8 @@ final class EveryFailure {
             case CRASH -> crashes(state);
             case HOST -> each(whole(Host.class), facts.nodes().all().stream()
                     .filter(node -> node.kind() != Node.Kind.GUEST && node.machine().isEmpty()).map(node -> Part.of(node.element())));
-            case NETWORK -> each(whole(Switch.class), parts(Part.Aspect.PORT));
+            case NETWORK -> each(whole(Switch.class),
+                    parts(Part.Aspect.PORT).filter(port -> facts.topology().find(port.element(), Host.class).isPresent()));
             case POWER -> each(Stream.concat(whole(PowerFeed.class), whole(Pdu.class)), parts(Part.Aspect.SUPPLY));
             case STORAGE -> each(whole(SharedStorage.class), Stream.empty());
             case RACK -> each(whole(Rack.class), Stream.empty());

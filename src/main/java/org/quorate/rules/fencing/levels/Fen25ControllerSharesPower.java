@@ -5,16 +5,17 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.Verdict;
 import org.quorate.analysis.Verdict.Cause;
+import org.quorate.analysis.Verdict;
 import org.quorate.finding.Trait;
+import org.quorate.model.FailureKind;
 import org.quorate.model.Host;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.MissingData;
+import org.quorate.rules.OutageRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 
-final class Fen25ControllerSharesPower implements Rule {
+final class Fen25ControllerSharesPower implements OutageRule {
 
     @Override
     public String id() {
@@ -29,6 +30,12 @@ final class Fen25ControllerSharesPower implements Rule {
     @Override
     public Set<Trait> traits(Problem problem) {
         return Set.of(Trait.FENCING_METHOD);
+    }
+
+    /// The finding names the node, which can lose its BMC with any power source.
+    @Override
+    public Optional<FailureKind> failureKind() {
+        return Optional.of(FailureKind.POWER);
     }
 
     @Override

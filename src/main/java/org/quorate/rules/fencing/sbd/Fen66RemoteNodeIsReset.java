@@ -11,14 +11,14 @@ import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.RemoteWatchdogs;
+import org.quorate.rules.OutageRule;
 import org.quorate.rules.Problem;
-import org.quorate.rules.Rule;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.reach.RemotesAtRisk;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.text.Ranges;
 
-final class Fen66RemoteNodeIsReset implements Rule {
+final class Fen66RemoteNodeIsReset implements OutageRule {
     private static final String CONSEQUENCE =
             "Diskless SBD does not reset a running remote node. Pacemaker assumes it fenced anyway, so its resources run twice.";
 

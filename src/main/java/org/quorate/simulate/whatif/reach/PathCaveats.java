@@ -14,14 +14,15 @@ import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Attachment;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Flow;
 import org.quorate.analysis.Flow.Purpose;
+import org.quorate.analysis.Flow;
 import org.quorate.analysis.Gap;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
-import org.quorate.analysis.PathAssumption;
 import org.quorate.analysis.PathAssumption.Kind;
+import org.quorate.analysis.PathAssumption;
+import org.quorate.analysis.PortSwitches;
 import org.quorate.analysis.Route;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -92,7 +93,8 @@ public final class PathCaveats {
         Topology topology = facts.topology();
         return parts.flatMap(part -> switch (topology.find(part.element()).orElse(null)) {
             case Machine machine when part.aspect() == Part.Aspect.PORT -> Stream.of(machine.ports().get(part.number() - 1).network());
-            case Switch device when part.aspect() == Part.Aspect.WHOLE -> device.networks().stream();
+            case Switch device when part.aspect() == Part.Aspect.WHOLE -> topology.all(Network.class).map(Network::id)
+                    .filter(network -> PortSwitches.carriers(facts, network).contains(device.id()));
             case Network network -> Stream.of(network.id());
             case null, default -> Stream.<ElementId>empty();
         }).collect(Collectors.toSet());

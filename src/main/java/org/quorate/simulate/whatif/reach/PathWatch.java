@@ -16,6 +16,7 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Route;
 import org.quorate.model.Primitive;
+import org.quorate.model.VirtualMachine;
 import org.quorate.simulate.whatif.state.PathEffects;
 
 /// Tells without a placement whether an outage may cut a path of a service. If not, a sweep can use its shortcuts.
@@ -42,12 +43,18 @@ public final class PathWatch {
         this.facts = facts;
         Reach reach = Reach.of(facts);
         Map<List<?>, List<Reach.User>> byDestinations = reach.users().stream().filter(user -> !user.example().isEmpty())
-                .collect(Collectors.groupingBy(user -> user.example().stream().map(PathWatch::farEnds).toList()));
+                .collect(Collectors.groupingBy(user -> List.of(user.example().stream().map(PathWatch::farEnds).toList(), cabling(user))));
         byDestinations.values().forEach(users -> groups.add(new Alike(users.stream().map(Reach.User::name).toList(),
                 new FailureIndex<>(facts.faultTree(), routes(users), PathWatch::isCut))));
         Stream<Endpoint> servers = reach.users().stream().flatMap(user -> user.example().stream()).flatMap(flow -> farEnds(flow).stream());
         needsPlacement = Stream.concat(servers, facts.nodes().of(Node.Kind.REMOTE).map(facts.endpoints()::of))
                 .anyMatch(end -> end.resource().isPresent());
+    }
+
+    /// Clients reach a VM at its own ports, which can name a switch.
+    private List<?> cabling(Reach.User user) {
+        return facts.topology().find(user.primitive().machine(), VirtualMachine.class).filter(_ -> user.has(Flow.Purpose.CLIENTS)).stream()
+                .flatMap(vm -> vm.ports().stream()).map(port -> List.of(port.network(), port.through())).toList();
     }
 
     private static List<Endpoint> farEnds(Flow flow) {

@@ -1,0 +1,78 @@
+package org.quorate.rules;
+
+import java.util.List;
+import java.util.Optional;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.PortSwitches;
+import org.quorate.finding.Finding;
+import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
+import org.quorate.model.Design;
+import org.quorate.model.Element;
+import org.quorate.model.FailureKind;
+import org.quorate.model.Network;
+import org.quorate.model.PhysicalElement;
+import org.quorate.simulate.goal.Requirements;
+import org.quorate.simulate.sweep.FailureList;
+
+/// In a design with goals, marks the findings of an [OutageRule] about failures that nothing requires, and limits them to warnings.
+/// Otherwise, drawing more hardware would fail the check of a design that meets its goals.
+final class UncoveredFailures {
+
+    private final OutageRule rule;
+    private final Design design;
+    private final Facts facts;
+    private final Requirements required;
+    private final boolean keepsSeverity;
+
+    private UncoveredFailures(OutageRule rule, Design design, Facts facts, boolean keepsSeverity) {
+        this.rule = rule;
+        this.design = design;
+        this.facts = facts;
+        this.keepsSeverity = keepsSeverity;
+        required = new Requirements(facts, design);
+    }
+
+    /// @param keepsSeverity whether the design or a profile sets the severity of the rule
+    static CheckResult markedIn(CheckResult result, Rule rule, Design design, Facts facts, boolean keepsSeverity) {
+        if (design.goals().isEmpty() || !(rule instanceof OutageRule outages)) {
+            return result;
+        }
+        UncoveredFailures failures = new UncoveredFailures(outages, design, facts, keepsSeverity);
+        List<CheckResult.Muted> muted = result.muted().stream()
+                .map(each -> new CheckResult.Muted(failures.marked(each.finding()), each.reason(), each.waiver())).toList();
+        return new CheckResult(result.findings().stream().map(failures::marked).toList(), muted, result.unjudged());
+    }
+
+    private Finding marked(Finding finding) {
+        Finding whole = finding.withParts(finding.parts().stream().map(this::marked).toList());
+        if (!isUncovered(finding)) {
+            return whole;
+        }
+        Finding marked = whole.with(Trait.NO_GOAL).withMessage(finding.message() + " No goal covers this failure.");
+        return finding.severity() == Severity.ERROR && !keepsSeverity ? marked.withSeverity(Severity.WARNING) : marked;
+    }
+
+    private boolean isUncovered(Finding finding) {
+        if (rule.failureKind().isPresent()) {
+            return !mustBeSurvived(rule.failureKind().get());
+        }
+        List<PhysicalElement> hardware =
+                finding.subjects().stream().flatMap(id -> facts.topology().find(id, PhysicalElement.class).stream()).toList();
+        return !hardware.isEmpty() && hardware.stream().flatMap(each -> kind(each).stream()).noneMatch(this::mustBeSurvived);
+    }
+
+    /// Every cluster must handle the failure of a host. A goal also counts if the risks of all its services are accepted.
+    private boolean mustBeSurvived(FailureKind kind) {
+        return kind == FailureKind.HOST || required.mustSurvive(kind)
+                || design.goals().stream().anyMatch(goal -> goal.survive().contains(kind));
+    }
+
+    /// No goal can name a whole network, but it represents its switches until they are drawn.
+    private Optional<FailureKind> kind(Element hardware) {
+        if (hardware instanceof Network && PortSwitches.carriers(facts, hardware.id()).isEmpty()) {
+            return Optional.of(FailureKind.NETWORK);
+        }
+        return FailureList.of(facts).kind(hardware.id());
+    }
+}

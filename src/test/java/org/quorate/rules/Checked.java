@@ -1,0 +1,26 @@
+package org.quorate.rules;
+
+import java.util.List;
+import org.quorate.analysis.Facts;
+import org.quorate.finding.Finding;
+import org.quorate.model.Design;
+import org.quorate.simulate.goal.GoalCell;
+import org.quorate.simulate.goal.GoalVerdict;
+
+/// Checks a design with the standard rules.
+final class Checked {
+
+    private static final Checker CHECKER = new Checker(Rules.standard());
+
+    private Checked() {
+    }
+
+    static List<Finding> findings(Design design, String rule) {
+        return CHECKER.check(design, Facts.of(design.topology()), rule::equals).findings();
+    }
+
+    static boolean allGoalsAre(GoalVerdict verdict, Design design) {
+        List<GoalCell> cells = CHECKER.goals(design, Facts.of(design.topology())).cells();
+        return !cells.isEmpty() && cells.stream().allMatch(cell -> cell.is(verdict));
+    }
+}
