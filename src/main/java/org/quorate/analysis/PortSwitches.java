@@ -2,7 +2,7 @@ package org.quorate.analysis;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,23 +29,25 @@ public final class PortSwitches {
     private final Topology topology;
     private final Map<ElementId, List<ElementId>> carriers = new HashMap<>();
     private final Set<ElementId> managed;
+    /// The switches without a list of networks.
+    private final Set<ElementId> unlisted;
 
     private PortSwitches(Topology topology) {
         this.topology = topology;
         managed = topology.all(Primitive.class).filter(each -> !each.isRemoteConnection()).flatMap(each -> each.machine().stream())
                 .collect(Collectors.toSet());
-        Map<ElementId, Set<ElementId>> plugged = new HashMap<>();
-        for (Port port : topology.elements().stream().flatMap(PortSwitches::ports).toList()) {
-            port.through().ifPresent(device -> plugged.computeIfAbsent(device, _ -> new HashSet<>()).add(port.network()));
-        }
+        unlisted = topology.all(Switch.class).filter(device -> device.networks().isEmpty()).map(Switch::id)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+        Set<ElementId> plugged = topology.elements().stream().flatMap(PortSwitches::ports)
+                .filter(port -> port.through().filter(unlisted::contains).isPresent()).map(Port::network).collect(Collectors.toSet());
         for (Switch device : topology.all(Switch.class).toList()) {
-            Set<ElementId> networks =
-                    device.networks().isEmpty() ? plugged.getOrDefault(device.id(), Set.of()) : Set.copyOf(device.networks());
+            Set<ElementId> networks = device.networks().isEmpty() ? plugged : Set.copyOf(device.networks());
             networks.forEach(network -> carriers.computeIfAbsent(network, _ -> new ArrayList<>()).add(device.id()));
         }
     }
 
     /// Returns the switch that a port names, or else the [#carriers] of its network that are not known to be in another site.
+    /// Beside a carrier, a switch without a list of networks is a candidate too.
     /// Empty: no such switch is drawn, or the port is virtual and uses the cables of a host.
     ///
     /// @param owner the machine, storage, PDU or fence device that has the port
@@ -53,7 +55,7 @@ public final class PortSwitches {
         return of(facts).candidates(owner, port);
     }
 
-    /// Returns the switches that list a network, and those without a list that have a port of that network.
+    /// Returns the switches that list a network. Those without a list count too, once one of them has a port of that network.
     public static List<ElementId> carriers(Facts facts, ElementId network) {
         return List.copyOf(of(facts).carriers.getOrDefault(network, List.of()));
     }
@@ -94,7 +96,9 @@ public final class PortSwitches {
         }
         ElementId located = topology.find(owner, Primitive.class).flatMap(Primitive::wiring).flatMap(Primitive.Wiring::unit).orElse(owner);
         Optional<ElementId> site = SiteGraph.site(topology, located);
-        return carriers.getOrDefault(port.network(), List.of()).stream().filter(device -> mayBeIn(device, site)).toList();
+        List<ElementId> near = carriers.getOrDefault(port.network(), List.of()).stream().filter(device -> mayBeIn(device, site)).toList();
+        Stream<ElementId> others = unlisted.stream().filter(device -> mayBeIn(device, site));
+        return near.isEmpty() ? near : Stream.concat(near.stream(), others).distinct().toList();
     }
 
     private boolean mayBeIn(ElementId device, Optional<ElementId> site) {

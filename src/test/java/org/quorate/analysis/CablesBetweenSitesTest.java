@@ -32,7 +32,7 @@ class CablesBetweenSitesTest {
 
     @ParameterizedTest
     @CsvSource({"ring, near, near, CUT", "ring, near, fibre, WORKS", "ring, far, fibre, CUT", "ring, leaf, other, WORKS",
-            "other, leaf, other, CUT", "ring, '', far, WORKS"})
+            "other, leaf, other, CUT", "ring, '', far, ASSUMED"})
     void aPathNeedsTheLinkOnlyIfItsCablesLeaveTheSite(String carried, String device, String failed, Route.Status status) throws Exception {
         String design = DESIGN.formatted(carried, device.isEmpty() ? "" : ", through: " + device);
         Facts facts = Facts.of(DesignText.parse("design", design).design().topology());

@@ -64,6 +64,11 @@ class PortSwitchesTest {
     }
 
     @Test
+    void aSwitchWithoutNetworksIsAnotherPossibleAnswer() {
+        assertThat(candidates(withSwitch(cluster(), "sw1", "east").switches("core"))).containsExactly(id("sw1"), id("core"));
+    }
+
+    @Test
     void aVirtualPortUsesTheCablesOfItsHost() {
         Facts facts = withSwitch(cluster(), "sw1", "east").vm("vm1", "host1").facts();
         assertThat(PortSwitches.candidates(facts, id("vm1"), OPEN)).isEmpty();

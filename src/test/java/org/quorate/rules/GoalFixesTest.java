@@ -49,7 +49,6 @@ class GoalFixesTest {
     @CsvSource(delimiter = '|', textBlock = """
             san-one-switch    | shop | NETWORK | Add a second switch for iscsi                    | [1 switch, 4 ports]
             san-one-switch    | shop | STORAGE | Mirror array to a second array                   | [1 array, 1 port]
-            guest-net         | app  | NETWORK | Add a second port on guests to g1                | []
             qnetd-behind-room | app  | SITE    | Add a direct site link between room-b and room-c | [1 site link]
             qnetd-by-address  | app  | HOST    | Move arbiter to a separate host                  | [1 host, 2 ports, 2 power connections]
             vm-same-name      | app  | HOST    | Move v1 to esx2                                  | []

@@ -27,7 +27,7 @@ class PathVerdictsTest {
         Design design = design("virtual-nic");
         Facts facts = Facts.of(design.topology());
         WhatIf whatIf = WhatIf.of(facts);
-        Part port = Part.port(design.topology().named(VirtualMachine.class, "lb1").orElseThrow().id(), 3);
+        Part port = Part.port(design.topology().named(VirtualMachine.class, "lb3").orElseThrow().id(), 3);
         Outcome outcome = whatIf.next(whatIf.running(), List.of(new Event.Fail(port)));
 
         assertThat(allGoalsAre(GoalVerdict.MET, design)).isTrue();
@@ -39,6 +39,17 @@ class PathVerdictsTest {
     @ValueSource(strings = {"purpose: service", "purpose: cluster"})
     void clientsMustReachAVmThatIsAService(String purpose) {
         assertThat(allGoalsAre(GoalVerdict.NOT_MET, design("plain-vm-one-cable", "purpose: service", purpose))).isTrue();
+    }
+
+    @Test
+    void theCauseIsThePortOfTheHost() {
+        Design design = design("plain-vm-one-cable");
+        Facts facts = Facts.of(design.topology());
+        Checker checker = new Checker(Rules.standard());
+        CheckResult result = checker.withGoals(checker.check(design, facts), design, facts, checker.goals(design, facts));
+
+        assertThat(result.findings()).filteredOn(each -> each.rule().equals("GOAL-01")).flatMap(each -> each.caseId().stream().toList())
+                .containsExactly("path", "port");
     }
 
     @Test

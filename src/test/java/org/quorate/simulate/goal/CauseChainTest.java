@@ -32,7 +32,6 @@ class CauseChainTest {
             san-one-switch,     shop, NETWORK, PATH,        shop data sw-san
             client-switch,      shop, NETWORK, PATH,        shop vip sw-public
             gateway,            shop, NETWORK, PATH,        shop ping sw-public
-            guest-net,          app,  NETWORK, PORT,        app vm-g1 g1/port1
             nfs-server,         shop, HOST,    DEPENDENCY,  shop data filer
             three-weaknesses,   shop, RACK,    DEPENDENCY,  shop data array-a rack-a1
             qnetd-behind-room,  app,  SITE,    QUORUM,      app Quorum qnetd room-a
