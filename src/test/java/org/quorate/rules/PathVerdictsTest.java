@@ -49,7 +49,7 @@ class PathVerdictsTest {
         CheckResult result = checker.withGoals(checker.check(design, facts), design, facts, checker.goals(design, facts));
 
         assertThat(result.findings()).filteredOn(each -> each.rule().equals("GOAL-01")).flatMap(each -> each.caseId().stream().toList())
-                .containsExactly("path", "port");
+                .containsExactly("network", "port");
     }
 
     @Test

@@ -81,7 +81,9 @@ class EquivalentFailuresLawTest {
 
         for (FailureKind kind : List.of(FailureKind.NETWORK, FailureKind.CRASH)) {
             List<List<Event>> classes = singles.equivalents().classes(FailureList.of(facts).of(kind, singles.whatIf().running()));
-            assertThat(classes).as("%s", kind).anyMatch(alike -> alike.size() > 1 && !singles.result(alike.getFirst()).effects().isEmpty());
+            boolean shares = classes.stream().anyMatch(alike -> alike.size() > 1 && !singles.result(alike.getFirst()).effects().isEmpty());
+            boolean hasOnlyVirtualPorts = kind == FailureKind.NETWORK && workload.equals("guests");
+            assertThat(shares).as("%s", kind).isEqualTo(!hasOnlyVirtualPorts);
             classes.forEach(alike -> alike.forEach(event -> compare(singles.whatIf(), combined, List.of(event))));
         }
     }
