@@ -125,9 +125,8 @@ final class GoalGrid extends ScrollPane {
     @Override
     protected void layoutChildren() {
         double before = getViewportBounds().getWidth();
-        double contentBefore = content.getWidth();
         super.layoutChildren();
-        if (getViewportBounds().getWidth() != before || content.getWidth() != contentBefore) {
+        if (getViewportBounds().getWidth() != before) {
             scrollToColumn();
         }
     }

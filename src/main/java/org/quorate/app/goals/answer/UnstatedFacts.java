@@ -10,16 +10,18 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.StorageUse;
-import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Host;
 import org.quorate.model.Rack;
 import org.quorate.model.VirtualMachine;
 import org.quorate.simulate.goal.GoalCell;
+import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.MissingFact;
+import org.quorate.simulate.goal.Requirement;
 import org.quorate.simulate.whatif.timeline.Downtime;
 
 /// Finds the first facts to ask for when a cell has no result, and therefore no conditions: for example, in a design without racks.
+/// A missed time limit also needs the times of its database, without which no fix can be shown to meet it.
 record UnstatedFacts(Facts facts) {
 
     List<Question> of(List<GoalCell> cells) {
@@ -27,17 +29,16 @@ record UnstatedFacts(Facts facts) {
                 cells.stream().filter(cell -> cell.gap().isPresent() && !cell.isCutShort() && !cell.isConditional()).toList();
         Set<Question> questions = new LinkedHashSet<>();
         unknown.stream().map(GoalCell::kind).distinct().flatMap(this::ofKind).forEach(questions::add);
-        unknown.stream().flatMap(this::times).forEach(questions::add);
+        cells.stream().filter(cell -> cell.conditions().isEmpty()).flatMap(this::times).forEach(questions::add);
         return List.copyOf(questions);
     }
 
     private Stream<Question> times(GoalCell cell) {
-        if (cell.worst().flatMap(trial -> trial.effect().downtime()).filter(Downtime::isPartial).isEmpty()) {
-            return Stream.empty();
-        }
-        List<ElementId> databases = facts.resources().primitives(cell.service().resource())
-                .filter(each -> facts.agent(each).is(AgentTrait.DATABASE)).map(each -> each.id()).toList();
-        return databases.stream().map(id -> question(MissingFact.TIMES, Part.of(id)));
+        boolean isPartial = cell.worst().flatMap(trial -> trial.effect().downtime()).filter(Downtime::isPartial).isPresent();
+        boolean missesLimit = cell.is(GoalVerdict.NOT_MET) && cell.requirement().flatMap(Requirement::within).isPresent();
+        return facts.resources().primitives(cell.service().resource()).filter(each -> facts.agent(each).is(AgentTrait.DATABASE))
+                .filter(each -> isPartial || (missesLimit && each.times().start().isEmpty()))
+                .map(each -> question(MissingFact.TIMES, Part.of(each.id())));
     }
 
     private Stream<Question> ofKind(FailureKind kind) {

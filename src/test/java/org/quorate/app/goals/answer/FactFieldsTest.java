@@ -2,6 +2,7 @@ package org.quorate.app.goals.answer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -16,6 +17,8 @@ import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Primitive;
+import org.quorate.simulate.goal.GoalCell;
+import org.quorate.simulate.goal.GoalSearch;
 import org.quorate.simulate.goal.MissingFact;
 
 class FactFieldsTest {
@@ -57,6 +60,17 @@ class FactFieldsTest {
         Design answered = field.edit().apply(Optional.of(id(design, "dc-sw1"))).apply(design);
 
         assertThat(answered.topology().all(Host.class)).containsExactlyElementsOf(complete.topology().all(Host.class).toList());
+    }
+
+    @Test
+    void aMissedTimeLimitAsksForTheTimesOfItsDatabase() throws Exception {
+        Design design = AnswersTest.design("two-rooms", "[host, site]", "[site], within: 300", "name: qnetd,", "name: qnetd, place: east,",
+                "apache', parameters: {configfile: /etc/httpd/conf/httpd.conf}", "pgsql'");
+        Facts facts = Facts.of(design.topology());
+        List<GoalCell> cells = GoalSearch.of(facts).required(design, LocalDate.EPOCH).required();
+
+        assertThat(new UnstatedFacts(facts).of(cells))
+                .containsExactly(new Question(MissingFact.TIMES, Part.of(id(design, "httpd")), List.of()));
     }
 
     @Test
