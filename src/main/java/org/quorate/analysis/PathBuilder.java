@@ -43,12 +43,15 @@ final class PathBuilder {
         addCableToOtherSite(sites, from);
         if (isRouted()) {
             assume(Kind.ROUTED, to.endpoint().name());
-            from.attachment().ifPresent(own -> addUplinks(switches, own.network(), position(own), Optional.of(own.network())));
+            boolean usesSiteLink = site(from).flatMap(first -> site(to).filter(last -> !last.equals(first))
+                    .flatMap(last -> sites.between(first, last, List.of()))).isPresent();
+            from.attachment()
+                    .ifPresent(own -> addUplinks(switches, own.network(), position(own), Optional.of(own.network()), usesSiteLink));
             addSiteLinks(sites);
-            to.attachment().ifPresent(own -> addUplinks(switches, own.network(), Optional.of(own.network()), position(own)));
+            to.attachment().ifPresent(own -> addUplinks(switches, own.network(), Optional.of(own.network()), position(own), usesSiteLink));
         } else {
             to.attachment().ifPresent(
-                    own -> addUplinks(switches, own.network(), from.attachment().flatMap(PathBuilder::position), position(own)));
+                    own -> addUplinks(switches, own.network(), from.attachment().flatMap(PathBuilder::position), position(own), false));
             addSiteLinks(sites);
         }
         addCableToOtherSite(sites, to);
@@ -107,9 +110,10 @@ final class PathBuilder {
         return attachment.isOutside() ? Optional.of(attachment.network()) : attachment.through();
     }
 
-    private void addUplinks(SwitchGraph switches, ElementId network, Optional<ElementId> first, Optional<ElementId> last) {
+    private void addUplinks(SwitchGraph switches, ElementId network, Optional<ElementId> first, Optional<ElementId> last,
+            boolean withinSites) {
         if (switches.hasUplinks() && first.isPresent() && last.isPresent() && !first.equals(last)) {
-            switches.between(network, first.get(), last.get()).ifPresentOrElse(segments::add,
+            switches.between(network, first.get(), last.get(), withinSites).ifPresentOrElse(segments::add,
                     () -> assume(Kind.NO_UPLINK, pair(first.get(), last.get())));
         }
     }

@@ -20,13 +20,14 @@ import org.quorate.model.Topology;
 /// no uplinks.
 final class SwitchGraph {
 
-    private record Key(ElementId network, ElementId from, ElementId to) {}
+    private record Key(ElementId network, ElementId from, ElementId to, boolean withinSites) {}
 
     private final Topology topology;
     private final SiteGraph sites;
     private final List<Switch> switches;
     private final boolean hasUplinks;
     private final Map<ElementId, Graph<Part, Segment.Cable>> graphs = new ConcurrentHashMap<>();
+    private final Map<ElementId, Graph<Part, Segment.Cable>> localGraphs = new ConcurrentHashMap<>();
     private final Map<Key, Optional<Segment>> segments = new ConcurrentHashMap<>();
 
     SwitchGraph(Topology topology, SiteGraph sites) {
@@ -42,9 +43,12 @@ final class SwitchGraph {
     }
 
     /// Returns the segment between two switches, either of which may be the network's core; empty: no uplinks join them.
-    Optional<Segment> between(ElementId network, ElementId from, ElementId to) {
-        return segments.computeIfAbsent(new Key(network, from, to), _ -> {
-            Graph<Part, Segment.Cable> graph = graphs.computeIfAbsent(network, this::graph);
+    ///
+    /// @param withinSites whether the traffic continues on a site link. Those end at the switches without uplinks in their own site
+    Optional<Segment> between(ElementId network, ElementId from, ElementId to, boolean withinSites) {
+        return segments.computeIfAbsent(new Key(network, from, to, withinSites), _ -> {
+            Graph<Part, Segment.Cable> graph =
+                    (withinSites ? localGraphs : graphs).computeIfAbsent(network, _ -> graph(network, withinSites));
             if (!graph.containsVertex(Part.of(from)) || !graph.containsVertex(Part.of(to))) {
                 return Optional.empty();
             }
@@ -56,7 +60,7 @@ final class SwitchGraph {
 
     /// Whether two switches with a network are joined only through switches without it.
     boolean divides(ElementId network) {
-        Graph<Part, Segment.Cable> drawn = graphs.computeIfAbsent(network, this::graph);
+        Graph<Part, Segment.Cable> drawn = graphs.computeIfAbsent(network, _ -> graph(network, false));
         Set<Part> carriers = new HashSet<>(drawn.vertexSet());
         switches.stream().filter(each -> !each.carries(network)).forEach(each -> carriers.remove(Part.of(each.id())));
         long joined =
@@ -64,18 +68,25 @@ final class SwitchGraph {
         return new ConnectivityInspector<>(new AsSubgraph<>(drawn, carriers)).connectedSets().size() > joined;
     }
 
-    private Graph<Part, Segment.Cable> graph(ElementId network) {
+    private Graph<Part, Segment.Cable> graph(ElementId network, boolean withinSites) {
         Graph<Part, Segment.Cable> graph = new SimpleGraph<>(null, null, false);
         graph.addVertex(Part.of(network));
         switches.forEach(each -> graph.addVertex(Part.of(each.id())));
         for (Switch each : switches) {
-            for (ElementId other : each.uplinks().isEmpty() ? List.of(network) : each.uplinks()) {
+            List<ElementId> uplinks = each.uplinks().stream().filter(other -> !withinSites || !areApart(each.id(), other)).toList();
+            for (ElementId other : uplinks.isEmpty() ? List.of(network) : uplinks) {
                 if (!other.equals(each.id()) && graph.containsVertex(Part.of(other))) {
                     graph.addEdge(Part.of(each.id()), Part.of(other), new Segment.Cable(crossing(each.id(), other, network)));
                 }
             }
         }
         return graph;
+    }
+
+    private boolean areApart(ElementId one, ElementId other) {
+        Optional<ElementId> from = SiteGraph.site(topology, one);
+        Optional<ElementId> to = SiteGraph.site(topology, other);
+        return from.isPresent() && to.isPresent() && !from.equals(to);
     }
 
     private Optional<Segment> crossing(ElementId one, ElementId other, ElementId network) {

@@ -70,7 +70,7 @@ class GoalFixPricesTest {
     void aThinRecoveryGetsConcurrentFencing() {
         GoalAdvice.Found found = found(read("hospital"), "patientdb", FailureKind.SITE);
 
-        assertThat(found.hardware()).containsExactly("1 site", "1 switch", "2 site links", "2 uplinks", "4 watchdogs", "1 qnetd host");
+        assertThat(found.hardware()).containsExactly("1 site", "2 site links", "4 watchdogs", "1 qnetd host");
         assertThat(found.changes().getLast()).startsWith("Set concurrent-fencing=true");
         assertThat(found(read("hospital", "within: 300", "within: 600"), "patientdb", FailureKind.SITE).changes())
                 .isEqualTo(found.changes().subList(0, found.changes().size() - 1));

@@ -46,7 +46,7 @@ final class AddQuorumDevice implements Countermeasure {
         }
         List<Destination> places = independentPlaces(trouble);
         if (!places.isEmpty()) {
-            return AddGateway.completing(places.stream().map(place -> adding(trouble, Optional.of(place))).toList(), trouble);
+            return places.stream().map(place -> adding(trouble, Optional.of(place))).toList();
         }
         Optional<ElementId> onlySite = new Installation(trouble).clusterSites().stream().findFirst();
         return List.of(adding(trouble, onlySite.map(site -> Destination.existing(site, trouble))));

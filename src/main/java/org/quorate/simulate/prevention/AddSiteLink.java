@@ -39,7 +39,7 @@ final class AddSiteLink implements Countermeasure {
             SiteLink direct = new SiteLink(id(name, trouble), name, sites.getFirst(), other, Optional.empty());
             candidates.add(adding("a direct site link", direct, trouble));
         });
-        return trouble.topology().quorumDevice().isPresent() ? AddGateway.completing(candidates, trouble) : candidates;
+        return candidates;
     }
 
     private static boolean areLinked(ElementId one, ElementId other, Trouble trouble) {

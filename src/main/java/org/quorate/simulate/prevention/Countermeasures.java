@@ -8,7 +8,7 @@ final class Countermeasures {
     static final List<Countermeasure> ALL = List.of(new BreakTies(), new KeepLastMan(), new DelayFencing(), new FenceTogether(), new UseSpareDevice(), new AddFenceDevice(), new AllowElsewhere(),
             new MonitorPath(), new AwaitWatchdog(), new MoveCable(), new MovePowerCord(),
             new AddLink(), new PowerController(), new SecondFeed(), new FenceByWatchdog(),
-            new AddSiteLink(), new AddGateway(), new AddRoom(), new AddQuorumDevice(), new MoveQuorumDevice(), new MoveHost(),
+            new AddSiteLink(), new AddRoom(), new AddQuorumDevice(), new MoveQuorumDevice(), new MoveHost(),
             new MoveDependency(),
             new SecondPath(), new MirrorStorage(), new SkipRetries(), new KeepDeviceVotes(), new RemoveBan(), new ShortenMonitor());
 

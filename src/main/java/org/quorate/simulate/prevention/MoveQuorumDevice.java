@@ -35,13 +35,12 @@ final class MoveQuorumDevice implements Countermeasure {
 
     @Override
     public List<Candidate> against(Trouble trouble) {
-        List<Candidate> candidates = trouble.topology().quorumDevice().stream()
+        return trouble.topology().quorumDevice().stream()
                 .filter(device -> AddQuorumDevice.canHelp(trouble) && trouble.facts().endpoints().place(device).isPresent())
                 .filter(device -> !trouble.outage().works(device.id()) && !trouble.outage().failed().contains(Part.of(device.id())))
                 .flatMap(device -> moves(device, trouble).stream()
                         .map(edit -> new Candidate(edit, Optional.of(device.id()), Effort.MACHINE)))
                 .map(candidate -> candidate.withCaveat(AddQuorumDevice.INDEPENDENT)).toList();
-        return AddGateway.completing(candidates, trouble);
     }
 
     /// Leaves a separate qnetd VM whose host fails to [MoveDependency], which keeps its address.

@@ -31,7 +31,7 @@ public final class Precautions {
     /// @param helps whether it does, by the facts after a change
     public static List<Edit> forQuorum(Facts facts, Outage outage, Predicate<Facts> helps) {
         return !facts.wantsFixes() ? List.of()
-                : tried(trouble(facts, outage, NO_QUORUM), helps, new AddGateway(), new AddSiteLink(), new AddQuorumDevice(),
+                : tried(trouble(facts, outage, NO_QUORUM), helps, new AddSiteLink(), new AddQuorumDevice(),
                         new MoveQuorumDevice(), new MoveHost());
     }
 
