@@ -82,6 +82,13 @@ public final class Actions {
         return Optional.ofNullable(operation.options().get("on-fail")).or(() -> NvSet.text(operation.meta(), "on-fail")).or(() -> onFail);
     }
 
+    /// Returns `block` or `ignore` if the monitor of a remote connection has that `on-fail`. Pacemaker then neither fences the lost node
+    /// nor recovers its resources.
+    public Optional<String> ignoresLostConnection(Primitive primitive) {
+        return Stream.of(primitive).filter(Primitive::isRemoteConnection).flatMap(Actions::monitors).findFirst().flatMap(this::onFail)
+                .map(value -> value.toLowerCase(Locale.ROOT)).filter(value -> value.equals("block") || value.equals("ignore"));
+    }
+
     /// What an agent waits at each stop, however little there is to do, in milliseconds: an NFS export can wait until its clients' leases
     /// have expired.
     ///

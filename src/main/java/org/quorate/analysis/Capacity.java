@@ -11,7 +11,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
@@ -148,6 +150,24 @@ public final class Capacity {
             }
         }
         return needs.get().stream().map(Need::vm).filter(vm -> homeless.contains(vm.id())).toList();
+    }
+
+    /// Returns the [#homeless] ones that have an eligible node, and those that are at least as hard to place as one of them. Which
+    /// of these finds no room depends only on the order in which they start.
+    public List<Primitive> withoutRoom(Collection<Node> hosts, BiPredicate<Primitive, Node> allowed) {
+        Function<Primitive, Claim> claim =
+                vm -> new Claim(demand(vm), hosts.stream().filter(host -> allowed.test(vm, host)).collect(Collectors.toSet()));
+        List<Claim> unmet = homeless(hosts, allowed).stream().map(claim).filter(each -> !each.nodes().isEmpty()).distinct().toList();
+        return needs.get().stream().map(Need::vm).filter(vm -> !unmet.isEmpty() && unmet.stream().anyMatch(claim.apply(vm)::isAtLeast))
+                .toList();
+    }
+
+    private record Claim(Map<String, Integer> amounts, Set<Node> nodes) {
+
+        boolean isAtLeast(Claim other) {
+            return !nodes.isEmpty() && other.nodes.containsAll(nodes)
+                    && other.amounts.entrySet().stream().allMatch(each -> amounts.getOrDefault(each.getKey(), 0) >= each.getValue());
+        }
     }
 
     private List<Need> inOrder(Map<String, Integer> whole) {

@@ -167,7 +167,9 @@ public record Verdict(List<Reason> reasons) {
         /// the device connects to a VM or address that this cluster runs
         NEEDS_RESOURCE(Kind.CONDITIONAL),
         /// the device connects to the host of its target, or to a VM or storage on that host
-        NEEDS_TARGET_HOST(Kind.CONDITIONAL);
+        NEEDS_TARGET_HOST(Kind.CONDITIONAL),
+        /// it fails in the simulation of the node's own failure
+        FAILS_WITH_NODE(Kind.IMPOSSIBLE);
 
         private final Kind kind;
 

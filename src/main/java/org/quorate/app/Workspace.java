@@ -21,6 +21,7 @@ import org.quorate.profile.Places;
 import org.quorate.profile.Profiles;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
+import org.quorate.simulate.sweep.NodeFencing;
 
 /// What a window works on, without anything visible: the design with its file, the selection, and what follows from the
 /// design.
@@ -49,7 +50,7 @@ record Workspace(DesignSession session, Selection selection, DesignStore store, 
         return new Workspace(session, new Selection(session), store, new Actions(program.keys()), tasks, seen, checker, sight,
                 check,
                 derived(session, tasks, seen, meaning -> QuorumLine.of(meaning.facts())),
-                derived(session, tasks, seen, meaning -> meaning.facts().fencingMatrix()),
+                derived(session, tasks, seen, meaning -> NodeFencing.of(meaning.facts())),
                 new GoalTask(session, tasks, check, checker, sight::isBlind, sight::of));
     }
 

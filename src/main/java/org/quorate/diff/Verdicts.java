@@ -27,6 +27,7 @@ import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.quorum.QuorumTable;
 import org.quorate.simulate.quorum.VoteRules;
+import org.quorate.simulate.sweep.NodeFencing;
 import org.quorate.text.Ranges;
 
 /// What can be said against one design, each with a key by which it is found again in another one: findings, nodes that cannot be fenced,
@@ -54,7 +55,7 @@ final class Verdicts {
         this.facts = facts;
         rules = checker.rules();
         QuorumTable quorum = QuorumTable.of(facts);
-        facts.fencingMatrix().rows().stream().filter(row -> !row.verdict().isPossible()).forEach(this::unfenced);
+        NodeFencing.of(facts).rows().stream().filter(row -> !row.verdict().isPossible()).forEach(this::unfenced);
         VoteRules.of(facts).refusal()
                 .ifPresent(reason -> all.put(START,
                         new Verdict("Cluster start", Severity.ERROR, "No node comes online. " + reason + ".", 1, List.of())));

@@ -131,8 +131,10 @@ final class WorseResults {
         return List.copyOf(kinds);
     }
 
+    /// The earlier results have no overloads. The comparisons of findings and verdicts report a new one.
     private static Optional<Change> change(Aspect aspect, GoalCell old, GoalCell now) {
-        return aspect.worst(now).map(trial -> new Change(aspect, old, now, trial)).filter(each -> each.increase(each.trial().effect()) > 0);
+        return aspect.worst(now).filter(trial -> aspect == Aspect.DATA || trial.effect().state() != State.OVERLOADED)
+                .map(trial -> new Change(aspect, old, now, trial)).filter(each -> each.increase(each.trial().effect()) > 0);
     }
 
     /// Whether the comparison of the start states has already reported an outage.

@@ -36,5 +36,7 @@ public enum Trait {
     /// Some of the objects are resources, which have no eligible node when another one fails. Their missed goals appear under the finding.
     NO_FAILOVER_NODE,
     /// The design has goals, and none of them covers the failure that causes the finding. It makes no verdict unknown.
-    NO_GOAL
+    NO_GOAL,
+    /// Resources do not fit on the nodes that remain after the first object fails.
+    LACKS_CAPACITY
 }

@@ -21,6 +21,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Value;
 import org.quorate.rules.CheckResult;
 import org.quorate.simulate.quorum.QuorumTable;
+import org.quorate.simulate.sweep.NodeFencing;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.text.Count;
@@ -125,7 +126,7 @@ final class EvidenceSections {
     // ---- fencing
 
     Html fencing() {
-        List<FencingMatrix.ByDevice> rows = review.facts().fencingMatrix().byDevice().toList();
+        List<FencingMatrix.ByDevice> rows = NodeFencing.of(review.facts()).byDevice().toList();
         int ways = Math.clamp(rows.stream().mapToInt(row -> row.ways().size()).max().orElse(1), 1, 4);
         Table table = new Table().column("Node", 18);
         List<String> heads = List.of("Tried first", "Tried second", "Tried third", "Tried fourth");
@@ -138,7 +139,7 @@ final class EvidenceSections {
                 .map(similar -> similar.stream().flatMap(List::stream).toList()).toList();
         folded.stream().limit(MOST_ROWS).forEach(alike -> table.row(cells(alike, ways)));
         List<FencingMatrix.ByDevice> more = folded.stream().skip(MOST_ROWS).flatMap(List::stream).toList();
-        Map<String, List<FencingMatrix.WithHost>> guests = review.facts().fencingMatrix().withHost()
+        Map<String, List<FencingMatrix.WithHost>> guests = NodeFencing.of(review.facts()).withHost()
                 .collect(Collectors.groupingBy(row -> row.verdict().kind() == Verdict.Kind.UNKNOWN ? "depends on the fencing of its hosts"
                         : row.verdict().text(), LinkedHashMap::new, Collectors.toList()));
         guests.forEach((text, alike) -> table.row(

@@ -36,6 +36,7 @@ import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.quorum.QuorumOutlook;
 import org.quorate.simulate.quorum.QuorumTable;
+import org.quorate.simulate.sweep.NodeFencing;
 import org.quorate.simulate.sweep.Sweep;
 import org.quorate.simulate.sweep.SweepAssumptions;
 import org.quorate.simulate.sweep.SweepResult;
@@ -240,7 +241,7 @@ public record Review(
 
     /// The nodes that have no way to be fenced although nothing has failed.
     List<String> unfenceable() {
-        return facts.fencingMatrix().byDevice().filter(row -> !row.verdict().isPossible()).map(row -> row.node().name()).toList();
+        return NodeFencing.of(facts).byDevice().filter(row -> !row.verdict().isPossible()).map(row -> row.node().name()).toList();
     }
 
     /// The resources that do not run although nothing has failed.

@@ -3,6 +3,7 @@ package org.quorate.rules;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.LongWork;
@@ -22,6 +24,7 @@ import org.quorate.model.FailureKind;
 import org.quorate.model.Settings;
 import org.quorate.model.Topology;
 import org.quorate.simulate.goal.GoalMatrix;
+import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalSearch;
 import org.quorate.simulate.goal.Requirements;
 import org.quorate.simulate.goal.SearchLimits;
@@ -157,18 +160,55 @@ public final class Checker {
         return check(design, facts, id -> GoalDoubts.counts(rules.check(id).orElseThrow(), Severity.ERROR, rules, facts));
     }
 
-    private GoalMatrix withDoubts(GoalMatrix matrix, Design design, Facts facts, Supplier<CheckResult> checked) {
-        if (matrix.cells().stream().noneMatch(GoalDoubts::isPromise)) {
+    private GoalMatrix withDoubts(GoalMatrix simulated, Design design, Facts facts, Supplier<CheckResult> checked) {
+        Facts described = described(design, facts);
+        GoalMatrix matrix = simulated.withEmptyGoals(new Requirements(described, design).emptyGoals());
+        if (matrix.cells().stream().noneMatch(GoalDoubts::canChange)) {
             return matrix;
         }
-        List<Finding> doubts = Doubts.among(checked.get().findings(), rules, facts).stream().filter(finding -> GoalDoubts
-                .counts(rules.check(finding.rule()).orElseThrow(), usualSeverity(finding, design.settings()), rules, facts)).toList();
-        return new GoalDoubts(described(design, facts), doubts).apply(matrix);
+        List<GoalDoubts.Known> doubts = withUsualSeverities(checked.get(), design, facts).stream()
+                .filter(each -> rules.check(each.finding().rule())
+                        .filter(rule -> GoalDoubts.counts(rule, each.finding().severity(), rules, facts)).isPresent())
+                .sorted(Comparator.comparing((GoalDoubts.Known each) -> each.acceptance().isPresent())
+                        .thenComparing(GoalDoubts.Known::finding, worstFirst()))
+                .toList();
+        List<Settings.Waiver> waivers = design.settings().waivers().stream().filter(each -> !each.hasEnded(today.get())).toList();
+        return new GoalDoubts(described, doubts, waivers).apply(matrix);
     }
 
-    /// Advice stays advice, even if a team treats it as an error.
-    private Severity usualSeverity(Finding finding, Settings settings) {
-        return severity(finding.rule(), settings).isPresent() ? rules.page(finding.rule()).orElseThrow().severity() : finding.severity();
+    /// Returns the findings as they are without a team's severities and accepted risks. Advice thus stays advice, even if the team treats
+    /// it as an error. A finding that these settings remove or downgrade counts as accepted.
+    private List<GoalDoubts.Known> withUsualSeverities(CheckResult checked, Design design, Facts facts) {
+        Settings settings = design.settings();
+        List<Settings.Waiver> ofFindings = settings.waivers().stream().filter(each -> !each.rule().equals(GoalMiss.RULE)).toList();
+        List<GoalDoubts.Known> known = new ArrayList<>(GoalDoubts.Known.in(checked));
+        Set<String> affected = known.stream().map(each -> each.finding().rule()).filter(rule -> severity(rule, settings).isPresent())
+                .collect(Collectors.toCollection(HashSet::new));
+        if (ofFindings.size() < settings.waivers().size()) {
+            rules.checks().stream().filter(rule -> rule instanceof RequirementRule && GoalDoubts.counts(rule, Severity.ERROR, rules, facts))
+                    .forEach(rule -> affected.add(rule.id()));
+        }
+        known.removeIf(each -> affected.contains(each.finding().rule()));
+
+        Checker plain = new Checker(rules, Map.of(), today, agents, isForCluster, limits);
+        CheckResult usual = plain.check(design.withSettings(new Settings(ofFindings, Map.of())), facts, affected::contains);
+        for (GoalDoubts.Known each : GoalDoubts.Known.in(usual)) {
+            known.add(new GoalDoubts.Known(each.finding(), each.acceptance().or(() -> downgrade(each.finding(), checked, settings))));
+        }
+        return known;
+    }
+
+    /// Returns the reason why a finding is no longer reported with its usual severity.
+    private Optional<String> downgrade(Finding usual, CheckResult checked, Settings settings) {
+        Stream<Finding> reported = checked.findings().stream().filter(each -> each.id().equals(usual.id()));
+        if (reported.anyMatch(each -> each.severity().compareTo(usual.severity()) <= 0)) {
+            return Optional.empty();
+        }
+        Optional<Severity> milder =
+                effectiveSeverity(usual.rule(), usual.severity(), settings).filter(severity -> severity.compareTo(usual.severity()) > 0);
+        return disabled(usual, settings).map(CheckResult.Muted::reason)
+                .or(() -> milder.map(severity -> "The rule is downgraded to %s.".formatted(severity.word())))
+                .or(() -> Optional.of("The risk is accepted for a goal."));
     }
 
     /// Returns the search behind these matrices, in which their trials can be simulated again.

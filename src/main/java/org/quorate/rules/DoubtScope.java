@@ -56,7 +56,7 @@ record DoubtScope(Facts facts, Finding finding, boolean needsNodeLoss, List<Reso
     }
 
     static boolean lacksCapacity(Finding finding) {
-        return finding.rule().equals("CAP-01") || finding.rule().equals("DOM-11");
+        return finding.has(Trait.LACKS_CAPACITY);
     }
 
     boolean concerns(Resource service) {

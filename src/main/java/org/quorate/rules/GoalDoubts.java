@@ -1,8 +1,11 @@
 package org.quorate.rules;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
@@ -12,51 +15,86 @@ import org.quorate.model.Pdu;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.Rack;
 import org.quorate.model.Resource;
+import org.quorate.model.Settings;
 import org.quorate.model.Site;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalColumn;
-import org.quorate.simulate.goal.GoalGap;
+import org.quorate.simulate.goal.GoalFinding;
 import org.quorate.simulate.goal.GoalMatrix;
+import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.goal.Overloads;
 import org.quorate.simulate.goal.Requirement;
 
-/// Makes a verdict unknown if an open finding can change it. Of the [Doubts], these are the errors, and the warnings of rules that
-/// declare [Rule#warnsOfFailedRecovery()].
+/// Corrects the simulated verdicts by what the rules know. A service that is proved not to fit misses its goal. Any other finding that
+/// can change a verdict makes it unknown while the finding is open, and accepted otherwise. Of the [Doubts], these findings are the
+/// errors, and the warnings of rules that declare [Rule#warnsOfFailedRecovery()].
 final class GoalDoubts {
 
-    private final Facts facts;
-    private final List<DoubtScope> doubts;
-    private final Map<String, List<DoubtScope>> byService = new HashMap<>();
+    /// @param finding    with the severity that its rule gives it
+    /// @param acceptance see [GoalFinding]
+    record Known(Finding finding, Optional<String> acceptance) {
 
-    /// @param findings those that pass [#counts], the worst first
-    GoalDoubts(Facts facts, List<Finding> findings) {
+        static List<Known> in(CheckResult result) {
+            return Stream.concat(result.findings().stream().map(each -> new Known(each, Optional.empty())),
+                    result.muted().stream().map(each -> new Known(each.finding(), Optional.of(each.reason())))).toList();
+        }
+    }
+
+    private record Doubt(DoubtScope scope, GoalFinding finding) {
+
+        boolean lacksCapacity() {
+            return DoubtScope.lacksCapacity(scope.finding());
+        }
+    }
+
+    private final Facts facts;
+    private final List<Settings.Waiver> waivers;
+    private final List<Doubt> doubts = new ArrayList<>();
+    private final Map<String, List<Doubt>> byService = new HashMap<>();
+
+    /// @param findings those that pass [#counts]: the open ones first, then the worst first
+    /// @param waivers  those that have not expired
+    GoalDoubts(Facts facts, List<Known> findings, List<Settings.Waiver> waivers) {
         this.facts = facts;
-        doubts = findings.stream().flatMap(each -> DoubtScope.of(facts, each)).filter(each -> !each.finding().has(Trait.NO_GOAL)).toList();
+        this.waivers = waivers;
+        for (Known known : findings) {
+            for (DoubtScope scope : DoubtScope.of(facts, known.finding()).filter(each -> !each.finding().has(Trait.NO_GOAL)).toList()) {
+                doubts.add(new Doubt(scope, new GoalFinding(known.finding().id(), scope.finding().message(), known.acceptance())));
+            }
+        }
     }
 
     static boolean counts(Rule rule, Severity severity, Rules known, Facts facts) {
         return !known.isCustom(rule) && !(rule instanceof GoalRule) && rule.coverage(facts).isDoubt(severity)
-                && (severity == Severity.ERROR || rule.warnsOfFailedRecovery());
+                && (severity == Severity.ERROR || rule.warnsOfFailedRecovery())
+                && known.page(rule.id()).filter(page -> page.kind() == RulePage.Kind.CHECK).isPresent();
     }
 
-    /// Whether the cell promises that a service survives.
-    static boolean isPromise(GoalCell cell) {
-        return (cell.is(GoalVerdict.MET) || cell.is(GoalVerdict.ACCEPTED))
-                && cell.requirement().filter(Requirement::mustSurvive).isPresent();
+    /// Whether a service must survive, and the simulation has found no open counterexample.
+    static boolean canChange(GoalCell cell) {
+        return !cell.is(GoalVerdict.NOT_MET) && cell.requirement().filter(Requirement::mustSurvive).isPresent();
     }
 
     GoalMatrix apply(GoalMatrix matrix) {
         List<FailureKind> fenced =
                 matrix.columns().stream().filter(column -> column.hardestFencing().isPresent()).map(GoalColumn::kind).toList();
-        List<GoalCell> cells =
-                matrix.cells().stream().map(cell -> isPromise(cell) ? apply(cell, fenced.contains(cell.kind())) : cell).toList();
-        return new GoalMatrix(matrix.columns(), cells, matrix.scenarios(), matrix.assumptions());
+        return matrix.withCells(
+                matrix.cells().stream().map(cell -> canChange(cell) ? apply(cell, fenced.contains(cell.kind())) : cell).toList());
     }
 
-    private GoalCell apply(GoalCell cell, boolean needsFencing) {
-        return byService.computeIfAbsent(cell.service().name(), _ -> about(cell.service().resource())).stream()
-                .filter(doubt -> (needsFencing || !doubt.needsNodeLoss()) && includes(cell.kind(), doubt.finding())).findFirst()
-                .map(doubt -> cell.asUnknown(gap(doubt.finding()))).orElse(cell);
+    private GoalCell apply(GoalCell simulated, boolean needsFencing) {
+        List<Doubt> relevant = byService.computeIfAbsent(simulated.service().name(), _ -> about(simulated.service().resource())).stream()
+                .filter(doubt -> (needsFencing || !doubt.scope().needsNodeLoss()) && includes(simulated.kind(), doubt.scope().finding()))
+                .toList();
+        boolean isShortageAccepted =
+                relevant.stream().filter(Doubt::lacksCapacity).findFirst().filter(doubt -> !doubt.finding().isOpen()).isPresent();
+        List<GoalMiss> proved = isShortageAccepted ? List.of() : Overloads.of(facts).misses(simulated, waivers);
+        GoalCell cell = simulated.withMisses(proved);
+        boolean isPromise = cell.is(GoalVerdict.MET) || cell.is(GoalVerdict.ACCEPTED) || cell.isConditional();
+        // Once its counterexamples are accepted, a shortage leaves no doubt.
+        return relevant.stream().filter(doubt -> isPromise && (proved.isEmpty() || !doubt.lacksCapacity())).findFirst()
+                .map(doubt -> cell.with(doubt.finding())).orElse(cell);
     }
 
     /// A lack of capacity after the loss of a site, rack or power source does not concern smaller failures.
@@ -71,12 +109,7 @@ final class GoalDoubts {
         };
     }
 
-    private static GoalGap gap(Finding finding) {
-        return new GoalGap("see " + finding.rule(), "The simulation does not account for %s: %s Fix or accept that finding."
-                .formatted(finding.rule(), finding.message()));
-    }
-
-    private List<DoubtScope> about(Resource service) {
-        return doubts.stream().filter(doubt -> doubt.concerns(service)).toList();
+    private List<Doubt> about(Resource service) {
+        return doubts.stream().filter(doubt -> doubt.scope().concerns(service)).toList();
     }
 }

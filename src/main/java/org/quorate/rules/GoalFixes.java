@@ -15,6 +15,10 @@ import org.quorate.simulate.safety.CheckedDesign;
 /// Finds the changes that meet the missed goals of a design, as a checker judges it.
 public final class GoalFixes {
 
+    /// An overload is the only miss that the simulation does not show.
+    private static final GoalAdvice MORE_CAPACITY = new GoalAdvice.NotFound(
+            List.of("Add capacity or a node, or reduce the size of the resources, so that they fit after the failure."), Optional.empty());
+
     private final CheckedDesign unchanged;
 
     public GoalFixes(Checker checker, Design design, Facts facts) {
@@ -32,6 +36,6 @@ public final class GoalFixes {
             Prevention prevention = Prevention.of(unchanged);
             GoalAdvice forAll = prevention.meeting(alike);
             return forAll instanceof GoalAdvice.Found || alike.size() == 1 ? forAll : prevention.meeting(List.of(cell));
-        });
+        }).or(() -> unchanged.goals().cell(service, kind).filter(cell -> cell.is(GoalVerdict.NOT_MET)).map(_ -> MORE_CAPACITY));
     }
 }

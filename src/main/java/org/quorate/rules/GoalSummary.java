@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.finding.Severity;
+import org.quorate.simulate.goal.GoalFinding;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalVerdict;
@@ -15,10 +16,10 @@ public final class GoalSummary {
     private GoalSummary() {
     }
 
-    /// Returns one sentence; empty if no service has a goal and all scenarios pass.
+    /// Returns one sentence; empty if there are no goals and all scenarios pass.
     public static Optional<String> headline(GoalMatrix matrix) {
-        return matrix.verdict().filter(verdict -> verdict != GoalVerdict.MET || !matrix.required().isEmpty())
-                .map(_ -> matrix.headline() + ".");
+        boolean hasVerdict = matrix.verdict().filter(verdict -> verdict != GoalVerdict.MET || !matrix.required().isEmpty()).isPresent();
+        return hasVerdict || !matrix.emptyGoals().isEmpty() ? Optional.of(matrix.headline() + ".") : Optional.empty();
     }
 
     /// Returns the headline, then the missed, unknown and accepted goals. Errors are omitted, because a header lists them anyway.
@@ -33,6 +34,8 @@ public final class GoalSummary {
                 .forEach(each -> lines.add(each.reason()));
         result.muted().stream().filter(each -> each.finding().counterexample().isPresent())
                 .forEach(each -> lines.add("Accepted: %s (%s)".formatted(each.finding().message(), each.reason())));
+        matrix.cells().stream().flatMap(cell -> cell.finding().stream()).filter(each -> !each.isOpen()).map(GoalFinding::text).distinct()
+                .forEach(lines::add);
         return List.copyOf(lines);
     }
 }

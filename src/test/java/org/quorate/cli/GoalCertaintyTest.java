@@ -64,8 +64,8 @@ class GoalCertaintyTest {
     }
 
     @Test
-    void acceptedFindingsAndAdviceLeaveTheVerdict() {
-        assertVerdicts(UNCOLOCATED + "settings: {waivers: [{rule: RES-26, reason: r}]}\n", "met", "met");
+    void anAcceptedFindingGivesAcceptedAndAdviceLeavesTheVerdict() {
+        assertVerdicts(UNCOLOCATED + "settings: {waivers: [{rule: RES-26, reason: r}]}\n", "accepted", "accepted");
         assertVerdicts(with("srv", "operations: [{name: monitor, interval: 10s}]") + "settings: {severities: {RES-23: error}}\n",
                 "met", "met");
     }
@@ -101,15 +101,15 @@ class GoalCertaintyTest {
     }
 
     @Test
-    void overloadedNodesLeaveTheVerdictOpen() {
+    void overloadedNodesMissTheGoal() {
         String design = with("srv", "utilization: {memory: 32}").replace("{node: n1..n3}",
                 "{node: n1, utilization: {memory: 64}}, {node: n2..n3, utilization: {memory: 8}}");
 
-        assertVerdicts(design, "met", "unknown");
+        assertVerdicts(design, "met", "not-met");
     }
 
     @Test
-    void aBlockingRemoteConnectionLeavesTheVerdictOpen() {
+    void aBlockingRemoteConnectionMissesTheGoal() {
         String design =
                 SOUND.replace("n1..n3, controller", "n1..n4, controller").replaceAll("(?s)  resources:.*Promoted, score: INFINITY}", """
                           resources:
@@ -118,6 +118,6 @@ class GoalCertaintyTest {
                         """);
 
         assertVerdicts(design.replace(", on-fail: block", ""), "met", "met");
-        assertVerdicts(design, "met", "unknown");
+        assertVerdicts(design, "met", "not-met");
     }
 }

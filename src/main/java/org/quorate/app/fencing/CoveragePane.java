@@ -75,7 +75,11 @@ final class CoveragePane {
         int nodes = coverage.cells().size();
         List<String> unfenced = coverage.nodesWith(Status.NOT_FENCED);
         long unknown = coverage.nodesWith(Status.UNKNOWN).size();
-        if (!unfenced.isEmpty()) {
+        boolean fencesHungNodes =
+                coverage.column(Failure.HANG).allMatch(cell -> cell.status() == Status.FENCED || cell.status() == Status.LEVEL_SKIPPED);
+        if (!unfenced.isEmpty() && fencesHungNodes) {
+            showVerdict("warning", "mdi2s-shield-alert", nodes + " of " + Count.of(nodes, "node") + " can be fenced", exception(coverage));
+        } else if (!unfenced.isEmpty()) {
             long cases = Stream.of(Failure.values())
                     .filter(failure -> coverage.column(failure).anyMatch(cell -> cell.status() == Status.NOT_FENCED)).count();
             showVerdict("error", "mdi2s-shield-alert", "Fencing fails for " + unfenced.size() + " of " + Count.of(nodes, "node"),
@@ -123,6 +127,18 @@ final class CoveragePane {
                 .mapToLong(Downtime::toSeconds).summaryStatistics();
         return seconds.getCount() == 0 ? "–"
                 : seconds.getMin() + (seconds.getMin() == seconds.getMax() ? "" : "–" + seconds.getMax()) + " s";
+    }
+
+    private static String exception(Coverage coverage) {
+        List<String> parts = Stream.of(Failure.values())
+                .filter(failure -> coverage.column(failure).anyMatch(cell -> cell.status() == Status.NOT_FENCED))
+                .map(failure -> switch (failure) {
+                    case HANG -> "node";
+                    case BMC -> "BMC";
+                    case NETWORK -> "network";
+                    case RACK -> "rack";
+                }).toList();
+        return "unless the " + String.join(" or ", parts) + " fails too";
     }
 
     private void showVerdict(String style, String icon, String headline, String detail) {

@@ -83,6 +83,7 @@ final class GoalDetails extends VBox {
     void show(CellFocus focus) {
         begin(focus.title(), focus.verdict());
         requirement(focus);
+        focus.cell().finding().filter(finding -> !finding.isOpen()).ifPresent(finding -> add(Labels.wrapped(finding.text())));
         focus.cell().gap().filter(_ -> !focus.cell().isConditional()).ifPresent(gap -> add(Labels.wrapped(gap.text())));
         getChildren().addAll(answers.cards(focus.row().cells(focus.cell().kind())));
         focus.trial().ifPresent(trial -> explain(focus, trial));

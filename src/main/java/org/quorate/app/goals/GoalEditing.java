@@ -36,7 +36,8 @@ record GoalEditing(DesignSession session, Dialogs dialogs) {
     private static final String SAVE = "Save";
 
     void add() {
-        GoalForm form = new GoalForm(session.facts(), new ServiceGoal(List.of(), List.of(FailureKind.HOST), Optional.empty()));
+        GoalForm form =
+                new GoalForm(session.facts(), session.design(), new ServiceGoal(List.of(), List.of(FailureKind.HOST), Optional.empty()));
         ask("Add goal", form, List.of("Add", CANCEL), _ -> GoalEdits.add(form.goal()));
     }
 
@@ -45,7 +46,7 @@ record GoalEditing(DesignSession session, Dialogs dialogs) {
     }
 
     void edit(ServiceGoal goal) {
-        GoalForm form = new GoalForm(session.facts(), goal);
+        GoalForm form = new GoalForm(session.facts(), session.design(), goal);
         ask("Edit goal", form, List.of(SAVE, "Remove goal", CANCEL),
                 verb -> verb.equals(SAVE) ? GoalEdits.replace(goal, form.goal()) : GoalEdits.remove(goal));
     }

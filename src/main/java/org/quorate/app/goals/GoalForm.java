@@ -1,5 +1,6 @@
 package org.quorate.app.goals;
 
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.app.control.Labels;
 import org.quorate.app.inspector.editor.Codec;
 import org.quorate.app.inspector.editor.Quantities;
+import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
 import org.quorate.model.ServiceGoal;
 import org.quorate.model.Tag;
@@ -24,16 +26,23 @@ import org.quorate.simulate.whatif.impact.Services;
 final class GoalForm extends VBox {
 
     private final CheckBox others;
+    /// A design without services can still get a goal for its later ones.
+    private final boolean leavesNoService;
     private final List<CheckBox> services;
     private final Map<FailureKind, CheckBox> kinds = new EnumMap<>(FailureKind.class);
     private final NumberField within;
     private final NumberField instances;
     private final CheckBox maintenance;
 
-    GoalForm(Facts facts, ServiceGoal goal) {
+    GoalForm(Facts facts, Design design, ServiceGoal goal) {
         super(8);
         setPrefWidth(520);
-        others = GoalControls.box("goal-others", "All services that no other goal names", goal.services().isEmpty());
+        List<ServiceGoal> otherGoals = new ArrayList<>(design.goals());
+        otherGoals.remove(goal);
+        int unnamed = new Requirements(facts, design.withGoals(otherGoals)).unnamedServices().size();
+        leavesNoService = unnamed == 0 && !Services.of(facts).names().isEmpty();
+        others = GoalControls.box("goal-others", "All services that no other goal names (%s)".formatted(unnamed == 0 ? "none" : unnamed),
+                goal.services().isEmpty());
         services = Stream.concat(goal.services().stream(), names(facts)).distinct()
                 .map(name -> GoalControls.box("goal-service-" + name, name, goal.services().contains(name))).toList();
         services.forEach(box -> box.setOnAction(_ -> others.setSelected(chosenServices().isEmpty())));
@@ -59,6 +68,9 @@ final class GoalForm extends VBox {
         List<FailureKind> survive = kinds.entrySet().stream().filter(each -> each.getValue().isSelected()).map(Map.Entry::getKey).toList();
         if (chosenServices().isEmpty() && !others.isSelected()) {
             throw new IllegalArgumentException("Select at least one service.");
+        }
+        if (chosenServices().isEmpty() && leavesNoService) {
+            throw new IllegalArgumentException("This goal would cover no service: each is disabled or named by another goal. Select some.");
         }
         if (survive.isEmpty()) {
             throw new IllegalArgumentException("Select at least one kind of failure.");

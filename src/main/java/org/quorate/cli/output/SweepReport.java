@@ -10,6 +10,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.headroom.Headroom;
+import org.quorate.simulate.sweep.NodeFencing;
 import org.quorate.simulate.sweep.NodeReturn;
 import org.quorate.simulate.sweep.Pinged;
 import org.quorate.simulate.sweep.RecoveryTimes;
@@ -44,7 +45,7 @@ public final class SweepReport {
         words = whatIf.words();
         sizing = SizingReport.of(facts, whatIf);
         quorum = new QuorumReport(facts);
-        fencing = new FencingReport(facts.fencingMatrix());
+        fencing = new FencingReport(NodeFencing.of(facts));
     }
 
     /// @param goals the matrix, which always begins with a fresh start

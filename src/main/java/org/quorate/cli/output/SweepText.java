@@ -14,6 +14,7 @@ import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.Requirement;
+import org.quorate.simulate.sweep.NodeFencing;
 import org.quorate.simulate.sweep.NodeReturn;
 import org.quorate.simulate.sweep.Pinged;
 import org.quorate.simulate.sweep.RecoveryTimes;
@@ -61,7 +62,7 @@ final class SweepText {
             return;
         }
         CutSetTable cuts = new CutSetTable(whatIf.words(), result, out);
-        FencingReport fencing = new FencingReport(facts.fencingMatrix());
+        FencingReport fencing = new FencingReport(NodeFencing.of(facts));
         QuorumReport quorum = new QuorumReport(facts);
         List<NodeReturn> interrupting = returns.stream().filter(each -> !each.interrupted().isEmpty()).toList();
         List<Failure> failovers = singles.stream().filter(each -> each.times().flatMap(RecoveryTimes::downtime).isPresent()).toList();
@@ -121,7 +122,8 @@ final class SweepText {
     private List<String> harmfulElsewhere() {
         Set<List<Part>> counted = singles.stream().filter(this::stopsServices).map(Failure::failed).collect(Collectors.toSet());
         return goals.cells().stream().flatMap(cell -> cell.trials().stream())
-                .filter(trial -> trial.effect().isDown() && trial.effect().state() != ServiceEffect.State.TWO_WRITERS)
+                .filter(trial -> trial.effect().isDown() && trial.effect().state() != ServiceEffect.State.TWO_WRITERS
+                        && trial.effect().state() != ServiceEffect.State.OVERLOADED)
                 .map(GoalTrial::failure).filter(failure -> failure.events().size() == 1 && !counted.contains(failure.parts()))
                 .map(GoalFailure::name).distinct().toList();
     }

@@ -57,7 +57,7 @@ final class Cap01RoomAfterLoss implements Rule {
 
     @Override
     public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.NO_FAILOVER_NODE);
+        return Set.of(Trait.NO_FAILOVER_NODE, Trait.LACKS_CAPACITY);
     }
 
     @Override

@@ -88,7 +88,7 @@ final class Goal01ServicesMeetGoals implements GoalRule {
             case BAN -> "ban";
             case PORT -> "port";
             case INSTANCES -> "instances";
-            case RESOURCE -> "resource";
+            case RESOURCE -> cause.isOverload() ? "capacity" : "resource";
             case NODES -> "placement";
         };
     }

@@ -21,6 +21,7 @@ import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.goal.Requirements;
+import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.text.Count;
 import org.quorate.text.Ranges;
 
@@ -57,11 +58,25 @@ final class Goal03GoalsAreValid implements Rule {
             Stream.concat(ofNames(facts, goal, label).stream(), ofValues(facts, goal, label).stream())
                     .forEach(problem -> problems.add(problem.atRequirement(FindingTarget.GOAL, position)));
         }
+        for (int entry : new Requirements(facts, design).emptyGoals()) {
+            // Unusable names or values are an error already.
+            ServiceGoal goal = design.goals().get(entry);
+            if (goal.services().isEmpty() && ofValues(facts, goal, "").isEmpty()) {
+                problems.add(withoutService(facts, entry));
+            }
+        }
         design.settings().waivers().stream().filter(waiver -> waiver.failure().isPresent()).map(Settings.Waiver::rule).distinct()
                 .filter(rule -> known.check(rule).filter(each -> !(each instanceof GoalRule)).isPresent())
                 .forEach(rule -> problems.add(Problem.of("An accepted finding of %s specifies a failure, which is ignored.".formatted(rule))
                         .withCase("ignored-failure").as(Severity.WARNING).at("rule", rule)));
         return problems.stream();
+    }
+
+    private static Problem withoutService(Facts facts, int entry) {
+        boolean hasNone = Services.of(facts).names().isEmpty();
+        String reason = hasNone ? "the design has none" : "each service is named by another goal or is disabled";
+        return Problem.of("Goal %d covers no service, because %s.".formatted(entry + 1, reason)).withCase(hasNone ? "draft" : "empty")
+                .as(Severity.WARNING).atRequirement(FindingTarget.GOAL, String.valueOf(entry));
     }
 
     private static List<Problem> ofNames(Facts facts, ServiceGoal goal, String label) {

@@ -27,7 +27,8 @@ record ReportedCause(Facts facts, GoalCause cause) {
     /// Returns the error that already says that the goal cannot be met.
     Optional<FindingId> predictingError(List<Finding> others, Rules known) {
         return others.stream().filter(finding -> finding.severity() == Severity.ERROR)
-                .filter(finding -> known.check(finding.rule()).orElse(null) instanceof RequirementRule rule && rule.predicts(facts, cause))
+                .filter(finding -> isShortage(finding)
+                        || (known.check(finding.rule()).orElse(null) instanceof RequirementRule rule && rule.predicts(facts, cause)))
                 .findFirst().map(Finding::id);
     }
 
@@ -41,7 +42,14 @@ record ReportedCause(Facts facts, GoalCause cause) {
                 .min(Comparator.comparing(finding -> Collections.disjoint(finding.subjects(), failed))).map(Finding::id);
     }
 
+    private boolean isShortage(Finding finding) {
+        return cause.isOverload() && finding.has(Trait.LACKS_CAPACITY);
+    }
+
     private boolean reports(Finding finding, Rule rule, Set<ElementId> down) {
+        if (cause.isOverload()) {
+            return isShortage(finding);
+        }
         Coverage coverage = rule.coverage(facts);
         boolean isDown = !Collections.disjoint(finding.subjects(), down);
         boolean isNodeLoss = cause.misses().stream().anyMatch(miss -> miss.kind() == FailureKind.NODES);

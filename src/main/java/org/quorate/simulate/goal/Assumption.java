@@ -50,7 +50,11 @@ public record Assumption(MissingFact fact, Optional<Part> part, String name, Lis
     Assumption acceptedBy(List<Settings.Waiver> waivers) {
         Optional<Settings.Waiver> found = waivers.stream().filter(each -> each.rule().equals(GoalMiss.RULE)
                 && each.failure().equals(Optional.of(waiverName())) && object().filter(each::covers).isPresent()).findFirst();
-        return new Assumption(fact, part, name, kinds, avoided, condition, found);
+        return with(found);
+    }
+
+    Assumption with(Optional<Settings.Waiver> acceptance) {
+        return new Assumption(fact, part, name, kinds, avoided, condition, acceptance);
     }
 
     private String waiverName() {

@@ -72,6 +72,11 @@ final class CauseTracer {
         if (trial.effect().state() == ServiceEffect.State.TWO_WRITERS) {
             return twoWriters(service);
         }
+        if (trial.effect().state() == ServiceEffect.State.OVERLOADED) {
+            chain.add(service, trial.effect().state().text(1));
+            return chain.end(Kind.RESOURCE, List.of(trial.effect().state().name()),
+                    Phrase.of("the remaining nodes lack capacity, and Pacemaker overloads them"));
+        }
         if (!trial.effect().isDown()) {
             return trial.effect().downtime().filter(_ -> !countsInstances).map(time -> slow(service, time))
                     .orElseGet(() -> fewerInstances(service));

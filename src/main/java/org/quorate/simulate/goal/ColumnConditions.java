@@ -2,6 +2,7 @@ package org.quorate.simulate.goal;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.quorate.analysis.Lazy;
 import org.quorate.model.FailureKind;
@@ -38,6 +39,22 @@ record ColumnConditions(SearchContext context, FailureKind kind, Lazy<WorstCases
             long left = requirement.within().get() - partial.stream().mapToLong(Downtime::seconds).max().orElseThrow();
             conditions.addAll(words.onTimes(context.couplings().of(service.name()), left, kind));
         }
-        return new Found(conditions.stream().map(each -> each.acceptedBy(waivers)).toList(), extent);
+        boolean looksMet = conditions.isEmpty() && isRequired && requirement.mustSurvive()
+                && trials.stream().allMatch(trial -> requirement.verdict(trial.effect()) == GoalVerdict.MET);
+        return new Found(
+                looksMet ? coveredByRisks(service, requirement) : conditions.stream().map(each -> each.acceptedBy(waivers)).toList(),
+                extent);
+    }
+
+    /// Returns the conditions that matter only after failures whose risk is accepted. They make the verdict Accepted instead of Met.
+    private List<Assumption> coveredByRisks(GoalService service, Requirement requirement) {
+        for (Settings.Waiver waiver : waivers) {
+            if (worstCases.get().failures().anyMatch(failure -> failure.isAccepted(service, waiver))) {
+                List<WorstCases.Threat> threats = worstCases.get().of(service.name(), requirement, _ -> false, limits).threats();
+                return new Conditions(context.whatIf().facts()).against(threats, kind).stream()
+                        .map(each -> each.with(Optional.of(waiver))).toList();
+            }
+        }
+        return List.of();
     }
 }

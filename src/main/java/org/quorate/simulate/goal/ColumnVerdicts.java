@@ -20,7 +20,7 @@ final class ColumnVerdicts {
 
     private static final Requirement SURVIVAL = new Requirement(Optional.empty(), true, Optional.empty(), 1, false);
     /// All lasting outages miss a goal in the same way, so the one with the least preparation is the best counterexample.
-    private static final Comparator<GoalMiss> WORST_FIRST = Comparator.comparing(GoalMiss::isOpen)
+    static final Comparator<GoalMiss> WORST_FIRST = Comparator.comparing(GoalMiss::isOpen)
             .thenComparing(miss -> miss.trial().effect().state() == ServiceEffect.State.TWO_WRITERS)
             .thenComparingInt(miss -> miss.trial().effect().isDown() ? -miss.trial().preparation().size() : Integer.MIN_VALUE)
             .thenComparing(GoalMiss::trial, GoalTrial.BY_IMPACT).reversed();

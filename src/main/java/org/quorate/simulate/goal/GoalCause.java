@@ -113,6 +113,11 @@ public record GoalCause(List<GoalMiss> misses, CauseChain chain) {
         return shortfall(example()) == Shortfall.TOO_SLOW;
     }
 
+    /// Whether the services do not fit on the remaining nodes.
+    public boolean isOverload() {
+        return example().trial().effect().state() == ServiceEffect.State.OVERLOADED;
+    }
+
     /// Returns one of the waivers if the risk is accepted. All have the same reason, owner and date.
     public Optional<Settings.Waiver> waiver() {
         return example().waiver();

@@ -2,6 +2,9 @@ package org.quorate.simulate.goal;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.model.FailureKind;
 import org.quorate.simulate.sweep.ServiceEffect;
 
@@ -14,16 +17,49 @@ import org.quorate.simulate.sweep.ServiceEffect;
 /// @param trials      the worst trial of each failure that affects the service, the worst first
 /// @param gap         the data that is missing for a certain result, also in a plain cell
 /// @param conditions  the open and the accepted assumptions without which the requirement may be missed
+/// @param finding     the open finding that makes the verdict unknown, or the accepted one that keeps it from being met
 public record GoalCell(GoalService service, FailureKind kind, Optional<Requirement> requirement, Optional<GoalVerdict> verdict,
-        Optional<GoalTrial> worst, List<GoalMiss> misses, List<GoalTrial> trials, Optional<GoalGap> gap, List<Assumption> conditions) {
+        Optional<GoalTrial> worst, List<GoalMiss> misses, List<GoalTrial> trials, Optional<GoalGap> gap, List<Assumption> conditions,
+        Optional<GoalFinding> finding) {
+
+    public GoalCell(GoalService service, FailureKind kind, Optional<Requirement> requirement, Optional<GoalVerdict> verdict,
+            Optional<GoalTrial> worst, List<GoalMiss> misses, List<GoalTrial> trials, Optional<GoalGap> gap, List<Assumption> conditions) {
+        this(service, kind, requirement, verdict, worst, misses, trials, gap, conditions, Optional.empty());
+    }
 
     public boolean is(GoalVerdict expected) {
         return verdict.filter(expected::equals).isPresent();
     }
 
-    public GoalCell asUnknown(GoalGap reason) {
-        return new GoalCell(service, kind, requirement, Optional.of(GoalVerdict.UNKNOWN), worst, misses, trials, Optional.of(reason),
-                List.of());
+    /// An open finding makes the verdict unknown, without conditions. An accepted one turns Met into Accepted.
+    public GoalCell with(GoalFinding doubt) {
+        if (doubt.isOpen()) {
+            return new GoalCell(service, kind, requirement, Optional.of(GoalVerdict.UNKNOWN), worst, misses, trials,
+                    Optional.of(new GoalGap(doubt.label(), doubt.text())), List.of(), Optional.of(doubt));
+        }
+        return new GoalCell(service, kind, requirement, atBestAccepted(), worst, misses, trials, gap, conditions, Optional.of(doubt));
+    }
+
+    /// Adds counterexamples to a cell that has no open one. They replace the results of the same failures.
+    public GoalCell withMisses(List<GoalMiss> proved) {
+        if (proved.isEmpty()) {
+            return this;
+        }
+        Set<GoalFailure> replaced = proved.stream().map(miss -> miss.trial().failure()).collect(Collectors.toSet());
+        List<GoalMiss> all = Stream.concat(proved.stream(), misses.stream().filter(miss -> !replaced.contains(miss.trial().failure())))
+                .sorted(ColumnVerdicts.WORST_FIRST).toList();
+        List<GoalTrial> results =
+                Stream.concat(proved.stream().map(GoalMiss::trial), trials.stream().filter(trial -> !replaced.contains(trial.failure())))
+                        .sorted(GoalTrial.BY_IMPACT.reversed()).toList();
+        Optional<GoalTrial> first = Optional.of(all.getFirst().trial());
+        return all.getFirst().isOpen()
+                ? new GoalCell(service, kind, requirement, Optional.of(GoalVerdict.NOT_MET), first, all, results, Optional.empty(),
+                        List.of())
+                : new GoalCell(service, kind, requirement, atBestAccepted(), first, all, results, gap, conditions);
+    }
+
+    private Optional<GoalVerdict> atBestAccepted() {
+        return is(GoalVerdict.MET) ? Optional.of(GoalVerdict.ACCEPTED) : verdict;
     }
 
     /// Whether the verdict is unknown only because of open [#conditions]. The gap then says "Met if…".
@@ -56,7 +92,7 @@ public record GoalCell(GoalService service, FailureKind kind, Optional<Requireme
     /// Returns the second line: the failure, `accepted`, or the missing data. It can be empty.
     public String detail() {
         if (is(GoalVerdict.ACCEPTED)) {
-            return GoalVerdict.ACCEPTED.text();
+            return finding.map(GoalFinding::label).orElse(GoalVerdict.ACCEPTED.text());
         }
         return gap.filter(_ -> worst.isEmpty() || is(GoalVerdict.UNKNOWN) || isCutShort()).map(GoalGap::label)
                 .or(() -> worst.map(trial -> trial.failure().events().isEmpty() ? "without failure" : trial.failure().label())).orElse("");

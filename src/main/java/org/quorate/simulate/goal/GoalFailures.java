@@ -4,10 +4,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
-import org.quorate.analysis.Part;
 import org.quorate.model.FailureKind;
-import org.quorate.model.Machine;
 import org.quorate.model.Topology;
+import org.quorate.simulate.quorum.NodeLosses;
 import org.quorate.simulate.sweep.FailureList;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
@@ -39,7 +38,7 @@ final class GoalFailures {
     }
 
     private Event loss(Node node) {
-        return new Event.Fail(Part.of(topology.find(node.machine(), Machine.class).map(Machine::id).orElse(node.element())));
+        return new Event.Fail(NodeLosses.part(facts, node));
     }
 
     /// Whether a failure is one of a kind, wherever the resources run.

@@ -11,14 +11,29 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.model.FailureKind;
 import org.quorate.text.Count;
+import org.quorate.text.Names;
 
 /// The verdicts of a design. Every command, the report and the window show this one result.
 ///
 /// @param cells       one for each service and column, by service
 /// @param assumptions the conditions of all cells, each once, and then the other assumptions that the simulations used
-public record GoalMatrix(List<GoalColumn> columns, List<GoalCell> cells, List<ScenarioVerdict> scenarios, List<Assumption> assumptions) {
+/// @param emptyGoals  the positions in `goals`, from 0, of the entries that cover no service
+public record GoalMatrix(List<GoalColumn> columns, List<GoalCell> cells, List<ScenarioVerdict> scenarios, List<Assumption> assumptions,
+        List<Integer> emptyGoals) {
 
     public static final GoalMatrix EMPTY = new GoalMatrix(List.of(), List.of(), List.of(), List.of());
+
+    public GoalMatrix(List<GoalColumn> columns, List<GoalCell> cells, List<ScenarioVerdict> scenarios, List<Assumption> assumptions) {
+        this(columns, cells, scenarios, assumptions, List.of());
+    }
+
+    public GoalMatrix withCells(List<GoalCell> others) {
+        return new GoalMatrix(columns, others, scenarios, assumptions, emptyGoals);
+    }
+
+    public GoalMatrix withEmptyGoals(List<Integer> entries) {
+        return new GoalMatrix(columns, cells, scenarios, assumptions, entries);
+    }
 
     public List<GoalService> services() {
         return byService().stream().map(own -> own.getFirst().service()).toList();
@@ -59,6 +74,16 @@ public record GoalMatrix(List<GoalColumn> columns, List<GoalCell> cells, List<Sc
 
     /// Returns the verdict without a full stop: `7 of 9 services miss a goal`.
     public String headline() {
+        if (emptyGoals.isEmpty()) {
+            return ofVerdicts();
+        }
+        String numbers = Names.listed(emptyGoals.stream().map(entry -> String.valueOf(entry + 1)).toList());
+        String empty = (emptyGoals.size() == 1 ? " " + numbers + " covers" : "s " + numbers + " cover") + " no service";
+        return verdict().orElse(GoalVerdict.MET) == GoalVerdict.MET && required().isEmpty() ? "Goal" + empty
+                : ofVerdicts() + "; goal" + empty;
+    }
+
+    private String ofVerdicts() {
         GoalVerdict worst = verdict().orElse(GoalVerdict.MET);
         int count = count(worst);
         int saved = (int) scenarios.stream().filter(each -> each.verdict() == worst).count();
@@ -109,7 +134,7 @@ public record GoalMatrix(List<GoalColumn> columns, List<GoalCell> cells, List<Sc
     private static Object likeness(GoalCell cell) {
         return List.of(cell.requirement().map(each -> List.of(each.isGoal(), each.text(cell.kind()))), cell.verdict(),
                 cell.worst().filter(trial -> trial.effect().isDown()).isPresent(), cell.mayLoseData(), cell.gap().map(GoalGap::label),
-                cell.isConditional());
+                cell.isConditional(), cell.finding().map(GoalFinding::label));
     }
 
     private Collection<List<GoalCell>> byService() {

@@ -17,13 +17,16 @@ import org.quorate.model.Clone;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Intentions;
+import org.quorate.model.Resource;
 import org.quorate.model.ServiceGoal;
 import org.quorate.model.Settings;
+import org.quorate.simulate.sweep.EffectReader;
 import org.quorate.simulate.whatif.impact.Services;
 
 /// Derives from `goals` and `intentions` what each service must survive.
 public final class Requirements {
 
+    private final Facts facts;
     private final List<ServiceGoal> goals;
     private final Intentions intentions;
     private final List<Set<String>> named;
@@ -31,6 +34,7 @@ public final class Requirements {
     private final Set<String> services;
 
     public Requirements(Facts facts, Design design) {
+        this.facts = facts;
         goals = design.goals();
         intentions = design.topology().intentions();
         services = goals.isEmpty() ? Set.of() : withoutAcceptedRisks(facts, design);
@@ -50,6 +54,23 @@ public final class Requirements {
         Resources resources = facts.resources();
         return Stream.concat(Stream.of(name), resources.meant(name).stream()).flatMap(each -> resources.find(each).stream())
                 .map(each -> resources.outermost(each).name()).filter(Services.of(facts).names()::contains).distinct().toList();
+    }
+
+    /// Returns the positions of the goals that cover no service.
+    public List<Integer> emptyGoals() {
+        boolean hasOthers = !goals.isEmpty() && !unnamedServices().isEmpty();
+        return IntStream.range(0, goals.size())
+                .filter(entry -> goals.get(entry).services().isEmpty() ? !hasOthers : named.get(entry).isEmpty()).boxed().toList();
+    }
+
+    /// Returns the enabled services that no goal names. A goal without `services` covers them.
+    public List<String> unnamedServices() {
+        return Services.of(facts).units().stream().filter(unit -> unit.isService() && !isNamed(unit.name()) && !isDisabled(unit.resource()))
+                .map(Services.Unit::name).toList();
+    }
+
+    private boolean isDisabled(Resource service) {
+        return facts.resources().primitives(service).limit(1).anyMatch(first -> EffectReader.isToBeStopped(facts, first));
     }
 
     /// Returns the kinds that need a verdict.

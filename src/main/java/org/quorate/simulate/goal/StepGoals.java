@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.model.Design;
@@ -106,14 +107,17 @@ public final class StepGoals {
         }
         ServiceEffects reader = new ServiceEffects(whatIf);
         Map<String, ServiceEffect> effects = reader.of(outcome);
+        Overloads overloads = Overloads.of(whatIf.facts());
+        List<Event> events = Stream.concat(earlier.stream(), failure.events().stream()).toList();
         List<Result> results = new ArrayList<>();
         for (FailureKind kind : kinds) {
             for (GoalService service : reader.services()) {
-                ServiceEffect effect = effects.get(service.name());
-                if (effect == null) {
+                ServiceEffect predicted = effects.get(service.name());
+                if (predicted == null) {
                     continue;
                 }
                 for (Requirement requirement : requirements.of(service, kind)) {
+                    ServiceEffect effect = requirement.mustSurvive() ? overloads.effect(service, events, predicted) : predicted;
                     GoalVerdict verdict = requirement.verdict(effect);
                     boolean isAccepted =
                             verdict == GoalVerdict.NOT_MET && waivers.stream().anyMatch(each -> failure.isAccepted(service, each));

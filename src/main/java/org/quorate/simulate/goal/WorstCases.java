@@ -74,6 +74,11 @@ final class WorstCases {
         return Stream.concat(failure.events().stream(), dependencies.stream().flatMap(each -> each.events().stream())).distinct().toList();
     }
 
+    /// Returns the failures whose result a missing fact may change.
+    Stream<GoalFailure> failures() {
+        return origins.values().stream().map(Origin::failure);
+    }
+
     /// @param isAccepted whether the risk of a failure is accepted for the service
     Result of(String service, Requirement requirement, Predicate<GoalFailure> isAccepted, SearchLimits limits) {
         Map<GoalFailure, GoalTrial> misses = new LinkedHashMap<>();

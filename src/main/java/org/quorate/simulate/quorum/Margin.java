@@ -5,29 +5,31 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
 import org.quorate.simulate.quorum.Partitioning.Partition;
 import org.quorate.simulate.quorum.VoteRules.Voter;
 
 /// How much a partition can still lose.
 public final class Margin {
 
+    private final NodeLosses losses;
     private final VoteState now;
     private final List<Partition> others;
     private final Partition partition;
 
-    private Margin(VoteState now, Partition partition) {
+    private Margin(NodeLosses losses, VoteState now, Partition partition) {
+        this.losses = losses;
         this.now = now;
         this.partition = partition;
         others = now.grouping().stream().filter(each -> !each.equals(partition)).toList();
     }
 
     /// How many nodes of a node's partition may fail at once, whichever they are, and the rest is quorate; empty when it is not quorate now.
-    public static OptionalInt of(VoteState now, String node) {
+    public static OptionalInt of(Facts facts, VoteState now, String node) {
         return now.grouping().stream().filter(partition -> partition.nodes().contains(node)).findFirst()
-                .map(partition -> new Margin(now, partition).nodes()).orElse(OptionalInt.empty());
+                .map(partition -> new Margin(NodeLosses.of(facts), now, partition).nodes()).orElse(OptionalInt.empty());
     }
 
     private OptionalInt nodes() {
@@ -40,10 +42,9 @@ public final class Margin {
     }
 
     private boolean isQuorateWithout(Set<String> lost) {
-        List<String> rest = partition.nodes().stream().filter(node -> !lost.contains(node)).toList();
-        VoteState state = lost.isEmpty() ? now : now.next(Partitioning.of(Stream.concat(others.stream(), Stream.of(new Partition(Set.copyOf(rest),
-                partition.toQnetd().stream().filter(rest::contains).collect(Collectors.toSet())))).toList()));
-        return state.partition(rest.getFirst()).filter(PartitionVotes::quorate).isPresent();
+        Partition remaining = losses.remainder(partition, lost);
+        VoteState state = lost.isEmpty() ? now : now.next(Partitioning.of(Stream.concat(others.stream(), Stream.of(remaining)).toList()));
+        return remaining.nodes().stream().findFirst().flatMap(state::partition).filter(PartitionVotes::quorate).isPresent();
     }
 
     /// Those with most votes are missed most; of two halves, the one that breaks the tie is, which may be that with the lowest or the highest node id.
@@ -55,7 +56,7 @@ public final class Margin {
             orders.add(names(line.stream().sorted(heaviest)));
             orders.add(names(Stream.concat(line.stream().limit(1), line.stream().skip(1).sorted(heaviest))));
         }
-        return orders.stream().distinct().toList();
+        return orders.stream().distinct().flatMap(order -> losses.orders(order).stream()).distinct().toList();
     }
 
     private static List<String> names(Stream<Voter> voters) {

@@ -52,6 +52,11 @@ public record Partitioning(List<Partition> partitions, Set<String> left, boolean
         return new Partitioning(partitions, left, false);
     }
 
+    /// The same while no node reaches qnetd.
+    Partitioning withoutQnetd() {
+        return new Partitioning(partitions.stream().map(each -> Partition.of(each.nodes(), false)).toList(), left, windowOver);
+    }
+
     /// The same with nodes that were shut down rather than lost.
     public Partitioning afterLeaving(Collection<String> nodes) {
         return new Partitioning(partitions, Set.copyOf(nodes), windowOver);

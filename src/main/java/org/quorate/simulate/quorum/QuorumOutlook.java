@@ -1,6 +1,5 @@
 package org.quorate.simulate.quorum;
 
-import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -8,10 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Members;
 import org.quorate.analysis.Outage;
 import org.quorate.simulate.quorum.Partitioning.Partition;
 import org.quorate.simulate.quorum.VoteRules.Voter;
@@ -43,10 +42,7 @@ public final class QuorumOutlook {
 
     /// After an outage, with the same membership as in predictions.
     public VoteState after(Outage outage) {
-        Members members = facts.members();
-        BitSet down = outage.numbers();
-        BitSet up = members.alive(down);
-        return next(Partitioning.of(members, members.partitions(up, outage, List.of()).partitions(), members.toQnetd(up, outage)));
+        return next(NodeLosses.partitioning(facts, outage));
     }
 
     /// After cluster nodes are lost, and nothing else.
@@ -59,17 +55,28 @@ public final class QuorumOutlook {
         return running.next(Partitioning.of(Partition.of(names().toList(), false)));
     }
 
+    /// After the machines of cluster nodes fail, with all that runs on them.
+    VoteState afterFailureOf(Collection<String> nodes) {
+        return nodes.isEmpty() ? afterLossOf(nodes) : next(NodeLosses.of(facts).after(nodes));
+    }
+
     /// How many cluster nodes may fail at once, whichever they are, after the quorum device is lost; empty: that alone ends quorum.
     public OptionalInt toleratedWithoutDevice() {
         VoteState without = afterLossOfDevice();
-        return IntStream.range(0, running.rules().voters().size()).takeWhile(count -> {
-            List<String> lost = worst(count);
-            return without.next(Partitioning.of(Partition.of(names().filter(name -> !lost.contains(name)).toList(), false))).isQuorate();
-        }).max();
+        Predicate<List<String>> keepsQuorum = lost -> without.next(NodeLosses.of(facts).after(lost).withoutQnetd()).isQuorate();
+        return IntStream.range(0, running.rules().voters().size()).takeWhile(count -> candidates(count).stream().allMatch(keepsQuorum))
+                .max();
+    }
+
+    /// Returns the sets of cluster nodes of which one hurts most.
+    List<List<String>> candidates(int count) {
+        List<String> all = heaviest(running.rules().voters().size(), facts.votes().tieNode(), false);
+        List<String> byOwnVotes = Stream.concat(worst(count).stream(), all.stream()).distinct().toList();
+        return NodeLosses.of(facts).orders(byOwnVotes).stream().map(order -> order.stream().limit(count).toList()).distinct().toList();
     }
 
     /// Which cluster nodes to lose hurts most: those with most votes, or among them the one that breaks ties.
-    public List<String> worst(int count) {
+    List<String> worst(int count) {
         Optional<String> tieNode = facts.votes().tieNode();
         List<String> heaviest = heaviest(count, tieNode, false);
         return tieNode.isPresent() && afterLossOf(heaviest).isQuorate() ? heaviest(count, tieNode, true) : heaviest;

@@ -1,6 +1,7 @@
 package org.quorate.simulate.quorum;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Node;
 import org.quorate.model.ElementId;
+import org.quorate.text.Names;
 
 /// What is left of quorum, loss by loss: for any number of cluster nodes, and for each thing that takes one or more of them, their
 /// links or the quorum device along.
@@ -19,6 +21,8 @@ import org.quorate.model.ElementId;
 /// @param byLoss  single failures, the worst first: failure domains, cluster nodes that stand in none, the quorum device
 /// @param lastIsReset whether sbd resets the last of two nodes, although it is quorate
 public record QuorumTable(List<Row> byCount, List<Row> byLoss, boolean lastIsReset) {
+
+    private static final Comparator<Row> WORST_FIRST = Comparator.comparing(Row::quorate).thenComparing(Row::left);
 
     /// @param lost    `rack A1`, `any 2 cluster nodes`
     /// @param element what fails, when it is one thing
@@ -54,13 +58,25 @@ public record QuorumTable(List<Row> byCount, List<Row> byLoss, boolean lastIsRes
     }
 
     private static Stream<Row> byCount(QuorumOutlook outlook) {
-        return IntStream.rangeClosed(0, outlook.running().rules().voters().size())
-                .mapToObj(count -> row(words(count), Optional.empty(), outlook.afterLossOf(outlook.worst(count))));
+        return IntStream.rangeClosed(0, outlook.running().rules().voters().size()).mapToObj(count -> worst(outlook, count));
     }
 
-    /// [#tolerated()] by the votes alone, without the rest of the table.
+    /// Names the nodes if quorum is lost only because other votes fail with them.
+    private static Row worst(QuorumOutlook outlook, int count) {
+        List<List<String>> candidates = outlook.candidates(count);
+        List<Row> rows = candidates.stream().map(lost -> row(words(count), Optional.empty(), outlook.afterFailureOf(lost))).toList();
+        Row worst = Collections.min(rows, WORST_FIRST);
+        if (worst.quorate() || !outlook.afterLossOf(outlook.worst(count)).isQuorate()) {
+            return worst;
+        }
+        return new Row(Names.listed(candidates.get(rows.indexOf(worst))), Optional.empty(), worst.votes());
+    }
+
+    /// [#tolerated()] by the votes alone, as if nothing else failed with a node.
     public static OptionalInt tolerated(Facts facts) {
-        return tolerated(byCount(QuorumOutlook.of(facts)), false);
+        QuorumOutlook outlook = QuorumOutlook.of(facts);
+        return tolerated(IntStream.rangeClosed(0, outlook.running().rules().voters().size())
+                .mapToObj(count -> row(words(count), Optional.empty(), outlook.afterLossOf(outlook.worst(count)))), false);
     }
 
     /// [#tolerated()] without the rest of the table.
@@ -105,7 +121,7 @@ public record QuorumTable(List<Row> byCount, List<Row> byLoss, boolean lastIsRes
         facts.topology().quorumDevice().ifPresent(device ->
                 rows.add(row("quorum device " + device.name(), Optional.of(device.id()), outlook.afterLossOfDevice())));
         int all = outlook.running().partitions().stream().mapToInt(PartitionVotes::votes).sum();
-        return rows.stream().filter(row -> row.left() < all).sorted(Comparator.comparing(Row::quorate).thenComparing(Row::left)).toList();
+        return rows.stream().filter(row -> row.left() < all).sorted(WORST_FIRST).toList();
     }
 
     private static String words(int count) {

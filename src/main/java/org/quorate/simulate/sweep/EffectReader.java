@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.analysis.Actions;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.SchedulingProblem;
@@ -64,9 +63,13 @@ public final class EffectReader {
 
     /// A group's members after a disabled one do not run either.
     private Stream<Primitive> disabled(Services.Unit unit) {
-        return facts.resources().primitives(unit.resource()).dropWhile(each -> facts.resources()
-                .inherited(each, "target-role", facts.topology().cluster().resourceDefaults()).filter("Stopped"::equalsIgnoreCase)
-                .isEmpty());
+        return facts.resources().primitives(unit.resource()).dropWhile(each -> !isToBeStopped(facts, each));
+    }
+
+    /// Whether a primitive has or inherits `target-role=Stopped`.
+    public static boolean isToBeStopped(Facts facts, Primitive primitive) {
+        return facts.resources().inherited(primitive, "target-role", facts.topology().cluster().resourceDefaults())
+                .filter("Stopped"::equalsIgnoreCase).isPresent();
     }
 
     /// An instance of a cloned group serves once its last member runs.
@@ -87,28 +90,18 @@ public final class EffectReader {
         Set<String> twice = TwoWriters.after(facts, outcome);
         Optional<String> doubt = outcome.warnings().stream().filter(each -> each.danger() == Warning.Danger.CHANCE).findFirst()
                 .map(Warning::text);
-        Optional<String> ofRecovery = unusualConnection(outcome);
         Map<String, ServiceEffect> effects = new HashMap<>();
         for (ServiceResult result : results) {
             int usual = usualInstances(result.name());
             State state = twice.contains(result.name()) ? State.TWO_WRITERS : state(result);
             ServiceEffect effect = new ServiceEffect(state, result.downtime().filter(_ -> state == State.SERVES),
                     instances(result.unit(), counts), usual > 1 ? restarts(result.unit(), serving, outcome) : List.of(),
-                    mayLoseData(result.unit(), outcome), doubt.or(() -> ofRecovery.filter(_ -> result.downtime().isPresent())));
+                    mayLoseData(result.unit(), outcome), doubt);
             if (usual > 0 && !effect.equals(ServiceEffect.of(State.SERVES, usual))) {
                 effects.put(result.name(), effect);
             }
         }
         return effects;
-    }
-
-    /// The simulation always fences a lost remote node, whatever the `on-fail` of its connection.
-    private Optional<String> unusualConnection(Outcome outcome) {
-        return outcome.fenced().stream().flatMap(each -> facts.topology().find(each.element(), Primitive.class).stream())
-                .filter(each -> each.isRemoteConnection() && Actions.monitors(each)
-                        .flatMap(monitor -> facts.actions().onFail(monitor).stream()).anyMatch(Set.of("block", "ignore")::contains))
-                .findFirst().map(Primitive::name)
-                .map("The simulation does not account for on-fail in the monitor of %s, which can prevent the recovery."::formatted);
     }
 
     private static State state(ServiceResult result) {

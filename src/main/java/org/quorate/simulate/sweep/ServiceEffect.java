@@ -24,6 +24,8 @@ public record ServiceEffect(State state, Optional<Downtime> downtime, int instan
     /// From the mildest to the worst.
     public enum State {
         SERVES("No outage", "continues", "continue"),
+        /// Only goals know this state, because Pacemaker counts the service as running.
+        OVERLOADED("Does not fit", "does not fit on the remaining nodes", "do not fit on the remaining nodes"),
         UNREACHABLE("Unreachable", "is unreachable", "are unreachable"),
         HANGS("Hangs", "hangs", "hang"),
         UNPROMOTED("No primary", "has no promoted instance", "have no promoted instance"),

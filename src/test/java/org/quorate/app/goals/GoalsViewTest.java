@@ -16,6 +16,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.layout.Region;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.analysis.Facts;
 import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
@@ -28,6 +29,7 @@ import org.quorate.model.ServiceGoal;
 import org.quorate.model.Settings;
 import org.quorate.model.Switch;
 import org.quorate.simulate.goal.GoalMiss;
+import org.quorate.simulate.whatif.impact.Services;
 
 @ExtendWith(WindowExtension.class)
 class GoalsViewTest {
@@ -133,6 +135,16 @@ class GoalsViewTest {
         assertThat(window.design().goals()).containsExactly(new ServiceGoal(List.of(), List.of(FailureKind.HOST), Optional.of(180)));
         fire("#goal-edit");
         assertThat(window.design().goals()).isEmpty();
+    }
+
+    @Test
+    void aGoalThatWouldCoverNoServiceIsRefused() throws Exception {
+        List<String> all = List.copyOf(Services.of(Facts.of(plain.topology())).names());
+        Design named = plain.withGoals(List.of(new ServiceGoal(all, List.of(FailureKind.CRASH), Optional.empty())));
+        show(named);
+        window.dialogs().willAnswer("Add", "Cancel");
+        fire("#goals-add");
+        assertThat(window.design().goals()).isEqualTo(named.goals());
     }
 
     @Test

@@ -36,19 +36,24 @@ class TallyTest {
     @Test
     void theMarginIsThatOfWhatIsLeft() {
         VoteState five = running(Designs.cluster().nodes(5));
-        assertThat(Margin.of(five, "node1")).hasValue(2);
-        assertThat(Margin.of(without(five, "node5"), "node1")).hasValue(1);
-        assertThat(Margin.of(without(five, "node5", "node4"), "node1")).hasValue(0);
-        assertThat(Margin.of(without(five, "node5", "node4", "node3"), "node1")).isEqualTo(OptionalInt.empty());
-        assertThat(Margin.of(without(five, "node5"), "node5")).as("it is down").isEqualTo(OptionalInt.empty());
+        assertThat(margin(five, "node1")).hasValue(2);
+        assertThat(margin(without(five, "node5"), "node1")).hasValue(1);
+        assertThat(margin(without(five, "node5", "node4"), "node1")).hasValue(0);
+        assertThat(margin(without(five, "node5", "node4", "node3"), "node1")).isEqualTo(OptionalInt.empty());
+        assertThat(margin(without(five, "node5"), "node5")).as("it is down").isEqualTo(OptionalInt.empty());
     }
 
     @Test
     void theMarginCountsTheNodesThatAreMissedMost() {
-        assertThat(Margin.of(running(Designs.cluster().nodes(4).votes("node3", 3)), "node1")).as("the heavy one").hasValue(0);
-        assertThat(Margin.of(running(Designs.cluster().nodes(4).quorum("auto_tie_breaker", "1").quorum("auto_tie_breaker_node", "highest")), "node1"))
+        assertThat(margin(running(Designs.cluster().nodes(4).votes("node3", 3)), "node1")).as("the heavy one").hasValue(0);
+        assertThat(margin(running(Designs.cluster().nodes(4).quorum("auto_tie_breaker", "1").quorum("auto_tie_breaker_node", "highest")), "node1"))
                 .as("two with the tie breaker").hasValue(1);
-        assertThat(Margin.of(without(running(Designs.cluster().nodes(4).qdevice("lms")), "node4"), "node1")).as("the device goes with the last").hasValue(2);
+        assertThat(margin(without(running(Designs.cluster().nodes(4).qdevice("lms")), "node4"), "node1")).as("the device goes with the last").hasValue(2);
+    }
+
+    /// None of these nodes has a machine, so their number is all that the facts contribute.
+    private static OptionalInt margin(VoteState state, String node) {
+        return Margin.of(Designs.cluster().nodes(state.rules().voters().size()).facts(), state, node);
     }
 
     private static VoteState running(Designs designs) {

@@ -31,7 +31,7 @@ class ReasonsTest {
                 new FateReason.MayStillRun("node1", false), new FateReason.StartsWait(NODES), new FateReason.Failed(),
                 new FateReason.StartedInVain("node1"), new FateReason.NotRejoined("node1", "it is registered"),
                 new FateReason.Recovered(), new FateReason.Unnoticed(Optional.empty()),
-                new FateReason.LeftBlocked(), new FateReason.MachineDead(),
+                new FateReason.LeftBlocked(), new FateReason.LossIgnored("remote1", "block"), new FateReason.MachineDead(),
                 new FateReason.MachineUnreachable(), new FateReason.MachineRestarted("guest1"), new FateReason.NeededStartsAnew("dlm"),
                 new FateReason.TakenAlong("web"),
                 new FateReason.StoppedByHolder("node1"),
@@ -42,7 +42,7 @@ class ReasonsTest {
         assertThat(all).extracting(Object::getClass).as("all reasons").isEqualTo(List.of(FateReason.class.getPermittedSubclasses()));
         assertThat(all).extracting(FateReason::word).containsExactly("banned", "no-path", "nowhere-left", "no-cluster-node", "no-quorum",
                 "node-reset", "stop-fails", "nobody-may-fence", "may-still-run", "starts-wait", "failed",
-                "started-in-vain", "not-rejoined", "recovered", "unnoticed", "left-blocked", "machine-dead",
+                "started-in-vain", "not-rejoined", "recovered", "unnoticed", "left-blocked", "loss-ignored", "machine-dead",
                 "machine-unreachable", "machine-restarted", "needed-starts-anew", "taken-along",
                 "stopped-by-holder", "node-gone", "clone-runs-on", "takes-over", "promoted-elsewhere");
         assertThat(all).extracting(FateReason::text).doesNotHaveDuplicates()

@@ -53,7 +53,7 @@ final class Ballots {
     private static List<String> lines(Snapshot snapshot, Tally tally) {
         List<String> lines = new ArrayList<>();
         String votes = "%s, %d required".formatted(Count.of(tally.votes().votes(), "vote"), tally.votes().quorum());
-        OptionalInt margin = Margin.of(snapshot.votes(), tally.votes().nodes().getFirst());
+        OptionalInt margin = Margin.of(snapshot.facts(), snapshot.votes(), tally.votes().nodes().getFirst());
         boolean parted = snapshot.votes().partitions().size() > 1;
         lines.add("%s%s.%s".formatted(parted ? "" : nodes(tally) + ": ", votes, margin.isPresent() ? " " + may(margin.getAsInt()) : ""));
         if (tally.device() > 0) {

@@ -154,9 +154,9 @@ final class LostRedundancy {
                 : "Quorum tolerates only %s.".formatted(Count.of(left.getAsInt(), "more node failure")));
     }
 
-    private static OptionalInt margin(VoteState votes) {
+    private OptionalInt margin(VoteState votes) {
         return votes.partitions().stream().filter(PartitionVotes::quorate).findFirst()
-                .map(partition -> Margin.of(votes, partition.nodes().getFirst())).orElse(OptionalInt.empty());
+                .map(partition -> Margin.of(facts, votes, partition.nodes().getFirst())).orElse(OptionalInt.empty());
     }
 
     private FenceAvailability fencingIn(ClusterCondition condition) {

@@ -1,5 +1,6 @@
 package org.quorate.simulate.whatif.outage;
 
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -24,6 +25,7 @@ import org.quorate.simulate.whatif.state.ClusterCondition;
 ///
 /// The export removes the monitor that pcs adds by default. A guest node's connection always has one. A remote connection
 /// is assumed to have one unless it comes from a CIB; RES-24 reports its absence as an error, which puts the prediction in doubt.
+/// A connection whose monitor has `on-fail=block` or `ignore` has the same result: crm_simulate 2.1.5 plans no action.
 ///
 /// Source: seen on a cluster with Pacemaker 2.1.5; daemons/controld/controld_remote_ra.c; lib/pengine/remote.c (`pe_create_remote_xml`)
 final class Unwatched {
@@ -39,7 +41,9 @@ final class Unwatched {
         List<Primitive> known = cluster.unknown().contains(ClusterPart.OPERATIONS) ? List.of()
                 : facts.topology().all(Primitive.class).filter(primitive -> !primitive.isFenceDevice() && primitive.guestNode().isEmpty())
                         .filter(primitive -> !primitive.isRemoteConnection() || cluster.validateWith().isPresent()).toList();
-        names = without(known.stream(), monitor -> !Actions.isOfPromoted(monitor));
+        names = new HashSet<>(without(known.stream(), monitor -> !Actions.isOfPromoted(monitor)));
+        facts.topology().all(Primitive.class).filter(each -> facts.actions().ignoresLostConnection(each).isPresent())
+                .forEach(connection -> names.add(connection.name()));
         whenPromoted =
                 without(known.stream()
                         .filter(each -> facts.resources().outermost(each) instanceof Bundle

@@ -47,7 +47,8 @@ public record Fate(String instance, Optional<String> from, Optional<String> to, 
 
     /// Whether it is dead and counts as running.
     boolean isUnnoticed() {
-        return reason.filter(why -> why instanceof FateReason.Unnoticed || why instanceof FateReason.LeftBlocked).isPresent();
+        return reason.filter(why -> why instanceof FateReason.Unnoticed || why instanceof FateReason.LeftBlocked
+                || why instanceof FateReason.LossIgnored).isPresent();
     }
 
     /// Whether it has to be promoted: it was not, or it does not run on as it did.

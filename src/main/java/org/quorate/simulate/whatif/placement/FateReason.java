@@ -87,6 +87,10 @@ public sealed interface FateReason {
     record LeftBlocked() implements FateReason {
     }
 
+    /// Its remote node is lost, and the `on-fail` of the connection's monitor prevents any recovery.
+    record LossIgnored(String remote, String onFail) implements FateReason {
+    }
+
     /// The machine behind a connection or a VM is dead.
     record MachineDead() implements FateReason {
     }
@@ -162,6 +166,7 @@ public sealed interface FateReason {
             case Recovered _ -> "recovered";
             case Unnoticed _ -> "unnoticed";
             case LeftBlocked _ -> "left-blocked";
+            case LossIgnored _ -> "loss-ignored";
             case MachineDead _ -> "machine-dead";
             case MachineUnreachable _ -> "machine-unreachable";
             case MachineRestarted _ -> "machine-restarted";
@@ -208,6 +213,8 @@ public sealed interface FateReason {
             case Unnoticed(Optional<String> remote) ->
                     remote.map(node -> Phrase.of("the loss of %s is not detected because its connection has no monitor", node))
                             .orElseGet(() -> Phrase.of("the failure is not detected because no monitor is configured"));
+            case LossIgnored(String remote, String onFail) ->
+                Phrase.of("the monitor of the connection to %s has on-fail=%s, so the node is not fenced", remote, onFail);
             case MachineDead _ -> Phrase.of("the host or VM is down");
             case MachineUnreachable _ -> Phrase.of("the host or VM is unreachable");
             case MachineRestarted(String node) -> Phrase.of("%s restarts", node);

@@ -94,7 +94,7 @@ final class Fates {
         if (turn == Turn.KEPT && plan.situation().silent().contains(instance)) {
             Optional<String> remote = Stream.of(instance, from.orElseThrow()).filter(name -> plan.situation().silent().contains(name)
                     && facts.nodes().find(name).isPresent()).findFirst();
-            return new Fate(instance, from, Optional.empty(), Turn.LOST, Optional.of(isBlocked.test(instance) ? new FateReason.LeftBlocked() : new FateReason.Unnoticed(remote)));
+            return new Fate(instance, from, Optional.empty(), Turn.LOST, Optional.of(isBlocked.test(instance) ? new FateReason.LeftBlocked() : unrecovered(remote)));
         }
         if (turn == Turn.KEPT && placed.restartsAfter().isEmpty() && !held) {
             return new Fate(instance, from, to, turn, Optional.empty());
@@ -124,6 +124,12 @@ final class Fates {
                     others.size() == 1 ? Optional.of(others.getFirst()) : Optional.empty())));
         }
         return new Fate(instance, from, Optional.empty(), Turn.LOST, Optional.of(lost(instance, placed)));
+    }
+
+    private FateReason unrecovered(Optional<String> remote) {
+        Optional<String> onFail =
+                remote.flatMap(name -> facts.topology().named(Primitive.class, name)).flatMap(facts.actions()::ignoresLostConnection);
+        return onFail.isPresent() ? new FateReason.LossIgnored(remote.orElseThrow(), onFail.get()) : new FateReason.Unnoticed(remote);
     }
 
     /// A failure of the instance itself, or the restart of its guest node, is the more useful reason.

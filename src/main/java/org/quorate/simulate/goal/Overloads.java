@@ -1,0 +1,107 @@
+package org.quorate.simulate.goal;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Outage;
+import org.quorate.analysis.Part;
+import org.quorate.model.ElementId;
+import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
+import org.quorate.model.Settings;
+import org.quorate.simulate.sweep.ServiceEffect;
+import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.event.UnclearEventException;
+
+/// Finds the services that Pacemaker recovers although they do not fit on the remaining nodes. That happens without a placement
+/// strategy, where a prediction shows them as running. Safe for several threads.
+public final class Overloads {
+
+    private final Facts facts;
+    private final boolean isPossible;
+    private final Map<List<Node>, Set<ElementId>> byRemainingNodes = new ConcurrentHashMap<>();
+
+    private Overloads(Facts facts) {
+        this.facts = facts;
+        isPossible = !(facts.capacity().isHeeded() && facts.capacity().isByUtilization()) && facts.capacity().isKnown();
+    }
+
+    public static Overloads of(Facts facts) {
+        return facts.keep(Overloads.class, () -> new Overloads(facts));
+    }
+
+    /// Returns a counterexample for each failure of a required cell after which its service does not fit.
+    ///
+    /// @param waivers those that have not expired
+    public List<GoalMiss> misses(GoalCell cell, List<Settings.Waiver> waivers) {
+        List<GoalMiss> misses = new ArrayList<>();
+        GoalService service = cell.service();
+        for (GoalTrial trial : isPossible ? cell.trials() : List.<GoalTrial>of()) {
+            ServiceEffect effect = trial.service().equals(service.name()) ? effect(service, events(trial), trial.effect()) : trial.effect();
+            if (effect.state() == ServiceEffect.State.OVERLOADED) {
+                GoalTrial missed = new GoalTrial(trial.service(), trial.preparation(), trial.condition(), trial.failure(), effect);
+                Optional<Settings.Waiver> waiver = waivers.stream().filter(each -> trial.failure().isAccepted(service, each)).findFirst();
+                misses.add(new GoalMiss(service, cell.kind(), cell.requirement().orElseThrow(), missed, waiver));
+            }
+        }
+        return misses;
+    }
+
+    private List<Event> events(GoalTrial trial) {
+        if (trial.preparation().isEmpty()) {
+            return trial.failure().events();
+        }
+        try {
+            return WhatIf.of(facts).words().instants(trial.steps()).stream().flatMap(List::stream).toList();
+        } catch (UnclearEventException otherDesign) {
+            throw new IllegalArgumentException("The trial belongs to another design.", otherDesign);
+        }
+    }
+
+    /// Corrects the predicted effect of some events on a service.
+    ServiceEffect effect(GoalService service, List<Event> events, ServiceEffect predicted) {
+        if (!isPossible || predicted.isDown() || predicted.downtime().isEmpty()) {
+            return predicted;
+        }
+        List<Node> remaining = remainingNodes(events);
+        if (remaining.size() == facts.nodes().clusterNodes().size()) {
+            return predicted;
+        }
+        boolean fits = !needsAny(service.resource(), byRemainingNodes.computeIfAbsent(remaining, this::withoutRoom));
+        return fits ? predicted : new ServiceEffect(ServiceEffect.State.OVERLOADED, Optional.empty(), predicted.instances(), List.of(),
+                predicted.mayLoseData(), Optional.empty());
+    }
+
+    private List<Node> remainingNodes(List<Event> events) {
+        List<Part> failed = new ArrayList<>();
+        for (Event event : events) {
+            if (event instanceof Event.Fail(Part part)) {
+                failed.add(part);
+            } else if (event instanceof Event.Shutdown(Part node)) {
+                failed.add(node);
+            }
+        }
+        Outage outage = facts.faultTree().outage(failed);
+        return facts.nodes().clusterNodes().stream().filter(outage::works).toList();
+    }
+
+    private Set<ElementId> withoutRoom(List<Node> nodes) {
+        return facts.capacity().withoutRoom(nodes, facts.locations()::allows).stream().map(Primitive::id).collect(Collectors.toSet());
+    }
+
+    /// A service also needs the VM of a guest node if all its eligible nodes are such guest nodes.
+    private boolean needsAny(Resource service, Set<ElementId> primitives) {
+        if (facts.resources().primitives(service).map(Primitive::id).anyMatch(primitives::contains)) {
+            return true;
+        }
+        List<Node> eligible = facts.locations().allowed(service);
+        return !eligible.isEmpty() && eligible.stream().map(Node::element).allMatch(primitives::contains);
+    }
+}
