@@ -50,7 +50,8 @@ final class Decisions {
 
     FirstPage.Section section() {
         String more = count <= MOST_ROWS ? "" : "%d more not shown. Run quorate sweep to list all failures.".formatted(count - MOST_ROWS);
-        return new FirstPage.Section("Required decisions", table, "decide", count == 0 ? "None." : more);
+        String warnings = review.isRefused() || review.corrections().isEmpty() ? "" : " Fix or accept each warning under Required fixes.";
+        return new FirstPage.Section("Required decisions", table, "decide", ((count == 0 ? "None." : more) + warnings).strip());
     }
 
     /// A failure with several causes is listed under the first one.

@@ -62,6 +62,20 @@ class ConditionsOnPageOneTest {
     }
 
     @Test
+    void anAcceptedFindingPromisesNothing() throws Exception {
+        String report = report(source("overcommitted"));
+
+        assertThat(section(report, "[only]Ready for")).contains("Promised: Nothing.", "because of an accepted risk, after host failures");
+        assertThat(section(report, "Which service")).doesNotContainPattern("\\[ok]\\d");
+        assertThat(section(report, "Tolerated failures")).contains("Not promised: see the accepted risks on page 1.");
+    }
+
+    @Test
+    void anOpenWarningIsNamedWithTheDecisions() throws Exception {
+        assertThat(section(report(source("file-server")), "Required decisions")).contains("Fix or accept each warning");
+    }
+
+    @Test
     void aDesignWithErrorsHasNoTickAndItsFencingDelayDecidesASplit() throws Exception {
         String report = report(source("file-server") + "settings: {severities: {DOM-02: error}}\n");
 
