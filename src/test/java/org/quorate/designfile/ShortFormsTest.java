@@ -270,7 +270,8 @@ class ShortFormsTest {
         assertThat(after(Edit.put("", host("spare").withWatchdog(Optional.empty()))))
                 .containsSubsequence("- defaults: {cores: 16", "node1..node3 # bought together", "- defaults: {}", "spare", "fencing: {by");
         assertThat(after(Edit.put("", host("node2").withWatchdog(Optional.empty()))))
-                .containsSubsequence("- defaults: {cores: 16", "node1", "- defaults: {}", "node2", "- defaults: {cores: 16", "node3", "spare");
+                .containsSubsequence("- defaults: {cores: 16", "node1", "- defaults: {}", "node2", "- defaults: {cores: 16", "node3",
+                        "spare");
     }
 
     @Test

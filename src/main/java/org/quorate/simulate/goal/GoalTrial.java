@@ -13,7 +13,8 @@ import org.quorate.simulate.whatif.event.UnclearEventException;
 /// A failure that was simulated for a service.
 ///
 /// @param service     in a cell that misses no goal, this can be an equivalent service
-/// @param preparation the events that lead to the resting place and take a node out of service, one for each step, in the words of `simulate`
+/// @param preparation the events that lead to the resting place and take a node out of service, one for each step,
+///                    in the words of `simulate`
 /// @param condition   the same for people, such as ` after app is moved to n3`; empty without preparation
 public record GoalTrial(String service, List<String> preparation, String condition, GoalFailure failure, ServiceEffect effect) {
 

@@ -214,7 +214,7 @@ public sealed interface FateReason {
                     remote.map(node -> Phrase.of("the loss of %s is not detected because its connection has no monitor", node))
                             .orElseGet(() -> Phrase.of("the failure is not detected because no monitor is configured"));
             case LossIgnored(String remote, String onFail) ->
-                Phrase.of("the monitor of the connection to %s has on-fail=%s, so the node is not fenced", remote, onFail);
+                    Phrase.of("the monitor of the connection to %s has on-fail=%s, so the node is not fenced", remote, onFail);
             case MachineDead _ -> Phrase.of("the host or VM is down");
             case MachineUnreachable _ -> Phrase.of("the host or VM is unreachable");
             case MachineRestarted(String node) -> Phrase.of("%s restarts", node);
