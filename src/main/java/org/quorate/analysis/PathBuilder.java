@@ -9,6 +9,7 @@ import org.quorate.analysis.NetworkPath.End;
 import org.quorate.analysis.PathAssumption.Kind;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.QuorumDevice;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 
@@ -43,8 +44,7 @@ final class PathBuilder {
         addCableToOtherSite(sites, from);
         if (isRouted()) {
             assume(Kind.ROUTED, to.endpoint().name());
-            boolean usesSiteLink = site(from).flatMap(first -> site(to).filter(last -> !last.equals(first))
-                    .flatMap(last -> sites.between(first, last, List.of()))).isPresent();
+            boolean usesSiteLink = usesSiteLink(sites);
             from.attachment()
                     .ifPresent(own -> addUplinks(switches, own.network(), position(own), Optional.of(own.network()), usesSiteLink));
             addSiteLinks(sites);
@@ -56,6 +56,15 @@ final class PathBuilder {
         }
         addCableToOtherSite(sites, to);
         return new NetworkPath(from, to, cabledParts(from), segments, cabledParts(to).reversed(), blocking, assumptions);
+    }
+
+    /// A qnetd host without a location is assumed to be in a further site, with a link to each.
+    private boolean usesSiteLink(SiteGraph sites) {
+        if (site(to).isEmpty()) {
+            return to.endpoint().needs().stream().anyMatch(part -> topology.find(part.element(), QuorumDevice.class).isPresent());
+        }
+        return site(from).filter(first -> !first.equals(site(to).orElseThrow()))
+                .flatMap(first -> sites.between(first, site(to).orElseThrow(), List.of())).isPresent();
     }
 
     private boolean isRouted() {

@@ -64,6 +64,14 @@ class ConditionsTest {
         assertThat(GoalCases.verdicts(CheckAnswer.typing(oneSite))).contains("shop site not-met");
     }
 
+    @ParameterizedTest
+    @CsvSource({"'place: lobby, ', met", "'', unknown"})
+    void aRoomReachesQnetdWithoutTheRoomThatItsSwitchesAreUplinkedTo(String place, String verdict) throws IOException {
+        String design = text("uplinked-room").replace("place: lobby, ", place);
+
+        assertThat(GoalCases.verdicts(CheckAnswer.typing(design))).containsExactly("shop site " + verdict);
+    }
+
     @Test
     void anAcceptedAssumptionIsNeverMet() throws IOException {
         String accepted =

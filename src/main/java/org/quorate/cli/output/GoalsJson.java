@@ -45,6 +45,7 @@ final class GoalsJson {
         OutcomeJson.texts(json, "replay", cell.worst().map(GoalTrial::replay).orElse(List.of()));
         json.writeBooleanField("mayLoseData", cell.mayLoseData());
         json.writeStringField("missing", cell.gap().map(GoalGap::text).orElse(null));
+        json.writeStringField("finding", cell.finding().map(each -> each.id().rule()).orElse(null));
         json.writeArrayFieldStart("conditions");
         for (Assumption condition : cell.conditions()) {
             json.writeStartObject();

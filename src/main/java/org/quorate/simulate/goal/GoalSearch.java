@@ -178,7 +178,7 @@ public final class GoalSearch {
     }
 
     /// Returns the condition on which mirrored volumes count as redundant.
-    public static Stream<String> mirrors(Facts facts) {
+    private static Stream<String> mirrors(Facts facts) {
         List<String> volumes = facts.topology().all(SharedStorage.class).flatMap(storage -> storage.luns().stream())
                 .filter(lun -> !lun.mirrors().isEmpty()).map(SharedStorage.Lun::name).distinct().toList();
         return volumes.isEmpty() ? Stream.empty() : Stream.of(
