@@ -27,13 +27,18 @@ topology:
     - {name: ring0, purpose: cluster, subnet: 10.0.0.0/24}
     - {name: ring1, purpose: cluster, subnet: 10.0.1.0/24}
     - {name: management, purpose: management, subnet: 10.0.9.0/24}
+    - {name: storage, purpose: storage, subnet: 10.0.2.0/24, bonded: true}
   switches:
     - defaults: {place: hall, supplies: [{source: feed-a}, {source: feed-b}]}
-    - {name: sw-1, networks: [ring0]}
-    - {name: sw-2, networks: [ring1]}
+    - {name: sw-1, networks: [ring0, storage]}
+    - {name: sw-2, networks: [ring1, storage]}
     - {name: sw-m1..sw-m2, networks: [management]}
   storage:
-    - {name: array, place: hall, protocol: SAS, supplies: [{source: feed-a}, {source: feed-b}]}
+    - name: array
+      place: hall
+      protocol: iSCSI
+      supplies: [{source: feed-a}, {source: feed-b}]
+      ports: [{network: storage, through: sw-1, address: 10.0.2.241}, {network: storage, through: sw-2}]
   hosts:
     - defaults: {cores: 16, memory: 65536, watchdog: /dev/watchdog}
     - name: node1..node3
@@ -44,6 +49,8 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: "10.0.0.{n+10}"}
         - {network: ring1, through: sw-2, address: "10.0.1.{n+10}"}
+        - {network: storage, through: sw-1}
+        - {network: storage, through: sw-2}
     - name: backup # the tape library is connected to this host
       place: rack4
       controller: {address: 10.0.9.14, port: {network: management, through: sw-m1}}

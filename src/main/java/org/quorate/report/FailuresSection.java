@@ -102,7 +102,7 @@ final class FailuresSection {
         List<String> cautions = cautions(group, outcomes);
         details.addAll(cautions);
         Optional<Downtime> time = group.stream().flatMap(each -> each.downtime().stream()).reduce(Downtime::max);
-        tolerated.row(List.of(cautions.isEmpty() ? "" : Sign.ONLY.html(), words.named(group)),
+        tolerated.row(List.of(cautions.isEmpty() ? "" : notPromised(group).map(Sign::of).orElse(Sign.WARNING).html(), words.named(group)),
                 List.of(words.impact(group), Html.of("small", String.join(" ", details))),
                 Table.number(time.map(Downtime::brief).orElse("–")),
                 Table.number(time.map(each -> each.worstSeconds() + " s").orElse("–")));
@@ -123,21 +123,21 @@ final class FailuresSection {
                 .ifPresent(cautions::add);
         outcomes.stream().flatMap(each -> PredictionCaveats.ofStorage(review.facts(), each::isDown).stream()).findFirst()
                 .ifPresent(_ -> cautions.add("The impact on resources without a linked volume is unknown."));
-        notPromised(group).ifPresent(cautions::add);
+        notPromised(group).ifPresent(verdict -> cautions.add(verdict == GoalVerdict.ACCEPTED ? "Not promised, because a risk is accepted."
+                : "Promised only under conditions."));
         unfenced(group).ifPresent(nodes -> cautions.add("Until the repair, %s cannot be fenced.".formatted(nodes)));
         return cautions;
     }
 
     /// The simulation tolerates these failures, but does not account for open conditions and accepted risks.
-    private Optional<String> notPromised(List<FailureResult> group) {
+    private Optional<GoalVerdict> notPromised(List<FailureResult> group) {
         Set<GoalFailure> failures = group.stream().map(FailureResult::failure).collect(Collectors.toSet());
         List<GoalCell> cells = review.goals().cells().stream()
                 .filter(cell -> cell.isConditional() || (cell.is(GoalVerdict.ACCEPTED) && cell.misses().isEmpty())).toList();
         Set<FailureKind> kinds = review.goals().columns().stream().filter(column -> column.failures().stream().anyMatch(failures::contains))
                 .map(GoalColumn::kind).collect(Collectors.toSet());
         return cells.stream().filter(cell -> kinds.contains(cell.kind())).map(cell -> cell.verdict().orElseThrow())
-                .min(Comparator.naturalOrder()).map(verdict -> "Not promised: see the %s on page 1."
-                        .formatted(verdict == GoalVerdict.ACCEPTED ? "accepted risks" : "conditions"));
+                .min(Comparator.naturalOrder());
     }
 
     /// One device may be the only one for several nodes.

@@ -30,7 +30,7 @@ class CheckLayoutTest {
         assertThat(lines.getLast()).isEqualTo("11 errors, 2 warnings. Apply 7 automatic fixes: quorate fix " + REVIEW + " -o shop.yaml");
         assertThat(lines).filteredOn(line -> !line.startsWith(REVIEW)).allMatch(line -> line.length() <= 100);
         assertThat(check("check", HEALTHY)).containsExactly(
-                "Check passed: 0 errors, 0 warnings. The verdict is unknown for 1 of 6 services.",
+                "Check incomplete: 0 errors, 0 warnings. 1 of 6 services meets its goals only under conditions.",
                 "", "GOAL-01: The verdict for db-3 is unknown (crash, host, rack, nodes). The database's recovery time is",
                 "unknown. Specify its typical start and promote times.", "Not checked: 1 rule (no data). See --verbose.");
     }

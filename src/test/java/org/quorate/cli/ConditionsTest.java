@@ -73,6 +73,34 @@ class ConditionsTest {
     }
 
     @Test
+    void aSiteWithoutLinksMayDependOnAnother() throws IOException {
+        String unlinked = text("uplinked-room").replaceAll(".*name: (east|west)-lobby.*\n", "");
+
+        assertThat(goal(CheckAnswer.typing(unlinked), "site").path("missing").asText())
+                .isEqualTo("Met if lobby stays connected when east or west fails.");
+    }
+
+    @Test
+    void aSiteThatIsLinkedThroughOneRoomIsNoAnswer() throws IOException {
+        String design = text("uplinked-room").replaceAll(".*name: west-lobby.*\n", "").replace("place: lobby, ", "");
+
+        assertThat(goal(CheckAnswer.typing(design), "site").path("missing").asText())
+                .isEqualTo("Met if qnetd is in none of east, lobby and west.");
+    }
+
+    @Test
+    void switchesWithoutHostsMayShareTheirUplink() throws IOException {
+        String leaves = "    - {name: leaf1..leaf2, place: rack1, networks: [san], supplies: [{source: pdu-a1}, {source: pdu-b1}]}\n";
+        String design = text("complete").replace("topology:", "goals: [{survive: [network]}]\ntopology:").replace(", mirrors: [array2]", "")
+                .replace("  switches:\n", "  switches:\n" + leaves)
+                .replace("{network: san, through: sw-a1}, {network: san, through: sw-b1}",
+                        "{network: san, through: leaf1}, {network: san, through: leaf2}");
+
+        assertThat(goal(CheckAnswer.typing(design), "network").path("conditions").valueStream().map(each -> each.path("fact").asText()))
+                .containsExactly("uplinks", "uplinks");
+    }
+
+    @Test
     void anAcceptedAssumptionIsNeverMet() throws IOException {
         String accepted =
                 text(QNETD) + "settings:\n  waivers: [{rule: GOAL-01, object: qnetd, failure: 'assumed:place', reason: Rented}]\n";

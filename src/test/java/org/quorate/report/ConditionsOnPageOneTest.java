@@ -47,7 +47,7 @@ class ConditionsOnPageOneTest {
                 "Only under conditions: shop recovers from site failures.", "Met if " + CONDITION, "Not promised:");
         assertThat(section(report, "Which service")).containsPattern("\\[unknown]\\d+ s Met if…");
         assertThat(section(report, "Required decisions")).contains(CONDITION, "Specify the location of qnetd", "add data accept");
-        assertThat(section(report, "Tolerated failures")).contains("Not promised: see the conditions on page 1.");
+        assertThat(section(report, "Tolerated failures")).contains("Promised only under conditions.");
         assertThat(report).doesNotContain("Ready for", "Design accepted");
     }
 
@@ -67,7 +67,7 @@ class ConditionsOnPageOneTest {
 
         assertThat(section(report, "[only]Ready for")).contains("Promised: Nothing.", "because of an accepted risk, after host failures");
         assertThat(section(report, "Which service")).doesNotContainPattern("\\[ok]\\d");
-        assertThat(section(report, "Tolerated failures")).contains("Not promised: see the accepted risks on page 1.");
+        assertThat(section(report, "Tolerated failures")).contains("Not promised, because a risk is accepted.");
     }
 
     @Test

@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
 import org.quorate.model.Clone;
 import org.quorate.model.Element;
@@ -37,16 +39,15 @@ record Conditions(Facts facts) {
 
     /// Returns one assumption for each missing fact. Those of one threat share their clause.
     List<Assumption> against(List<WorstCases.Threat> threats, FailureKind kind) {
-        Map<Clause, Set<ElementId>> avoided = new LinkedHashMap<>();
+        Map<Clause, List<Outage>> outages = new LinkedHashMap<>();
         for (WorstCases.Threat threat : threats) {
-            Set<ElementId> taken =
-                    avoided.computeIfAbsent(new Clause(threat.dependencies(), threat.needsAll()), _ -> new LinkedHashSet<>());
-            threat.dependencies().forEach(each -> taken.addAll(each.taken(threat.outage())));
+            outages.computeIfAbsent(new Clause(threat.dependencies(), threat.needsAll()), _ -> new ArrayList<>()).add(threat.outage());
         }
         List<Assumption> assumptions = new ArrayList<>();
-        avoided.forEach((clause, taken) -> {
-            List<ElementId> named = withoutLinks(taken);
-            String condition = text(clause, named);
+        outages.forEach((clause, all) -> {
+            List<ElementId> named = avoided(clause, all);
+            Set<ElementId> failed = all.stream().flatMap(outage -> outage.failed().stream()).map(Part::element).collect(Collectors.toSet());
+            String condition = text(clause, named, names(withoutLinks(failed)));
             boolean isShared = clause.needsAll() || clause.dependencies().size() > 1;
             for (PossibleDependency each : clause.dependencies()) {
                 assumptions.add(new Assumption(each.fact(), Optional.of(each.part()), name(each.part().element()), List.of(kind),
@@ -56,23 +57,48 @@ record Conditions(Facts facts) {
         return assumptions.stream().distinct().toList();
     }
 
+    private List<ElementId> avoided(Clause clause, List<Outage> outages) {
+        Set<ElementId> taken = new LinkedHashSet<>();
+        for (Outage outage : outages) {
+            for (PossibleDependency each : clause.dependencies()) {
+                taken.addAll(each.taken(outage));
+                if (each.fact() == MissingFact.PLACE) {
+                    each.candidates().stream().filter(place -> isCutOff(place, outage)).forEach(taken::add);
+                }
+            }
+        }
+        return withoutLinks(taken);
+    }
+
+    /// A site without nodes is no answer either if an outage takes all its links.
+    private boolean isCutOff(ElementId site, Outage outage) {
+        List<SiteLink> links =
+                facts.topology().all(SiteLink.class).filter(link -> link.from().equals(site) || link.to().equals(site)).toList();
+        return !links.isEmpty() && links.stream().noneMatch(link -> outage.works(link.id())) && facts.nodes().all().stream()
+                .noneMatch(node -> facts.endpoints().of(node).site().equals(Optional.of(site)));
+    }
+
+    private List<String> names(List<ElementId> ids) {
+        return ids.stream().map(this::name).sorted().toList();
+    }
+
     /// An object outside the sites does not depend on the links between them either.
     private List<ElementId> withoutLinks(Set<ElementId> taken) {
         List<ElementId> others = taken.stream().filter(id -> facts.topology().find(id, SiteLink.class).isEmpty()).toList();
         return others.isEmpty() ? List.copyOf(taken) : others;
     }
 
-    private String text(Clause clause, List<ElementId> avoided) {
+    /// @param failed the names of the objects whose failures can miss the goal
+    private String text(Clause clause, List<ElementId> avoided, List<String> failed) {
         List<String> subjects = clause.dependencies().stream().map(PossibleDependency::subject).distinct().toList();
         PossibleDependency first = clause.dependencies().getFirst();
-        List<String> names = avoided.stream().map(this::name).sorted().toList();
+        List<String> names = names(avoided);
         if (first.fact() == MissingFact.HYPERVISOR && areAll(avoided, VirtualMachine.class)) {
             return subjects.size() == 1 ? "%s does not share a host with %s".formatted(first.subject(), either(names))
                     : "%s run on different hosts".formatted(Names.listed(subjects, NAMED));
         }
         if (subjects.size() > 1) {
-            String cause = names.size() == 1 ? names.getFirst() : "one of " + Names.listed(names, NAMED);
-            return "%s do not fail together with %s".formatted(Names.listed(subjects, NAMED), cause);
+            return "%s do not fail together with %s".formatted(Names.listed(subjects, NAMED), either(failed));
         }
         if (first.fact() == MissingFact.PLACE
                 && avoided.stream().allMatch(id -> areAll(List.of(id), Site.class) || areAll(List.of(id), Rack.class))) {
@@ -83,7 +109,16 @@ record Conditions(Facts facts) {
             };
         }
         boolean isOneCable = first.fact() == MissingFact.FEED || first.part().aspect() != Part.Aspect.WHOLE;
-        return (isOneCable ? "%s is not connected to %s" : "%s does not depend on %s alone").formatted(first.subject(), either(names));
+        if (isOneCable) {
+            return "%s is not connected to %s".formatted(first.subject(), either(names));
+        }
+        String form = switch (first.fact()) {
+            case SUPPLY -> "%s keeps its power when %s fails";
+            case SWITCH, PORTS, UPLINKS, SITE_LINKS, SUBNET -> "%s stays connected when %s fails";
+            case VOLUME, ADDRESS -> "%s stays available when %s fails";
+            default -> "%s keeps running when %s fails";
+        };
+        return form.formatted(first.subject(), either(failed));
     }
 
     private boolean areAll(List<ElementId> ids, Class<? extends Element> type) {

@@ -19,6 +19,8 @@ public enum MissingFact {
     SWITCH("switch"),
     /// The uplinks of a switch.
     UPLINKS("uplinks"),
+    /// The links of a site that has none, while other sites have some.
+    SITE_LINKS("site links"),
     /// The ports of a machine or storage.
     PORTS("ports"),
     /// The subnet of a network, without which no address is known to be on it.
@@ -44,6 +46,6 @@ public enum MissingFact {
 
     /// Returns the value in JSON.
     public String word() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

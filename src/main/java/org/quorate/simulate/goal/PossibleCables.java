@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Attachment;
 import org.quorate.analysis.Endpoint;
@@ -184,25 +185,34 @@ final class PossibleCables {
         }
     }
 
-    /// A switch that lists no uplink can still depend on one that others use as theirs, or that has no cable at all.
+    /// A switch that lists no uplink may need one that others use as theirs, or that has no cable at all. If no host is connected to it,
+    /// it may need any switch that has hosts. Two switches that serve one object side by side do not need each other.
     private void addUplinks() {
         Set<ElementId> targets = new HashSet<>();
         switches.forEach(each -> targets.addAll(each.uplinks()));
-        Set<ElementId> cabled = new HashSet<>();
-        topology.all(Host.class)
-                .flatMap(host -> Stream.concat(host.ports().stream(), host.controller().flatMap(ManagementController::port).stream()))
-                .forEach(port -> port.through().ifPresent(cabled::add));
-        topology.all(SharedStorage.class).flatMap(each -> each.ports().stream()).forEach(port -> port.through().ifPresent(cabled::add));
-        topology.all(Pdu.class).flatMap(pdu -> pdu.port().flatMap(Port::through).stream()).forEach(cabled::add);
-        List<Switch> cores = switches.stream().filter(each -> targets.contains(each.id()) || !cabled.contains(each.id())).toList();
+        List<Set<ElementId>> ofHosts = topology.all(Host.class).map(host -> through(host.ports().stream())).distinct().toList();
+        List<Set<ElementId>> ofObjects = new ArrayList<>(ofHosts);
+        topology.all(SharedStorage.class).forEach(each -> ofObjects.add(through(each.ports().stream())));
+        topology.all(Pdu.class).forEach(pdu -> ofObjects.add(through(pdu.port().stream())));
+        topology.all(Host.class).forEach(host -> ofObjects.add(through(host.controller().flatMap(ManagementController::port).stream())));
+        Set<ElementId> withHosts = ofHosts.stream().flatMap(Set::stream).collect(Collectors.toSet());
+        Set<ElementId> cabled = ofObjects.stream().flatMap(Set::stream).collect(Collectors.toSet());
         for (Switch edge : switches) {
-            if (edge.uplinks().isEmpty() && !cores.contains(edge)) {
-                List<ElementId> candidates =
-                        cores.stream().filter(core -> !Collections.disjoint(core.networks(), edge.networks())).map(Element::id).toList();
-                all.add(new PossibleDependency(MissingFact.UPLINKS, Part.of(edge.id()), edge.name(), candidates,
-                        List.of(Part.of(edge.id()))));
+            if (!edge.uplinks().isEmpty() || targets.contains(edge.id()) || !cabled.contains(edge.id())) {
+                continue;
             }
+            Set<ElementId> peers =
+                    ofObjects.stream().filter(own -> own.contains(edge.id())).flatMap(Set::stream).collect(Collectors.toSet());
+            List<ElementId> candidates = switches.stream().filter(other -> !Collections.disjoint(other.networks(), edge.networks()))
+                    .map(Element::id).filter(other -> !peers.contains(other))
+                    .filter(other -> targets.contains(other) || !cabled.contains(other)
+                            || (withHosts.contains(other) && !withHosts.contains(edge.id()))).toList();
+            all.add(new PossibleDependency(MissingFact.UPLINKS, Part.of(edge.id()), edge.name(), candidates, List.of(Part.of(edge.id()))));
         }
+    }
+
+    private static Set<ElementId> through(Stream<Port> ports) {
+        return ports.flatMap(port -> port.through().stream()).collect(Collectors.toSet());
     }
 
     private static Stream<ElementId> networksOf(Endpoint endpoint) {

@@ -59,6 +59,7 @@ final class PossibleDependencies {
     static List<PossibleDependency> of(Facts facts) {
         PossibleDependencies found = new PossibleDependencies(facts);
         found.addPlaces();
+        found.addSiteLinks();
         found.addMachines();
         found.addPower();
         found.all.addAll(PossibleCables.of(facts));
@@ -83,6 +84,16 @@ final class PossibleDependencies {
                 .forEach(pdu -> add(MissingFact.PLACE, pdu, joined(sites, ids(Rack.class)), whole(pdu)));
         for (QuorumDevice device : topology.quorumDevice().filter(each -> facts.endpoints().place(each).isEmpty()).stream().toList()) {
             add(MissingFact.PLACE, device, joined(places, ids(Host.class, this::isHypervisor)), whole(device));
+        }
+    }
+
+    /// A site without a link can be reached through any other site, if the design has links at all.
+    private void addSiteLinks() {
+        List<SiteLink> links = topology.all(SiteLink.class).toList();
+        for (Site site : links.isEmpty() ? List.<Site>of() : topology.all(Site.class).toList()) {
+            if (links.stream().noneMatch(link -> link.from().equals(site.id()) || link.to().equals(site.id()))) {
+                add(MissingFact.SITE_LINKS, site, joined(ids(Site.class, other -> !other.equals(site)), ids(SiteLink.class)), whole(site));
+            }
         }
     }
 
@@ -132,16 +143,16 @@ final class PossibleDependencies {
                 .forEach(pdu -> add(MissingFact.FEED, pdu, ids(PowerFeed.class), whole(pdu)));
     }
 
-    /// Data on no known storage can be on any. If the design has none, it is still in some rack and site.
+    /// Data on no known storage can be on any. If the design has none, it still has a place and a power source.
     private void addData() {
         List<ElementId> storages = ids(SharedStorage.class);
-        List<ElementId> holders = joined(storages.isEmpty() ? places : storages, PossibleCables.storageSwitches(facts));
+        List<ElementId> holders = joined(storages.isEmpty() ? joined(places, sources) : storages, PossibleCables.storageSwitches(facts));
         StorageUse use = StorageUse.of(facts);
         for (Primitive resource : use.unlinked()) {
             Part part = Part.of(resource.id());
             all.add(namesServer(resource)
                     ? new PossibleDependency(MissingFact.ADDRESS, part, "the server of " + resource.name(),
-                            joined(storages, possibleServers(), places, switches), List.of(part))
+                            joined(storages, possibleServers(), places, sources, switches), List.of(part))
                     : new PossibleDependency(MissingFact.VOLUME, part, "the data of " + resource.name(), holders, List.of(part)));
         }
         if (use.unlinked().isEmpty()) {

@@ -12,9 +12,12 @@ import org.quorate.app.document.DesignSession;
 import org.quorate.app.inspector.form.Forms;
 import org.quorate.model.ElementId;
 import org.quorate.model.Settings;
+import org.quorate.model.Site;
+import org.quorate.model.edit.Edit;
 import org.quorate.simulate.goal.AlikeConditions;
 import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.GoalCell;
+import org.quorate.simulate.goal.MissingFact;
 import org.quorate.text.Groups;
 
 /// Creates the cards of the side panel on which the conditions of some cells are answered, accepted or reopened.
@@ -76,6 +79,14 @@ public final class Answers {
 
     private Node plainCard(Assumption condition) {
         VBox card = card(Labels.wrapped(condition.text(), "strong"));
+        if (condition.fact() == MissingFact.SITE_LINKS) {
+            ElementId site = condition.object().orElseThrow();
+            for (Site other : session.design().topology().all(Site.class).filter(each -> !each.id().equals(site)).toList()) {
+                String label = "Link %s to %s".formatted(condition.name(), other.name());
+                Edit edit = Edit.of(label, design -> NewAnswers.link(design, site, other.id()));
+                card.getChildren().add(AnswerCard.link("answer-link-" + other.name(), label, () -> session.commit(edit)));
+            }
+        }
         if (condition.object().isPresent()) {
             card.getChildren()
                     .add(AnswerCard.link("answer-accept", "Accept this assumption…", () -> requests.accept().accept(List.of(condition))));
