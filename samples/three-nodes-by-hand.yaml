@@ -49,13 +49,16 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: "10.0.0.{n+10}"}
         - {network: ring1, through: sw-2, address: "10.0.1.{n+10}"}
-        - {network: storage, through: sw-1}
+        - {network: storage, through: sw-1, address: "10.0.2.{n+10}"}
         - {network: storage, through: sw-2}
     - name: backup # the tape library is connected to this host
       place: rack4
       controller: {address: 10.0.9.14, port: {network: management, through: sw-m1}}
       supplies: [{source: pdu-a4, outlet: 1}, {source: pdu-b4, outlet: 1}]
-      ports: [{network: ring0, through: sw-1, address: 10.0.0.14}]
+      ports:
+        - {network: ring0, through: sw-1, address: 10.0.0.14}
+        - {network: storage, through: sw-1, address: 10.0.2.14}
+        - {network: storage, through: sw-2}
   virtualMachines:
     - {name: guest1..guest2, cores: 2, memory: 8192, storage: [array]}
 

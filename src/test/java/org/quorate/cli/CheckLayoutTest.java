@@ -31,8 +31,8 @@ class CheckLayoutTest {
         assertThat(lines).filteredOn(line -> !line.startsWith(REVIEW)).allMatch(line -> line.length() <= 100);
         assertThat(check("check", HEALTHY)).containsExactly(
                 "Check incomplete: 0 errors, 0 warnings. 1 of 6 services meets its goals only under conditions.",
-                "", "GOAL-01: The verdict for db-3 is unknown (crash, host, rack, nodes). The database's recovery time is",
-                "unknown. Specify its typical start and promote times.", "Not checked: 1 rule (no data). See --verbose.");
+                "", "GOAL-01: The verdict for db-3 is conditional (crash, host, rack, nodes). Met if db-3 starts within 9",
+                "s.", "Not checked: 1 rule (no data). See --verbose.");
     }
 
     @Test

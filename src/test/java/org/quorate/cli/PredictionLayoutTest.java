@@ -49,25 +49,25 @@ class PredictionLayoutTest {
     @Test
     void sweepStartsWithTheMatrix() {
         assertThat(printed("sweep", SAMPLE)).isEqualTo("""
-                The verdict is unknown for 1 of 6 services.
+                1 of 6 services meets its goals only under conditions.
 
-                SERVICE          CRASH      HOST      NETWORK    POWER      STORAGE    RACK       SITE    NODES
-                db-3             48 s + ?   63 s + ?  No outage  No outage  Stops      171 s + ?  Stops   63 s + ?
-                  failure        vm-guest3  node2                           san-1      rack-b     hall-1  node2
-                  goal           unknown    unknown                                    unknown            unknown
-                web-1 and web-2  48 s       63 s      No outage  No outage  Stops      171 s      Stops   63 s
-                  failure        vm-guest1  node3                           san-1      rack-a     hall-1  node3
-                  goal           met        met                                        met                met
-                mail-4           48 s       63 s      No outage  No outage  Stops      171 s      Stops   63 s
-                  failure        vm-guest4  node3                           san-1      rack-a     hall-1  node3
-                  goal           met        met                                        met                met
-                backup-1…2       35 s       Stops     Stops      No outage  No outage  Stops      Stops   No outage
-                  failure        backup-1   remote1   sw-1                             rack-a     hall-1
-                  goal           met                                                                      met
-                Quorum           Kept       Kept      Kept       Kept       Kept       Kept       Lost    Kept
-                Fencing          VM stop    Level 1   Level 1    –          –          Level 3    –       Level 1
+                SERVICE          CRASH      HOST      NETWORK   POWER      STORAGE    RACK       SITE    NODES
+                db-3             48 s + ?   63 s + ?  Unknown   No outage  Stops      171 s + ?  Stops   63 s + ?
+                  failure        vm-guest3  node2     no ports             san-1      rack-b     hall-1  node2
+                  goal           met if…    met if…                                   met if…            met if…
+                web-1 and web-2  48 s       63 s      Unknown   No outage  Stops      171 s      Stops   63 s
+                  failure        vm-guest1  node3     no ports             san-1      rack-a     hall-1  node3
+                  goal           met        met                                       met                met
+                mail-4           48 s       63 s      Unknown   No outage  Stops      171 s      Stops   63 s
+                  failure        vm-guest4  node3     no ports             san-1      rack-a     hall-1  node3
+                  goal           met        met                                       met                met
+                backup-1…2       35 s       Stops     Stops     No outage  No outage  Stops      Stops   No outage
+                  failure        backup-1   remote1   sw-1                            rack-a     hall-1
+                  goal           met                                                                     met
+                Quorum           Kept       Kept      Kept      Kept       Kept       Kept       Lost    Kept
+                Fencing          VM stop    Level 1   Level 1   –          –          Level 3    –       Level 1
 
-                Unknown: The database's recovery time is unknown. Specify its typical start and promote times.
+                Met if:  db-3 starts within 9 s.
                 Slowest failover: about 171 s (web-2, if rack-a fails).
                 Possibly slower: about 171 s plus the database's own recovery (db-3, if rack-b fails).
 

@@ -64,8 +64,9 @@ class TypicalTimesTest {
     @Test
     @Tag("wording")
     void theReportGivesNoVerdictWithoutATime() throws IOException {
-        assertThat(Answer.typing(hana(""), "export", "-", "--format", "report").out()).contains("s own recovery", "cannot be checked")
-                .containsPattern("class=\"n\">&gt;.\\d+.s<").doesNotContain("is met", "is not met");
+        assertThat(Answer.typing(hana(""), "export", "-", "--format", "report").out())
+                .contains("s own recovery", "starts and is promoted within")
+                .containsPattern("class=\"n\">&gt;.\\d+.s<").doesNotContain("is not met").doesNotContainPattern("is met(?! only)");
     }
 
     @ParameterizedTest

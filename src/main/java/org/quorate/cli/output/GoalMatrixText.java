@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.model.FailureKind;
-import org.quorate.simulate.goal.Assumption;
+import org.quorate.simulate.goal.AlikeConditions;
 import org.quorate.simulate.goal.ClusterRows;
 import org.quorate.simulate.goal.GoalCause;
 import org.quorate.simulate.goal.GoalCell;
@@ -143,8 +143,7 @@ record GoalMatrixText(Facts facts, GoalMatrix matrix, TextOutput out) {
         }
         matrix.scenarios().stream().filter(each -> each.verdict() != GoalVerdict.MET)
                 .forEach(each -> out.line("Scenario \"%s\": %s.".formatted(each.scenario().name(), each.verdict().text())));
-        matrix.assumptions().stream().filter(each -> each.isCondition() && each.isOpen()).map(Assumption::condition).distinct()
-                .limit(out.isVerbose() ? Long.MAX_VALUE : MOST_ROWS).forEach(condition -> out.field("Met if:  ", condition + "."));
+        AlikeConditions.openIn(matrix.cells()).forEach(alike -> out.field("Met if:  ", alike.clause() + "."));
         matrix.cells().stream().filter(cell -> cell.is(GoalVerdict.UNKNOWN) && !cell.isConditional()).flatMap(cell -> cell.gap().stream())
                 .collect(Collectors.toMap(GoalGap::label, GoalGap::text, (first, _) -> first, LinkedHashMap::new)).values()
                 .forEach(text -> out.field("Unknown: ", text));

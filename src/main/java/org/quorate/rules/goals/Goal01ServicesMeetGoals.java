@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Counterexample;
@@ -20,6 +21,8 @@ import org.quorate.rules.GoalRule;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rules;
+import org.quorate.simulate.goal.AlikeConditions;
+import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.CauseChain;
 import org.quorate.simulate.goal.GoalCause;
 import org.quorate.simulate.goal.GoalCell;
@@ -95,19 +98,29 @@ final class Goal01ServicesMeetGoals implements GoalRule {
 
     @Override
     public List<CheckResult.Unjudged> unknown(GoalMatrix matrix) {
-        Map<Object, List<GoalCell>> byGap = matrix.cells().stream().filter(cell -> cell.is(GoalVerdict.UNKNOWN)).collect(Collectors
-                .groupingBy(cell -> List.of(isGoal(cell), cell.gap().map(cell.isConditional() ? GoalGap::text : GoalGap::label)),
-                        LinkedHashMap::new, Collectors.toList()));
-        return byGap.values().stream().map(this::skipped).toList();
+        Map<Reason, List<GoalCell>> byReason = matrix.cells().stream().filter(cell -> cell.is(GoalVerdict.UNKNOWN))
+                .collect(Collectors.groupingBy(Reason::of, LinkedHashMap::new, Collectors.toList()));
+        return byReason.values().stream().map(this::skipped).toList();
+    }
+
+    /// Cells with the same reason share a line.
+    ///
+    /// @param objects those whose facts are missing in a conditional cell
+    private record Reason(boolean isGoal, Optional<String> label, Set<String> objects) {
+
+        static Reason of(GoalCell cell) {
+            Set<String> objects = cell.conditions().stream().filter(Assumption::isOpen).map(Assumption::name).collect(Collectors.toSet());
+            return new Reason(Goal01ServicesMeetGoals.isGoal(cell), cell.gap().map(GoalGap::label), objects);
+        }
     }
 
     private CheckResult.Unjudged skipped(List<GoalCell> cells) {
         String services = Ranges.sorted(cells.stream().map(cell -> cell.service().name()).toList());
         String kinds = cells.stream().map(GoalCell::kind).distinct().sorted().map(FailureKind::word).collect(Collectors.joining(", "));
-        String gap = cells.getFirst().gap().map(each -> " " + each.text()).orElse("");
-        return new CheckResult.Unjudged(id(),
-                (cells.getFirst().isConditional() ? "The verdict for %s is conditional (%s).%s" : "The verdict for %s is unknown (%s).%s")
-                        .formatted(services, kinds, gap),
+        String clauses = AlikeConditions.openIn(cells).stream().map(AlikeConditions::clause).collect(Collectors.joining(", and if "));
+        String text = cells.getFirst().isConditional() ? "conditional (%s). Met if %s.".formatted(kinds, clauses)
+                : "unknown (%s).%s".formatted(kinds, cells.getFirst().gap().map(each -> " " + each.text()).orElse(""));
+        return new CheckResult.Unjudged(id(), "The verdict for %s is %s".formatted(services, text),
                 isGoal(cells.getFirst()) ? MissingData.GOAL_DATA : MissingData.OTHER);
     }
 

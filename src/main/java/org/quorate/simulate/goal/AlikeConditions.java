@@ -45,7 +45,8 @@ public record AlikeConditions(List<Assumption> all) {
 
     /// Returns a clause that follows "Met if".
     public String clause() {
-        List<String> clauses = all.stream().map(Assumption::condition).distinct().toList();
+        List<String> clauses = all.stream().filter(each -> each.seconds().isEmpty() || all.stream().noneMatch(each::followsFrom))
+                .map(Assumption::condition).distinct().toList();
         return clauses.size() <= WRITTEN_OUT ? Names.listed(clauses)
                 : "%s (%d conditions of this kind, for %s)".formatted(clauses.getFirst(), clauses.size(), objects());
     }

@@ -16,8 +16,15 @@ import org.quorate.model.Settings;
 /// @param avoided   the places, hosts, power sources, switches or storages that the answer must not be
 /// @param condition a clause that follows "Met if": `qnetd is in neither east nor west`. For [MissingFact#OTHER] it is a sentence
 /// @param waiver    present if the user has accepted the assumption
+/// @param seconds   the time that is left for [MissingFact#TIMES]
 public record Assumption(MissingFact fact, Optional<Part> part, String name, List<FailureKind> kinds, List<ElementId> avoided,
-        String condition, Optional<Settings.Waiver> waiver) {
+        String condition, Optional<Settings.Waiver> waiver, Optional<Long> seconds) {
+
+    public Assumption(MissingFact fact, Optional<Part> part, String name, List<FailureKind> kinds, List<ElementId> avoided,
+            String condition,
+            Optional<Settings.Waiver> waiver) {
+        this(fact, part, name, kinds, avoided, condition, waiver, Optional.empty());
+    }
 
     /// Creates an assumption that makes no verdict conditional.
     static Assumption note(String sentence) {
@@ -30,6 +37,11 @@ public record Assumption(MissingFact fact, Optional<Part> part, String name, Lis
 
     public boolean isCondition() {
         return !kinds.isEmpty();
+    }
+
+    /// Whether another assumption asks for the same database in less time, so that this one adds nothing.
+    boolean followsFrom(Assumption other) {
+        return part.equals(other.part) && seconds.isPresent() && other.seconds.filter(less -> less < seconds.get()).isPresent();
     }
 
     public boolean isOpen() {
@@ -54,7 +66,7 @@ public record Assumption(MissingFact fact, Optional<Part> part, String name, Lis
     }
 
     Assumption with(Optional<Settings.Waiver> acceptance) {
-        return new Assumption(fact, part, name, kinds, avoided, condition, acceptance);
+        return new Assumption(fact, part, name, kinds, avoided, condition, acceptance, seconds);
     }
 
     private String waiverName() {

@@ -150,7 +150,7 @@ record Conditions(Facts facts) {
                         ? Count.form(databases.size(), "starts and is promoted", "start and are promoted")
                         : Count.form(databases.size(), "starts", "start"), seconds);
         return databases.stream().map(each -> new Assumption(MissingFact.TIMES, Optional.of(Part.of(each.id())), each.name(), List.of(kind),
-                List.of(), condition, Optional.empty())).toList();
+                List.of(), condition, Optional.empty(), Optional.of(seconds))).toList();
     }
 
     private boolean lacksTimes(Primitive database) {
@@ -188,6 +188,7 @@ record Conditions(Facts facts) {
 
     private static Assumption withKindsOf(Assumption first, Assumption second) {
         List<FailureKind> kinds = Stream.concat(first.kinds().stream(), second.kinds().stream()).distinct().sorted().toList();
-        return new Assumption(first.fact(), first.part(), first.name(), kinds, first.avoided(), first.condition(), first.waiver());
+        return new Assumption(first.fact(), first.part(), first.name(), kinds, first.avoided(), first.condition(), first.waiver(),
+                first.seconds());
     }
 }
