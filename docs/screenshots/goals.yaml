@@ -21,10 +21,10 @@ topology:
     - {name: mgmt, purpose: management, subnet: 10.0.9.0/24}
     - {name: iscsi, purpose: storage, subnet: 10.0.4.0/24}
   switches:
-    - {name: sw0, networks: [ring0]}
-    - {name: sw1, networks: [ring1]}
-    - {name: sw-mgmt, networks: [mgmt]}
-    - {name: sw-san, networks: [iscsi]}
+    - {name: sw0, place: hall, networks: [ring0], supplies: [{source: feed-a}, {source: feed-b}]}
+    - {name: sw1, place: hall, networks: [ring1], supplies: [{source: feed-a}, {source: feed-b}]}
+    - {name: sw-mgmt, place: hall, networks: [mgmt], supplies: [{source: feed-a}, {source: feed-b}]}
+    - {name: sw-san, place: hall, networks: [iscsi], supplies: [{source: feed-a}, {source: feed-b}]}
   storage:
     - {name: array-a, place: hall, supplies: [{source: feed-a}, {source: feed-b}], protocol: iSCSI, luns: [{name: lun-shop, device: /dev/mapper/data}], ports: [{network: iscsi, through: sw-san}]}
   hosts:

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import org.quorate.text.Groups;
-import org.quorate.text.Names;
 import org.quorate.text.Ranges;
 
 /// Conditions about the same kind of fact, which share a line in the window and the report.
@@ -47,7 +46,7 @@ public record AlikeConditions(List<Assumption> all) {
     public String clause() {
         List<String> clauses = all.stream().filter(each -> each.seconds().isEmpty() || all.stream().noneMatch(each::followsFrom))
                 .map(Assumption::condition).distinct().toList();
-        return clauses.size() <= WRITTEN_OUT ? Names.listed(clauses)
+        return clauses.size() <= WRITTEN_OUT ? String.join(", and if ", clauses)
                 : "%s (%d conditions of this kind, for %s)".formatted(clauses.getFirst(), clauses.size(), objects());
     }
 }

@@ -62,7 +62,8 @@ public record ClusterRows(Facts facts) {
     public Entry quorum(GoalColumn column, GoalMatrix matrix) {
         List<GoalFailure> lost = column.withoutQuorum();
         if (lost.isEmpty()) {
-            boolean isAssumed = matrix.cells().stream().anyMatch(cell -> cell.kind() == column.kind() && cell.isConditional());
+            boolean isAssumed = matrix.cells().stream().filter(cell -> cell.kind() == column.kind() && cell.isConditional())
+                    .flatMap(cell -> cell.conditions().stream()).anyMatch(each -> each.fact() != MissingFact.TIMES);
             String limit = isRequiredDuringMaintenance(matrix, column.kind()) ? "if all nodes run" : isAssumed ? "as assumed" : "";
             return column.failures().isEmpty() ? NOTHING : new Entry("Kept", limit);
         }

@@ -7,7 +7,7 @@ enum SearchExtent {
 
     SINGLE_FAILURES("single failures only", "for each single failure in the start state", "combination of nodes"),
     START_STATE("start state only", "in the start state", "other node on which a service can run"),
-    FAILOVER_PLACES("failover nodes only", "in the start state, and on the nodes to which a failure takes a service",
+    FAILOVER_PLACES("failovers only", "in the start state, and on the nodes to which a failure takes a service",
             "other node on which a service can run"),
     COMPLETE("", "", "");
 

@@ -59,7 +59,7 @@ class LargeSearchTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, start state only", "120000, failover nodes only"})
+    @CsvSource({"0, start state only", "120000, failovers only"})
     void aSearchThatEndsEarlySaysWhatHolds(long work, String detail) {
         Design drifting = Fleets.surviving(Fleets.unlike(10, 40).resourceDefault("resource-stickiness", "0").resource("loose"), HOST);
 
