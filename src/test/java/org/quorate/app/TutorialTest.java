@@ -22,7 +22,8 @@ import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
-import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.goal.Assumption;
+import org.quorate.simulate.goal.GoalMatrix;
 
 /// Performs the numbered steps of `docs/tutorial.md` in the real window. Each step begins with one of these sentences:
 ///
@@ -73,7 +74,9 @@ class TutorialTest {
 
         Design saved = TestWindow.read(window.home().resolve("shop.yaml"));
         assertThat(new Checker(Rules.standard()).check(saved).findings()).allMatch(finding -> finding.severity() == Severity.INFO);
-        assertThat(new Checker(Rules.standard()).goals(saved, Facts.of(saved.topology())).verdict()).contains(GoalVerdict.MET);
+        GoalMatrix goals = new Checker(Rules.standard()).goals(saved, Facts.of(saved.topology()));
+        assertThat(goals.isConditional()).isTrue();
+        assertThat(goals.assumptions()).filteredOn(Assumption::isCondition).extracting(Assumption::name).contains("qnetd1", "sw-1");
         assertThat(saved.topology().all(ColocationConstraint.class)).singleElement()
                 .extracting(ColocationConstraint::resource, ColocationConstraint::with).containsExactly("vip", "web1");
         assertThat(window.home().resolve("shop.sh")).isExecutable().content()

@@ -42,7 +42,7 @@ class EditedTextLawTest {
         DesignText.Parsed text = DesignText.parse("hand.yaml", Files.readString(Path.of("samples/three-nodes-by-hand.yaml")));
         Host host = text.design().topology().named(Host.class, "node2").orElseThrow();
         Port ring0 = host.ports().getFirst();
-        List<Port> ports = List.of(new Port(ring0.network(), ring0.through(), Optional.of("10.0.0.77")), host.ports().getLast());
+        List<Port> ports = List.of(new Port(ring0.network(), ring0.through(), Optional.of("10.0.0.77")), host.ports().get(1));
         Design edited = UnitAddresses.keptTogether(Edit.put("Change", host.withPorts(ports))).apply(text.design());
 
         assertThat(edited.topology().named(ClusterNode.class, "node2").orElseThrow().addresses()).containsExactly("10.0.0.77", "10.0.1.12");
