@@ -15,14 +15,14 @@ topology:
   sites:
     - {name: hall}
   racks:
-    - {name: rack1..rack4, site: hall}
+    - {name: rack1..rack3, site: hall}
   feeds:
     - {name: feed-a, letter: A}
     - {name: feed-b, letter: B}
   pdus:
     - defaults: {port: {network: management, through: sw-m2}}
-    - {name: pdu-a1..pdu-a4, rack: "rack{n}", feed: feed-a, address: "10.0.9.{n+20}"}
-    - {name: pdu-b1..pdu-b4, rack: "rack{n}", feed: feed-b, address: "10.0.9.{n+30}"}
+    - {name: pdu-a1..pdu-a3, rack: "rack{n}", feed: feed-a, address: "10.0.9.{n+20}"}
+    - {name: pdu-b1..pdu-b3, rack: "rack{n}", feed: feed-b, address: "10.0.9.{n+30}"}
   networks:
     - {name: ring0, purpose: cluster, subnet: 10.0.0.0/24}
     - {name: ring1, purpose: cluster, subnet: 10.0.1.0/24}
@@ -52,9 +52,9 @@ topology:
         - {network: storage, through: sw-1, address: "10.0.2.{n+10}"}
         - {network: storage, through: sw-2}
     - name: backup # the tape library is connected to this host
-      place: rack4
+      place: rack3
       controller: {address: 10.0.9.14, port: {network: management, through: sw-m1}}
-      supplies: [{source: pdu-a4, outlet: 1}, {source: pdu-b4, outlet: 1}]
+      supplies: [{source: pdu-a3, outlet: 2}, {source: pdu-b3, outlet: 2}]
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.14}
         - {network: storage, through: sw-1, address: 10.0.2.14}
