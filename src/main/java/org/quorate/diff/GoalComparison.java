@@ -9,7 +9,7 @@ import org.quorate.model.Design;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 import org.quorate.rules.GoalSummary;
-import org.quorate.simulate.goal.GoalGap;
+import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.quorum.VoteRules;
 import org.quorate.simulate.sweep.SingleFailures;
@@ -66,7 +66,7 @@ final class GoalComparison {
     /// Returns the services for which a search ended early, so that a worse result can be missing.
     List<String> cutShort() {
         return Stream.of(after, earlierResults).filter(_ -> comparesResults).flatMap(matrix -> matrix.get().cells().stream())
-                .filter(cell -> cell.gap().filter(GoalGap::isCutShort).isPresent()).map(cell -> cell.service().name()).distinct().toList();
+                .filter(GoalCell::isCutShort).map(cell -> cell.service().name()).distinct().toList();
     }
 
     Optional<String> headline() {

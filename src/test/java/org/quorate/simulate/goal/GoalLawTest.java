@@ -200,7 +200,7 @@ class GoalLawTest {
 
     /// A search that leaves its verdicts unknown would satisfy the other laws.
     private static void assertDecided(List<GoalCell> cells, Map<String, Witness> worst) {
-        Stream<GoalCell> cutShort = cells.stream().filter(cell -> cell.gap().filter(GoalGap::isCutShort).isPresent());
+        Stream<GoalCell> cutShort = cells.stream().filter(GoalCell::isCutShort);
         assertThat(cutShort.map(cell -> cell.service().name() + " " + cell.kind())).isEmpty();
         for (GoalCell cell : cells) {
             Witness witness = worst.get(cell.service().name());
