@@ -72,6 +72,10 @@ class FormatVersionTest {
             4 | topology: {hosts: [{name: a}], storage: [{name: b, place: a}]}
             4 | topology: {virtualMachines: [{name: a}], storage: [{name: b, place: a}]}
             4 | topology: {storage: [{name: a}, {name: b, luns: [{name: c, mirrors: [a]}]}]}
+            5 | goals: [{survive: [host, return]}]
+            5 | goals: [{survive: [cold-start]}]
+            5 | goals: [{survive: [host], loseData: false}]
+            4 | goals: [{survive: [host], loseData: true}]
             4 | topology: {switches: [{name: a}, {name: b, uplinks: [a]}]}
             4 | scenarios: [{scenario: a, steps: [["unreachable:gateway"]]}]
             4 | scenarios: [{scenario: a, steps: [["return:10.0.0.1"]]}]

@@ -60,6 +60,22 @@ class GoalKeysTest {
     }
 
     @Test
+    void aFileOfFormat4IsMigratedWithItsFirstKeyOfFormat5(@TempDir Path folder) throws IOException, UnusableFileException {
+        Path released = Path.of("src/test/resources/releases/ee6a7b90/format-4-keys.yaml");
+        Path file = Files.copy(released, folder.resolve("web.yaml"));
+        Design old = DesignFile.read(file).design();
+        assertThat(old.goals()).isNotEmpty().allMatch(ServiceGoal::loseData);
+        Design changed =
+                old.withGoals(List.of(new ServiceGoal(List.of(), FailureKind.RESTARTS, Optional.empty(), Optional.empty(), false, false)));
+
+        DesignFile.write(file, changed, DesignFile.read(file).comments());
+
+        assertThat(DesignFile.read(file)).matches(saved -> saved.version() == 5 && saved.design().equals(changed));
+        assertThat(folder.resolve("web.yaml.v4.bak")).hasSameTextualContentAs(released);
+        assertThat(DesignText.print(old, Comments.NONE)).contains("quorate: 4");
+    }
+
+    @Test
     void renamingUpdatesGoalsAndFailures() {
         Design renamed = Edit.rename(id("shop"), "store").then(Edit.rename(id("app"), "web")).then(Edit.rename(id("host:n1"), "h1"))
                 .then(Edit.rename(id("sw-san"), "fabric")).apply(design);

@@ -206,7 +206,7 @@ final class RandomDesign {
         } else if (type == Boolean.class || type == boolean.class) {
             return random.nextBoolean();
         } else if (type == FailureKind.class) {
-            return FailureKind.SINGLE.get(random.nextInt(FailureKind.SINGLE.size()));
+            return FailureKind.OF_GOALS.get(random.nextInt(FailureKind.OF_GOALS.size()));
         } else if (type.isEnum()) {
             return type.getEnumConstants()[random.nextInt(type.getEnumConstants().length)];
         } else if (type.isSealed()) {

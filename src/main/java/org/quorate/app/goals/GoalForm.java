@@ -97,6 +97,8 @@ final class GoalForm extends VBox {
             case RACK -> "a rack with all its equipment";
             case SITE -> "a room, data centre, zone or site link";
             case NODES -> "several cluster nodes";
+            case RETURN -> "a host that fails and comes back";
+            case COLD_START -> "a total power loss, also if one cluster node stays down";
         };
     }
 }

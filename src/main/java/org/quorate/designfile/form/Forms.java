@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.quorate.designfile.yaml.Node;
@@ -112,6 +113,29 @@ public final class Forms {
             @Override
             public Schema schema(Definitions definitions) {
                 return form.schema(definitions).and(more);
+            }
+        };
+    }
+
+    /// Declares the format version that introduced some values of a form.
+    public static <T> Form<T> since(int version, Predicate<T> isNew, Form<T> form) {
+        return new Form<>() {
+
+            @Override
+            public Optional<T> read(Node node, String what, Reading reading) {
+                Optional<T> value = form.read(node, what, reading);
+                value.filter(isNew).ifPresent(_ -> reading.needsVersion(version));
+                return value;
+            }
+
+            @Override
+            public Node write(T value) {
+                return form.write(value);
+            }
+
+            @Override
+            public Schema schema(Definitions definitions) {
+                return form.schema(definitions);
             }
         };
     }

@@ -35,6 +35,8 @@ public record ClusterRows(Facts facts) {
             case CRASH -> "VM or process";
             case HOST, RACK -> String.valueOf(count);
             case NETWORK, POWER, STORAGE -> Count.of(count, "part");
+            case RETURN -> Count.of(count, "host");
+            case COLD_START -> count > 1 ? "also 1 down" : "all nodes";
             case SITE -> sites(column);
             case NODES -> "%d at once".formatted(facts.topology().intentions().survive().orElse(1));
         };

@@ -28,8 +28,8 @@ final class MissingHardware {
     /// Returns a gap if the design has no object that could fail, or that could be the answer to a missing fact.
     Optional<GoalGap> of(FailureKind kind) {
         Optional<GoalGap> own = switch (kind) {
-            case CRASH, NODES -> Optional.empty();
-            case HOST -> SweepAssumptions.of(facts).hosts().stream().findFirst().map(text -> new GoalGap("no hypervisor", text));
+            case CRASH, NODES, COLD_START -> Optional.empty();
+            case HOST, RETURN -> SweepAssumptions.of(facts).hosts().stream().findFirst().map(text -> new GoalGap("no hypervisor", text));
             case NETWORK -> none(Switch.class, "switches");
             case POWER -> none(PowerFeed.class, "feeds").flatMap(_ -> none(Pdu.class, "PDUs"))
                     .map(_ -> new GoalGap("no power source", "The design has no power feeds or PDUs."));

@@ -136,7 +136,7 @@ public final class Requirements {
             case SITE -> intentions.siteFailOver();
             default -> false;
         };
-        boolean applies = mustSurvive || (intentions.failOver().isPresent() && kind != FailureKind.NODES);
+        boolean applies = mustSurvive || (intentions.failOver().isPresent() && FailureKind.SINGLE.contains(kind));
         return Optional.of(new Requirement(Optional.empty(), mustSurvive, intentions.failOver(), 1, false)).filter(_ -> applies);
     }
 }

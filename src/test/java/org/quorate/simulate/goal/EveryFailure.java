@@ -96,7 +96,8 @@ final class EveryFailure {
     private List<List<Event>> failures(FailureKind kind, ClusterCondition state) {
         return switch (kind) {
             case CRASH -> crashes(state);
-            case HOST -> each(whole(Host.class), facts.nodes().all().stream()
+            case COLD_START -> throw new IllegalArgumentException("A cold start is no single step.");
+            case HOST, RETURN -> each(whole(Host.class), facts.nodes().all().stream()
                     .filter(node -> node.kind() != Node.Kind.GUEST && node.machine().isEmpty()).map(node -> Part.of(node.element())));
             case NETWORK -> each(whole(Switch.class),
                     parts(Part.Aspect.PORT).filter(port -> facts.topology().find(port.element(), Host.class).isPresent()));
