@@ -112,7 +112,8 @@ public final class AgentBehaviour {
     /// The text of the first statement with a verb.
     public Optional<String> value(Verb verb) {
         return description.all(verb).isEmpty() ? Optional.empty()
-                : leading(description.all(verb).stream()).flatMap(each -> values.fill(each.words()).stream()).findFirst();
+                : leading(description.all(verb).stream()).flatMap(each -> values.fill(each.wordsWithGroups(values)).stream())
+                        .findFirst();
     }
 
     /// The rest of the first statement that begins with a verb and a word: `150` of `score promoted 150`.
@@ -146,6 +147,15 @@ public final class AgentBehaviour {
         return description.all(Verb.PLUG).isEmpty() ? Optional.empty() : leading(description.all(Verb.PLUG).stream()).findFirst()
                 .filter(each -> !AgentPattern.of(each.words().getFirst()).matches(port, values.agent()))
                 .map(each -> String.join(" ", each.words().subList(1, each.words().size())));
+    }
+
+    /// The first statement that begins with a verb and a word, if it is known to apply.
+    Optional<AgentStatement> first(Verb verb, String word) {
+        return description.all(verb).isEmpty() ? Optional.empty() : leading(about(verb, word)).findFirst();
+    }
+
+    Optional<String> filled(String word) {
+        return values.fill(List.of(word));
     }
 
     private Optional<String> rest(AgentStatement statement) {

@@ -4,12 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.quorate.model.CibBoolean;
 
 /// One fact about an agent: a verb, its words, and the conditions under which it applies.
 record AgentStatement(Verb verb, List<String> words, List<Condition> conditions) {
 
+    private static final Pattern GROUP = Pattern.compile("\\$(\\d)");
     private static final Pattern SPACES = Pattern.compile("\\s+");
 
     /// `if NAME=PATTERN`, `if NAME` for a Boolean, or the same with `unless`.
@@ -64,7 +66,7 @@ record AgentStatement(Verb verb, List<String> words, List<Condition> conditions)
         switch (verb) {
             case IS -> words.forEach(word -> require(word, verb.choices()));
             case CUTS, CLOUD, SNMP, LOOKS_UP -> require(String.join(" ", words), verb.choices());
-            case OWNS, PROVIDES, USES, SCORE, RECORDS, TARGET_LIST -> require(words.getFirst(), verb.choices());
+            case TAKES, OWNS, PROVIDES, USES, SCORE, RECORDS, TARGET_LIST -> require(words.getFirst(), verb.choices());
             case CONNECTS -> {
                 require(words.getFirst(), verb.choices());
                 Traffic.validatePorts(words.get(1));
@@ -107,15 +109,24 @@ record AgentStatement(Verb verb, List<String> words, List<Condition> conditions)
         }
     }
 
-    /// Returns the words of a built-in statement that applies. `$1` becomes the first group of the last condition's pattern, and so on.
+    /// Returns the words of a statement that applies. `$1` becomes the first group of the last condition's pattern, and so on.
     List<String> wordsWithGroups(ResourceValues values) {
-        if (words.stream().noneMatch(word -> word.contains("$"))) {
+        Condition last = conditions.isEmpty() ? null : conditions.getLast();
+        boolean hasGroups = (verb == Verb.REPLACES || verb == Verb.GRACE) && words.stream().anyMatch(word -> word.contains("$"));
+        if (!hasGroups || last == null || last.pattern().isEmpty()) {
             return words;
         }
-        Condition last = conditions.getLast();
-        Pattern whole = Pattern.compile("\\A(?:" + last.pattern().orElseThrow().text() + ")\\z");
-        String value = values.value(last.parameter()).orElseThrow();
-        return words.stream().map(word -> whole.matcher(value).replaceFirst(word)).toList();
+        Matcher whole = Pattern.compile(last.pattern().get().text()).matcher(values.value(last.parameter()).orElse(""));
+        if (!last.expected() || !whole.matches()) {
+            return words;
+        }
+        return words.stream().map(word -> GROUP.matcher(word).replaceAll(reference -> group(whole, reference.group(1)))).toList();
+    }
+
+    private static String group(Matcher whole, String digit) {
+        int number = Integer.parseInt(digit);
+        String text = number <= whole.groupCount() ? whole.group(number) : null;
+        return text == null ? "" : Matcher.quoteReplacement(text);
     }
 
     /// Whether it applies, or that is not known.

@@ -30,7 +30,9 @@ public enum Verb {
     PEERS(1),
     /// the milliseconds that each stop waits
     WAITS(1),
-    /// the seconds for which clients may still wait after a failover
+    /// the seconds that an action needs, with `about` before an estimate; only in the built-in catalogue
+    TAKES(2, List.of("start", "stop", "promote", "demote", "migrate_to", "boot")),
+    /// the seconds for which clients wait after a start, where `$1` is a group of the last condition's pattern
     GRACE(1),
     /// the program or image that a generic agent starts
     RUNS(1),
@@ -114,7 +116,7 @@ public enum Verb {
     /// The verbs of the profile format.
     static List<String> ofProfiles() {
         Set<Verb> builtIn =
-                EnumSet.of(TARGET_LIST, SNMP, WRITES, ROUTES, DETECTS, UNMOUNTS, REPLACES, CALLS, IMPORTS, PUBLISHES, LOOKS_UP,
+                EnumSet.of(TAKES, TARGET_LIST, SNMP, WRITES, ROUTES, DETECTS, UNMOUNTS, REPLACES, CALLS, IMPORTS, PUBLISHES, LOOKS_UP,
                         PROBED_FROM, MEASURES);
         return Stream.of(values()).filter(verb -> !builtIn.contains(verb)).map(Identifiers::of).toList();
     }

@@ -14,11 +14,10 @@ import org.quorate.agents.AdvisedOperations;
 import org.quorate.agents.AgentCatalogue;
 import org.quorate.agents.AgentDescriptions;
 import org.quorate.agents.AgentMetadata;
-import org.quorate.agents.Verb;
+import org.quorate.agents.AgentTime;
 import org.quorate.analysis.RuleEvaluator.Result;
 import org.quorate.model.AgentName;
 import org.quorate.model.CibBoolean;
-import org.quorate.model.Numbers;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
@@ -94,12 +93,15 @@ public final class Actions {
     ///
     /// Source: resource-agents heartbeat/exportfs (`wait_for_leasetime`); Linux fs/nfsd/nfssvc.c (`nfsd4_lease`)
     public static long waitAtStop(Primitive primitive) {
-        return AgentDescriptions.bundled().of(primitive).value(Verb.WAITS).flatMap(Numbers::integer).orElse(0);
+        return AgentTime.of(AgentDescriptions.bundled().of(primitive), "stop").filter(time -> !time.isEstimate()).map(AgentTime::millis)
+                .orElse(0L);
     }
 
     /// Whether the agent waits longer at each stop than the stop may take.
     public boolean neverStops(Primitive primitive) {
-        return waitAtStop(primitive) > 0 && timeout(primitive, "stop").filter(given -> given < waitAtStop(primitive)).isPresent();
+        long wait = waitAtStop(primitive);
+        return wait > 0 && timeout(primitive, "stop")
+                .filter(given -> new TimedStep(wait, TimedStep.Basis.STATED, "its agent", given, "stop timeout").timesOut()).isPresent();
     }
 
     private static Result applies(NvSet set, AgentName agent, Operation action) {

@@ -66,7 +66,12 @@ final class ResourceForms {
     private static final RecordForm<TypicalTimes> TIMES = RecordForm.of(TypicalTimes.class, "times", "The typical durations of operations.",
             Field.optional("start", SECONDS, "The typical start time, in seconds."),
             Field.optional("stop", SECONDS, "The typical stop time, in seconds."),
-            Field.optional("promote", SECONDS, "The typical promote time, in seconds."));
+            Field.optional("promote", SECONDS, "The typical promote time, in seconds."),
+            Field.optional("demote", SECONDS, "The typical demote time, in seconds.").since(5),
+            Field.optional("migrate", SECONDS, "The typical time of a live migration, in seconds.").since(5),
+            Field.optional("boot", SECONDS, "The seconds from the end of a VM's start until its system serves. Default: 35.").since(5),
+            Field.optional("grace", SECONDS, "The seconds for which clients still wait after the start. Default: that of the agent.")
+                    .since(5));
 
     private static final RecordForm<Primitive> PRIMITIVE = RecordForm.element(Primitive.class, "primitive",
             "A single resource: a service, a virtual machine, a remote node's connection, a fence device.",

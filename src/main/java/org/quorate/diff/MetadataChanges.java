@@ -72,7 +72,7 @@ public final class MetadataChanges {
 
     private static Map<String, String> times(Design design) {
         Map<String, String> times = new LinkedHashMap<>();
-        design.topology().all(Primitive.class).forEach(resource -> TypicalTimes.OPERATIONS.forEach(operation -> resource.times()
+        design.topology().all(Primitive.class).forEach(resource -> TypicalTimes.KEYS.forEach(operation -> resource.times()
                 .of(operation).ifPresent(seconds -> times.put(operation + " of " + resource.name(), seconds + " s"))));
         return times;
     }

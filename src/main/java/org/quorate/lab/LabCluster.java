@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.OperationTimes;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.whatif.event.Event;
 
@@ -157,7 +156,7 @@ final class LabCluster {
     }
 
     private void updateMachines() throws IOException {
-        machines.update(isStarting ? 0 : OperationTimes.BOOT);
+        machines.update(machine -> isStarting ? 0 : resources.bootTime(machine));
         reports.retain(machines.running());
     }
 

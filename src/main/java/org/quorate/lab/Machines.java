@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +60,7 @@ final class Machines {
     }
 
     /// @param bootMillis the boot time of a VM, and of a host that was reset
-    void update(long bootMillis) throws IOException {
+    void update(ToLongFunction<LabMachine> bootMillis) throws IOException {
         Set<LabMachine> resets = hardware.takeResets();
         resources.crashUnsupported();
         powerOff(resets);
@@ -67,7 +68,7 @@ final class Machines {
         connect();
         for (LabMachine machine : hardware.machines()) {
             if (!running.containsKey(machine) && shouldRun(machine)) {
-                powerOn(machine, machine.vm().isPresent() || resets.contains(machine) ? bootMillis : 0);
+                powerOn(machine, machine.vm().isPresent() || resets.contains(machine) ? bootMillis.applyAsLong(machine) : 0);
             }
         }
         for (Map.Entry<LabMachine, Running> each : running.entrySet()) {

@@ -61,7 +61,7 @@ final class ResourceStandIns {
             if (action.equals("start") || action.equals("stop")) {
                 journal.add(action.equals("start") ? Observation.Kind.STARTING : Observation.Kind.STOPPING, node, slot.resource());
             }
-            return new Reply.Wait(primitive(slot.resource()).map(each -> OperationTimes.of(facts, each, action)).orElse(0L));
+            return new Reply.Wait(primitive(slot.resource()).map(each -> OperationTimes.needed(facts, each, action)).orElse(0L));
         }
         if (fails(call, slot)) {
             journal.add(Observation.Kind.OPERATION_FAILED, node, slot.resource());
@@ -72,6 +72,10 @@ final class ResourceStandIns {
             finish(slot, call);
         }
         return Reply.SUCCESS;
+    }
+
+    long bootTime(LabMachine machine) {
+        return machine.vm().flatMap(this::primitive).map(vm -> OperationTimes.needed(facts, vm, "boot")).orElse(OperationTimes.BOOT);
     }
 
     private Reply monitor(Slot slot, String checkLevel) {

@@ -114,7 +114,7 @@ public record Fact(Kind kind, String resource) {
     }
 
     private static Stream<TimelineStep> done(Outcome outcome) {
-        return outcome.timeline().stream().filter(step -> step.ending() == TimelineStep.Ending.DONE);
+        return outcome.timeline().stream().filter(step -> step.ending() == TimelineStep.Ending.DONE && step.kind() != TimelineStep.Kind.CLIENTS);
     }
 
     private static String seconds(TimelineStep step) {

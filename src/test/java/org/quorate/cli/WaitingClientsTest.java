@@ -18,19 +18,23 @@ class WaitingClientsTest {
         return Stream.concat(Stream.of(path + ".crm", path + ".corosync.conf"), Stream.of(events)).toArray(String[]::new);
     }
 
+    private static Stream<Double> waits(SimulateAnswer answer) {
+        return answer.steps("clients").stream().map(step -> (double) Math.round(step.get("typical").asDouble() - step.get("begin").asDouble()));
+    }
+
     @Test
     void nfsClientsWaitOnlyAfterAFailover() {
         SimulateAnswer answer = SimulateAnswer.to(arguments("nfs-drbd", "--fail", "nfs1"));
         assertThat(answer.promoted()).map(answer::node).containsExactly("nfs2");
-        assertThat(answer.assumed()).containsEntry("the grace period of nfsserver", "90 s");
-        assertThat(SimulateAnswer.to(arguments("nfs-drbd", "--fail", "nfs2")).assumed()).doesNotContainValue("90 s");
+        assertThat(waits(answer)).containsExactly(90.0);
+        assertThat(waits(SimulateAnswer.to(arguments("nfs-drbd", "--fail", "nfs2")))).isEmpty();
     }
 
     @Test
     void lustreClientsRecover() {
         SimulateAnswer answer = SimulateAnswer.to(arguments("lustre-remotes", "--fail", "oss1"));
         assertThat(answer.resources("moved")).anyMatch(each -> each.contains("ost0") && each.contains("oss1>oss2"));
-        assertThat(answer.assumed()).containsEntry("the grace period of Lustre", "300 s");
+        assertThat(waits(answer)).containsOnly(300.0);
     }
 
     @Test

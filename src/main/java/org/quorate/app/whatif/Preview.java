@@ -28,7 +28,7 @@ record Preview(String sentence, Arrangement arrangement, Optional<Standings> sta
         all.add(next);
         boolean returns = next.events().stream().allMatch(Event.Return.class::isInstance);
         return new Preview(words(next), arrangement,
-                returns ? Optional.empty() : Optional.of(StandingsReading.at(arrangement, Snapshot.of(facts, all, next.settled(), List::of))));
+                returns ? Optional.empty() : Optional.of(StandingsReading.at(arrangement, Snapshot.of(facts, all, next.ended().typical(), List::of))));
     }
 
     private static String words(Outcome outcome) {

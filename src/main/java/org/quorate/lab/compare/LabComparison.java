@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.OperationTimes;
 import org.quorate.analysis.Node;
 import org.quorate.cib.XmlElement;
 import org.quorate.lab.Lab;
@@ -89,7 +90,7 @@ public final class LabComparison {
         List<Unavailable> unavailable = new ObservedStep(facts, List.of(), outcome, observed).unavailable();
         List<StepComparison.ResourceRow> rows = facts.topology().all(Primitive.class)
                 .filter(each -> !each.isFenceDevice() && !(facts.resources().outermost(each) instanceof Bundle))
-                .map(each -> row(each.name(), outcome, observed, unavailable)).toList();
+                .map(each -> row(each, outcome, observed, unavailable)).toList();
         return new StepComparison(outcome, observed, fencing, new Ties(facts, outcome, earlier).mark(rows),
                 new Interruptions(outcome, observed, earlier).rows(Services.of(facts)));
     }
@@ -104,7 +105,9 @@ public final class LabComparison {
         return all.stream().filter(each -> each.node().equals(node)).findFirst();
     }
 
-    private static StepComparison.ResourceRow row(String resource, Outcome outcome, LabState state, List<Unavailable> unavailable) {
+    /// The lab sees only when a resource runs, so the predicted downtime omits the wait of its clients.
+    private StepComparison.ResourceRow row(Primitive primitive, Outcome outcome, LabState state, List<Unavailable> unavailable) {
+        String resource = primitive.name();
         List<LabState.Instance> seen = state.instancesOf(resource);
         List<Fate> fates = outcome.fates().stream().filter(fate -> fate.resource().equals(resource)).toList();
         // A prediction leaves open whether a blocked instance still runs on its node.
@@ -115,7 +118,7 @@ public final class LabComparison {
         boolean isBlocked = fates.stream().anyMatch(fate -> fate.turn() == Turn.BLOCKED);
         StepComparison.Place predicted = place(expected, isBlocked ? unavailable : outcome.unavailable(),
                 fates.stream().flatMap(fate -> Stream.ofNullable(outcome.downtimes().get(fate.instance()))).map(Downtime::typical)
-                        .max(Long::compare));
+                        .max(Long::compare).map(millis -> millis - OperationTimes.clientWait(facts, primitive)));
         StepComparison.Place observed =
                 place(seen, unavailable, downtime(resource, state).filter(_ -> !seen.isEmpty() && !outcome.events().isEmpty()));
         return new StepComparison.ResourceRow(resource, predicted, observed, Agreement.of(predicted.isSameAs(observed)));

@@ -18,7 +18,6 @@ import org.quorate.model.Settings;
 import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.sweep.ServiceEffect.State;
 import org.quorate.simulate.whatif.Outcome;
-import org.quorate.simulate.whatif.RecoveryCaveats;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.Prose;
@@ -81,7 +80,7 @@ public final class StepGoals {
     /// @param past the earlier steps; goals apply only after moves, and during the [Maintenance] of a node if they say so
     public List<Line> of(ServiceImpact impact, List<Outcome> past, Outcome outcome) {
         List<Line> lines = new ArrayList<>();
-        requirements.anyFailover().flatMap(limit -> failover(limit, impact, outcome)).ifPresent(lines::add);
+        requirements.anyFailover().flatMap(limit -> failover(limit, impact)).ifPresent(lines::add);
         liveMigration(outcome).ifPresent(lines::add);
         Map<Line, List<String>> servicesByEnding = new LinkedHashMap<>();
         for (Result result : results(past, outcome).stream().filter(Result::isShown).sorted(Comparator.comparing(Result::verdict))
@@ -141,20 +140,18 @@ public final class StepGoals {
     }
 
     /// Judges the slowest recovery. The limit is never shown as met while a service stays down.
-    private Optional<Line> failover(Requirement limit, ServiceImpact impact, Outcome outcome) {
+    private Optional<Line> failover(Requirement limit, ServiceImpact impact) {
         if (impact.longest().isEmpty()) {
             return Optional.empty();
         }
         Downtime time = impact.longest().get();
         GoalVerdict verdict = limit.verdict(new ServiceEffect(State.SERVES, impact.longest(), 1, List.of(), false, Optional.empty()));
         boolean mayExceed = time.worstSeconds() > limit.within().orElseThrow();
-        int grace = RecoveryCaveats.longestGrace(whatIf.facts(), outcome);
         String result = switch (verdict) {
             case NOT_MET, ACCEPTED -> "is not met: failover takes about %d s.".formatted(time.seconds());
             case UNKNOWN -> "cannot be checked. Specify the database's typical start and promote times.";
-            case MET -> "is met (about %d s)%s.%s".formatted(time.seconds(),
-                    mayExceed ? ", but not in the worst case (%d s)".formatted(time.worstSeconds()) : "",
-                    grace > 0 ? " Clients may wait up to %d s longer.".formatted(grace) : "");
+            case MET -> "is met (about %d s)%s.".formatted(time.seconds(),
+                    mayExceed ? ", but not in the worst case (%d s)".formatted(time.worstSeconds()) : "");
         };
         Line line = new Line(verdict, "Failover %s %s".formatted(limit.limit().orElseThrow(), result));
         return Optional.of(line).filter(_ -> !line.isMet() || impact.down().isEmpty());

@@ -130,7 +130,7 @@ final class ErasedFacts {
                 node.machine().ifPresent(_ -> facts.add("the host"));
                 node.addresses().forEach(_ -> facts.add(ADDRESS));
             }
-            case Primitive resource -> TypicalTimes.OPERATIONS
+            case Primitive resource -> TypicalTimes.KEYS
                     .forEach(operation -> resource.times().of(operation).ifPresent(_ -> facts.add("the typical " + operation + " time")));
             default -> {
                 // Other objects state no more than their location.

@@ -23,6 +23,7 @@ import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
+import org.quorate.simulate.whatif.timeline.When;
 
 /// What follows from events that happen at one instant, once the cluster has done what it can.
 ///
@@ -100,14 +101,24 @@ public record Outcome(List<Event> events, List<Death> dead, List<PartitionOutcom
         return flows.all();
     }
 
-    /// When the last step is done, in ms after the events.
+    /// When the cluster is stable, in ms after the events. Clients can wait longer.
     public long settled() {
-        return timeline.stream().mapToLong(TimelineStep::typical).max().orElse(0);
+        return clusterSteps().mapToLong(TimelineStep::typical).max().orElse(0);
     }
 
     /// The same, should every step take as long as its timeout allows.
     public long settledAtLatest() {
-        return timeline.stream().mapToLong(TimelineStep::bound).max().orElse(0);
+        return clusterSteps().mapToLong(TimelineStep::bound).max().orElse(0);
+    }
+
+    private Stream<TimelineStep> clusterSteps() {
+        return timeline.stream().filter(step -> step.kind() != TimelineStep.Kind.CLIENTS);
+    }
+
+    /// When the last step is done, including the waits of clients. A playback shows the next events from then on.
+    public When ended() {
+        return new When(timeline.stream().mapToLong(TimelineStep::typical).max().orElse(0),
+                timeline.stream().mapToLong(TimelineStep::bound).max().orElse(0));
     }
 
     public Optional<Fate> fate(String instance) {

@@ -6,12 +6,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.AgentTrait;
-import org.quorate.agents.Verb;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Gap;
 import org.quorate.analysis.Platform;
-import org.quorate.model.Numbers;
 import org.quorate.model.Primitive;
 import org.quorate.model.TypicalTimes;
 import org.quorate.simulate.whatif.event.Prose;
@@ -31,14 +29,9 @@ public final class RecoveryCaveats {
 
     static Stream<Gap> in(Facts facts, Outcome outcome) {
         List<Primitive> recovered = recovered(facts, outcome);
-        return Stream.of(ofDatabases(outcome), ofGrace(facts, recovered), ofMigration(facts, outcome).stream(),
+        return Stream.of(ofDatabases(outcome), ofMigration(facts, outcome).stream(),
                 recovered.stream().flatMap(each -> ofTimeouts(facts, each)),
                 recovered.stream().flatMap(each -> ofCloud(facts, outcome, each).stream())).flatMap(gaps -> gaps);
-    }
-
-    /// Returns the longest time, in seconds, for which clients still wait after a recovered service has started.
-    public static int longestGrace(Facts facts, Outcome outcome) {
-        return recovered(facts, outcome).stream().mapToInt(each -> grace(facts, each)).max().orElse(0);
     }
 
     private static List<Primitive> recovered(Facts facts, Outcome outcome) {
@@ -71,18 +64,6 @@ public final class RecoveryCaveats {
     private static Stream<Primitive> primitives(Facts facts, Outcome outcome, Predicate<Fate> which) {
         return outcome.fates().stream().filter(which).flatMap(fate -> facts.resources().find(fate.resource()).stream())
                 .flatMap(facts.resources()::primitives);
-    }
-
-    private static int grace(Facts facts, Primitive service) {
-        return facts.agent(service).value(Verb.GRACE).flatMap(Numbers::integer).orElse(0);
-    }
-
-    /// The text names the agent, so that a report on many similar resources has the caveat once.
-    private static Stream<Gap> ofGrace(Facts facts, List<Primitive> recovered) {
-        return recovered.stream().filter(each -> grace(facts, each) > 0)
-                .map(each -> new Gap("the grace period of " + each.agent().type(), grace(facts, each) + " s",
-                        "After %s starts, its clients wait for a grace period: assuming up to %d s, in addition to the downtime"
-                                .formatted(each.agent().type(), grace(facts, each))));
     }
 
     private static Stream<Gap> ofTimeouts(Facts facts, Primitive service) {

@@ -134,7 +134,11 @@ final class ClusterForms {
         return new Form<>(TypicalTimes.class, List.of(section("",
                 Field.of("start", "Start time", seconds).help("Typical duration of a start, including recovery after a crash"),
                 Field.of("stop", "Stop time", seconds).help("Typical duration of a stop"),
-                Field.of("promote", "Promote time", seconds).help("Typical duration of a promotion during a failover"))));
+                Field.of("promote", "Promote time", seconds).help("Typical duration of a promotion during a failover"),
+                Field.of("demote", "Demote time", seconds).help("Typical duration of a demotion"),
+                Field.of("migrate", "Migration time", seconds).help("Typical duration of a live migration"),
+                Field.of("boot", "Boot time", seconds).help("For a VM: time from the end of its start until its system serves"),
+                Field.of("grace", "Grace period", seconds).help("Time for which clients still wait after the start, as with NFS"))));
     }
 
     /// A section for sets of name/value pairs. Its heading counts the pairs.

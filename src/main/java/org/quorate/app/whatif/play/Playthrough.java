@@ -66,8 +66,8 @@ public final class Playthrough {
                 for (TimelineStep step : outcomes.get(i).timeline()) {
                     all.add(new Moment(i, since, latest, step));
                 }
-                since += outcomes.get(i).settled();
-                latest += outcomes.get(i).settledAtLatest();
+                since += outcomes.get(i).ended().typical();
+                latest += outcomes.get(i).ended().bound();
             }
             return List.copyOf(all);
         }

@@ -152,7 +152,7 @@ public final class Snapshot {
 
     /// When these events happen, in ms after the first ones: when all is settled that was before.
     public long since() {
-        return past.stream().mapToLong(Outcome::settled).sum();
+        return past.stream().mapToLong(outcome -> outcome.ended().typical()).sum();
     }
 
     /// Whether nothing more will happen.
@@ -272,7 +272,7 @@ public final class Snapshot {
         Optional<ElementId> resource = facts.resources().find(fate.resource()).map(Resource::id);
         return now.timeline().stream().filter(step -> switch (step.kind()) {
             case MACHINES, CONNECTION, SERVICES, STOP, LOSS -> resource.filter(step.elements()::contains).isPresent();
-            case EVENT, DETECTION, QUORUM, PLAN, FENCING -> false;
+            case EVENT, DETECTION, QUORUM, PLAN, FENCING, CLIENTS -> false;
         }).toList();
     }
 

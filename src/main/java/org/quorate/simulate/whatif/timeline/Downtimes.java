@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.OperationTimes;
 import org.quorate.simulate.whatif.placement.Course;
 import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.reach.Availability;
@@ -18,14 +19,17 @@ import org.quorate.simulate.whatif.timeline.RecoveryAction.Deed;
 ///
 /// An instance that fails, or whose node fails, is down from the moment of the events. A healthy instance is down from the moment when
 /// the cluster stops it. A promoted role is down from the failure or demotion of one instance to the promotion of the next.
+/// The downtime ends when clients are served again, after a VM's boot or a grace period.
 final class Downtimes {
 
+    private final Facts facts;
     private final RecoveryOrder order;
     private final Course course;
     /// The instances that lose their storage or clients with the events.
     private final Set<String> cutOff;
 
-    private Downtimes(RecoveryOrder order, Course course, Set<String> cutOff) {
+    private Downtimes(Facts facts, RecoveryOrder order, Course course, Set<String> cutOff) {
+        this.facts = facts;
         this.cutOff = cutOff;
         this.order = order;
         this.course = course;
@@ -36,7 +40,7 @@ final class Downtimes {
         if (actions.isEmpty()) {
             return Map.of();
         }
-        Downtimes times = new Downtimes(order, course,
+        Downtimes times = new Downtimes(facts, order, course,
                 Availability.after(facts, course.before()).stream().map(Unavailable::instance).collect(Collectors.toSet()));
         Map<String, Downtime> all = new HashMap<>();
         for (List<RecoveryAction> ofResource : actions.stream().collect(Collectors.groupingBy(each -> each.fate().resource())).values()) {
@@ -65,7 +69,8 @@ final class Downtimes {
     }
 
     private Downtime between(long since, RecoveryAction end) {
-        When running = order.end(end);
-        return new Downtime(running.typical() - since, running.bound() - since, order.awaitsUnmeasuredDatabase(end));
+        long wait = OperationTimes.clientWait(facts, end.primitive());
+        When serving = order.end(end).plus(wait, wait);
+        return new Downtime(serving.typical() - since, serving.bound() - since, order.awaitsUnmeasuredDatabase(end));
     }
 }

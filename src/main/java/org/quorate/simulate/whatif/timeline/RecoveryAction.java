@@ -1,5 +1,6 @@
 package org.quorate.simulate.whatif.timeline;
 
+import java.util.Locale;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.whatif.placement.Fate;
 
@@ -29,6 +30,11 @@ record RecoveryAction(Deed deed, Primitive primitive, Fate fate, Awaits awaits, 
         /// the guest that runs in a machine boots and is connected
         BOOT,
         PROMOTE;
+
+        /// Returns its name in [org.quorate.analysis.OperationTimes].
+        String action() {
+            return this == MIGRATE ? "migrate_to" : name().toLowerCase(Locale.ROOT);
+        }
 
         /// Whether something ends by it.
         boolean isEnd() {

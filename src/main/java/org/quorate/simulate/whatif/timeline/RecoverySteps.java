@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.analysis.Actions;
+import org.quorate.agents.AgentTime;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.OperationTimes;
@@ -91,7 +91,7 @@ final class RecoverySteps {
     private Stream<RecoveryAction> actions(Primitive primitive, Fate fate, Course course, List<String> fenced) {
         boolean starts = fate.turn() == Turn.MOVED || fate.turn() == Turn.RESTARTED || fate.turn() == Turn.STARTED;
         if (primitive.isRemoteConnection() && fate.turn() == Turn.RESTARTED && course.plan().situation().gone().contains(fate.instance())) {
-            return Stream.of(new RecoveryAction(Deed.BOOT, primitive, fate, Awaits.FENCING, OperationTimes.BOOT, 60 * SECOND));
+            return Stream.of(new RecoveryAction(Deed.BOOT, primitive, fate, Awaits.FENCING, OperationTimes.of(facts, primitive, "boot"), 60 * SECOND));
         }
         if (primitive.isRemoteConnection()) {
             return starts || fate.turn() == Turn.MIGRATED ? Stream.of(new RecoveryAction(Deed.START, primitive, fate, startAwaits(fate, course, fenced), OperationTimes.of(facts, primitive, "start"), 60 * SECOND)) : Stream.empty();
@@ -116,7 +116,8 @@ final class RecoverySteps {
             actions.add(new RecoveryAction(Deed.START, primitive, fate, startAwaits(fate, course, fenced), OperationTimes.of(facts, primitive, "start"),
                     limit(primitive, "start")));
             if (subject(primitive) == Subject.GUESTS) {
-                actions.add(new RecoveryAction(Deed.BOOT, primitive, fate, Awaits.NOTHING, OperationTimes.BOOT, primitive.meta("remote-connect-timeout").flatMap(Durations::millis).orElse(60 * SECOND)));
+                actions.add(new RecoveryAction(Deed.BOOT, primitive, fate, Awaits.NOTHING, OperationTimes.of(facts, primitive, "boot"),
+                        OperationTimes.connectTimeout(primitive)));
             }
         }
         if (fate.isPromotedAnew()) {
@@ -154,7 +155,7 @@ final class RecoverySteps {
     }
 
     /// the same that happens to several at the same time
-    private static TimelineStep step(Lane lane, List<RecoveryAction> all, RecoveryOrder order) {
+    private TimelineStep step(Lane lane, List<RecoveryAction> all, RecoveryOrder order) {
         RecoveryAction one = all.getFirst();
         When begin = order.begin(one);
         When end = all.stream().map(order::end).reduce(order.end(one), When::later);
@@ -165,7 +166,7 @@ final class RecoverySteps {
         String running = Prose.places(resources, "is running on", "are running on");
         long delay = order.startDelay(one);
         String typically = (delay > 0 ? "start-delay %s, then ".formatted(Durations.seconds(delay)) : "")
-                + "typically " + Durations.seconds(one.typical());
+                + "typically " + Durations.seconds(one.typical()) + parameter(one);
         String worst = Durations.seconds(limit(all));
         if (one.primitive().isRemoteConnection() && one.deed() != Deed.BOOT) {
             return step(Kind.CONNECTION, lane, begin, end, "connect from " + targets, "%s.".formatted(Prose.places(places, "is connected from", "are connected from")), all,
@@ -175,8 +176,7 @@ final class RecoverySteps {
             case DEMOTE -> step(Kind.STOP, lane, begin, end, "demote on " + targets, "%s.".formatted(Prose.places(places, "is demoted on", "are demoted on")), all,
                     "%s; demote timeout %s at worst".formatted(typically, worst));
             case STOP -> step(Kind.STOP, lane, begin, end, "stop on " + targets, "%s.".formatted(Prose.places(places, "stops on", "stop on")), all,
-                    "%s%s; stop timeout %s at worst".formatted(typically,
-                            Actions.waitAtStop(one.primitive()) > 0 ? ", including the wait for NFSv4 leases (wait_for_leasetime_on_stop)" : "", worst));
+                    "%s; stop timeout %s at worst".formatted(typically, worst));
             case MIGRATE -> step(Kind.MACHINES, lane, begin, end, "migrate to " + targets,
                     "%s.".formatted(Prose.places(places, "migrates live to", "migrate live to")), all,
                     "%s; migrate_to and migrate_from timeouts %s at worst".formatted(typically, worst))
@@ -189,6 +189,12 @@ final class RecoverySteps {
             case PROMOTE -> step(Kind.SERVICES, lane, begin, end, "promote on " + targets, "%s.".formatted(Prose.places(places, "is promoted on", "are promoted on")), all,
                     "%s; promote timeout %s at worst".formatted(typically, worst)).asMilestone(Prose.places(resources, "is promoted on", "are promoted on"));
         };
+    }
+
+    /// Names the agent's parameter that sets the duration, in brackets.
+    private String parameter(RecoveryAction action) {
+        return AgentTime.of(facts.agent(action.primitive()), action.deed().action()).filter(time -> time.millis() == action.typical())
+                .flatMap(AgentTime::parameter).map(" (%s)"::formatted).orElse("");
     }
 
     /// What went with its node counts as stopped once that is fenced, and a machine that has crashed is off already. Others may have to stop before.

@@ -51,7 +51,8 @@ public final class Timeline {
         RecoverySteps recovery = new RecoverySteps(facts);
         RecoveryOrder actions = recovery.actions(course);
         Transitions.Result transitions = new Transitions(facts, course, new FencingSteps(facts, order), actions, late).run(planning.end());
-        List<TimelineStep> following = Stream.of(noticing.steps(), planning.steps(), transitions.steps(), recovery.steps(actions, course)).flatMap(List::stream)
+        List<TimelineStep> following = Stream.of(noticing.steps(), planning.steps(), transitions.steps(), recovery.steps(actions, course),
+                        ClientSteps.after(facts, actions)).flatMap(List::stream)
                 .sorted(Comparator.comparingLong(TimelineStep::typical)).toList();
         String end = course.events().isEmpty() ? "No event has occurred yet." : end(course, following.isEmpty(),
                 isUnchanged, isStorageUnknown);

@@ -34,8 +34,8 @@ public record TimelineStep(Kind kind, Lane lane, Ending ending, long begin, long
         return new TimelineStep(kind, lane, ending, begin, typical, bound, label, text, elements, origin, Optional.of(line));
     }
 
-    /// What kind of step it is.
-    public enum Kind { EVENT, DETECTION, QUORUM, PLAN, FENCING, MACHINES, CONNECTION, SERVICES, STOP, LOSS }
+    /// What kind of step it is. Only clients notice a step of the kind `CLIENTS`; the cluster can be stable before it ends.
+    public enum Kind { EVENT, DETECTION, QUORUM, PLAN, FENCING, MACHINES, CONNECTION, SERVICES, STOP, LOSS, CLIENTS }
 
     /// How a step comes out.
     public enum Ending {

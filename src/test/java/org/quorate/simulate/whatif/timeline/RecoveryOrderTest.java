@@ -55,7 +55,7 @@ class RecoveryOrderTest {
                 .operation("ex", "stop", "0s", "timeout", "120s").location("ex", "node1", "100");
         assertThat(told(designs, "standby:node1")).containsExactly("2.5 ex stops on node1.", "4.5 ex is running on node2.");
         assertThat(told(designs.param("ex", "wait_for_leasetime_on_stop", "1"), "standby:node1"))
-                .containsExactly("94.5 ex stops on node1.", "96.5 ex is running on node2.");
+                .containsExactly("92.5 ex stops on node1.", "94.5 ex is running on node2.");
     }
 
     @Test

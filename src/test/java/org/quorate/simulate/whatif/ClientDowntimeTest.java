@@ -1,0 +1,78 @@
+package org.quorate.simulate.whatif;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.Designs;
+import org.quorate.designfile.DesignText;
+import org.quorate.finding.UnusableFileException;
+import org.quorate.model.Design;
+import org.quorate.simulate.whatif.impact.ServiceImpact;
+import org.quorate.simulate.whatif.timeline.TimelineStep;
+
+class ClientDowntimeTest {
+
+    private static Design design(int format, String resources) throws UnusableFileException {
+        return DesignText.parse("design", """
+                quorate: %d
+                cluster:
+                  name: c
+                  nodes: [{node: n1}, {node: n2}, {node: n3}]
+                  properties: {stonith-enabled: 'false'}
+                  resources: [%s]
+                  constraints: [{location: home, resource: it, node: n1, score: 100}]
+                """.formatted(format, resources)).design();
+    }
+
+    /// Returns the seconds by which the longest downtime outlasts the cluster's recovery.
+    private static long beyondRecovery(Design design) {
+        Outcome outcome = Play.on(design).then("n1");
+        return (ServiceImpact.of(Play.engine(design), outcome).longest().orElseThrow().typical() - outcome.settled()) / 1000;
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            Dummy         | ""                                                | 0
+            VirtualDomain | ""                                                | 35
+            VirtualDomain | times: {boot: 120}                                | 120
+            VirtualDomain | times: {boot: 0}                                  | 0
+            VirtualDomain | parameters: {monitor_scripts: /usr/local/bin/up}  | 0
+            nfsserver     | ""                                                | 90
+            nfsserver     | times: {grace: 15}                                | 15
+            nfsserver     | parameters: {nfsd_args: -G 20 -L 10}              | 20
+            nfsserver     | parameters: {nfsd_args: -N 3 --grace-time=25}     | 25
+            nfsserver     | parameters: {nfsd_args: -N 3}                     | 90
+            Lustre        | ""                                                | 300
+            """)
+    void clientsWaitAfterTheStart(String agent, String settings, long seconds) throws UnusableFileException {
+        assertThat(beyondRecovery(design(5, "{primitive: it, agent: 'ocf:heartbeat:%s', %s}".formatted(agent, settings))))
+                .isEqualTo(seconds);
+    }
+
+    @Test
+    void laterMembersStartDuringTheGracePeriod() throws UnusableFileException {
+        assertThat(beyondRecovery(design(4, """
+                {primitive: nfsd, agent: 'ocf:heartbeat:nfsserver'}, {primitive: export, agent: 'ocf:heartbeat:exportfs'},
+                    {group: it, members: [nfsd, export]}"""))).isEqualTo(88);
+    }
+
+    @Test
+    void aGuestNodeBootsOnce() {
+        Design design = Designs.cluster().nodes(3).fenceEach().guest("vm", "guest").location("vm", "node1", "100").resource("web")
+                .confine("web", "guest").design();
+        Outcome outcome = Play.on(design).then("node1");
+        assertThat(outcome.timeline()).noneMatch(step -> step.kind() == TimelineStep.Kind.CLIENTS);
+        assertThat(outcome.downtimes().get("web").typical() - outcome.downtimes().get("vm").typical()).isEqualTo(37_000);
+    }
+
+    @Test
+    void aLiveMigrationNeedsNoBoot() throws UnusableFileException {
+        Design design = design(4, "{primitive: it, agent: 'ocf:heartbeat:VirtualDomain', meta: {allow-migrate: 'true'}}");
+        Outcome outcome = Play.on(design).then("standby:n1");
+        assertThat(outcome.fate("it").flatMap(outcome::downtime)).isEqualTo(Optional.empty());
+        assertThat(outcome.ended().typical()).isEqualTo(outcome.settled());
+    }
+}
