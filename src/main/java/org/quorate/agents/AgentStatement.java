@@ -66,7 +66,7 @@ record AgentStatement(Verb verb, List<String> words, List<Condition> conditions)
         switch (verb) {
             case IS -> words.forEach(word -> require(word, verb.choices()));
             case CUTS, CLOUD, SNMP, LOOKS_UP -> require(String.join(" ", words), verb.choices());
-            case TAKES, OWNS, PROVIDES, USES, SCORE, RECORDS, TARGET_LIST -> require(words.getFirst(), verb.choices());
+            case TAKES, OWNS, PROVIDES, USES, SCORE, RECORDS, TARGET_LIST, TIMING -> require(words.getFirst(), verb.choices());
             case CONNECTS -> {
                 require(words.getFirst(), verb.choices());
                 Traffic.validatePorts(words.get(1));

@@ -75,6 +75,8 @@ public enum Verb {
     DETECTS(2, List.of("storage", "attempts", "pause", "timeout", "dampen", "minimum", "devices", "failed")),
     /// the name by which a fence agent finds its target; only in the built-in catalogue
     LOOKS_UP(1, List.of("host-name")),
+    /// how long a fence agent takes, and when it gives up; only in the built-in catalogue
+    TIMING(2, List.of("typical", "slow", "before", "after", "switches", "gives-up", "limit")),
     /// the SNMP version that a fence agent uses by default; only in the built-in catalogue
     SNMP(1, List.of("1", "2c", "3", "unset")),
     /// the programs on root's PATH that it needs, where `a|b` means either; only in the built-in catalogue
@@ -117,7 +119,7 @@ public enum Verb {
     static List<String> ofProfiles() {
         Set<Verb> builtIn =
                 EnumSet.of(TAKES, TARGET_LIST, SNMP, WRITES, ROUTES, DETECTS, UNMOUNTS, REPLACES, CALLS, IMPORTS, PUBLISHES, LOOKS_UP,
-                        PROBED_FROM, MEASURES);
+                        PROBED_FROM, MEASURES, TIMING);
         return Stream.of(values()).filter(verb -> !builtIn.contains(verb)).map(Identifiers::of).toList();
     }
 }

@@ -265,7 +265,7 @@ public final class FenceAvailability {
             if (trouble.isEmpty()) {
                 Optional<Node> executor = each.uses().stream().flatMap(use -> executor(use, node, executors, outage, itself, running).stream()).findFirst();
                 Outlook outlook = new Outlook(true, each.step().level(), each.step().devices(), executor, failed);
-                return itself && node.isClusterNode() ? outlook : watchdog.applyTo(outlook);
+                return itself && node.isClusterNode() ? outlook : watchdog.applyTo(outlook, node);
             }
             failed.add(new Attempt(each.step().level(), each.step().devices(), trouble.get()));
         }

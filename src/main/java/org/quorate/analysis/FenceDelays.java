@@ -32,8 +32,14 @@ public final class FenceDelays {
     /// The fixed wait of a device before it fences a node, in ms: Pacemaker's, then that of the agent itself.
     public long base(FenceDevice device, String node) {
         String written = device.primitive().parameter("pcmk_delay_base").orElse("0");
-        return Durations.millis(written).or(() -> version.supportsDelayPerNode() ? mapped(written, node) : Optional.empty()).orElse(0L)
-                + ofAgent(device);
+        long base = Durations.millis(written).or(() -> version.supportsDelayPerNode() ? mapped(written, node) : Optional.empty()).orElse(0L);
+        long ceiling = ceiling(device);
+        return (ceiling > 0 ? Math.min(base, ceiling) : base) + ofAgent(device);
+    }
+
+    /// Returns `pcmk_delay_max` in ms, or 0. Pacemaker cuts a longer `pcmk_delay_base` down to it.
+    static long ceiling(FenceDevice device) {
+        return device.primitive().parameter("pcmk_delay_max").flatMap(Durations::millis).orElse(0L);
     }
 
     /// Whether a fence device has a delay for each node, and not one for all.

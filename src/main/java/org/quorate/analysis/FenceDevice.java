@@ -118,6 +118,9 @@ public record FenceDevice(Primitive primitive, FenceAgent agent, Set<String> tar
 
     /// @param named whether the host list or host map has the node
     Reach reach(boolean named) {
+        if (agent == FenceAgent.WATCHDOG && !listed) {
+            return Reach.YES;
+        }
         return switch (hostCheck) {
             case "static-list" -> named ? Reach.YES : Reach.NO;
             case "dynamic-list" -> isOnlyForOne(behaviour(), agent) ? Reach.NO : Reach.UNKNOWN;

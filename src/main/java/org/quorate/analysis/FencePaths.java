@@ -91,7 +91,7 @@ public final class FencePaths {
 
     private Verdict verdict(FenceDevice device, Node node) {
         return Verdict.all(Stream.of(configuration(device, node), plug(device, node), key(device, node), execution(device, node),
-                byKind(device, node), address(device), path(device, node)));
+                slow(device), byKind(device, node), address(device), path(device, node)));
     }
 
     private Verdict path(FenceDevice device, Node node) {
@@ -175,7 +175,7 @@ public final class FencePaths {
             return Verdict.of(Cause.DEVICE_IGNORED, ignored.get());
         }
         Optional<String> refused = kept(refusals, device.name(),
-                () -> FenceValues.refused(device, timeouts).map(FenceValues.Refusal::text).findFirst());
+                () -> FenceValues.refused(device).map(FenceValues.Refusal::text).findFirst());
         if (refused.isPresent()) {
             return Verdict.of(Cause.WRONG_VALUE, refused.get());
         }
@@ -214,7 +214,7 @@ public final class FencePaths {
                             + " on the node itself, but remote nodes cannot execute fence agents")
                     : network(device, node);
             case SBD -> fencing.lacksSbd() ? Verdict.of(Cause.NO_SBD, "sbd is not running on the cluster nodes")
-                    : Verdict.all(Stream.of(disks(node), slow(device), watchdog(node)));
+                    : Verdict.all(Stream.of(disks(node), watchdog(node)));
             case WATCHDOG -> awaitedWatchdog(node);
             case KDUMP -> Verdict.of(Cause.NEEDS_SYSTEM, node.name() + " is writing a kernel crash dump");
             case SOFTWARE -> Verdict.of(Cause.NEEDS_SYSTEM, "the operating system of " + node.name() + " still responds");
@@ -307,7 +307,8 @@ public final class FencePaths {
     }
 
     private Verdict slow(FenceDevice device) {
-        return timeouts.tooShort(device).map(limit -> Verdict.of(Cause.TIMES_OUT, timeouts.why(device, limit))).orElse(Verdict.WORKS);
+        TimedStep step = timeouts.times(device).step();
+        return step.timesOut() ? Verdict.of(Cause.TIMES_OUT, device.name() + " " + step.comparison()) : Verdict.WORKS;
     }
 
     private Verdict disks(Node node) {

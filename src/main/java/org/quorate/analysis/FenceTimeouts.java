@@ -1,14 +1,16 @@
 package org.quorate.analysis;
 
-import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.quorate.agents.AgentTrait;
 import org.quorate.model.CibBoolean;
+import org.quorate.model.FencingLevel;
 import org.quorate.model.Topology;
 
-/// How long a fence device may take before it is given up, and whether it needs longer. The agent that writes to SBD's disks takes as
-/// long as `msgwait`, and succeeds only then.
+/// The timeouts that end the call of a fence device.
 ///
 /// Source: Pacemaker daemons/fenced/fenced_commands.c (`get_action_timeout`); ClusterLabs/sbd src/sbd-md.c (`slot_msg`), agent/sbd.in;
 /// fence-agents lib/fencing.py.py (`run_commands`, `check_input`)
@@ -23,6 +25,8 @@ public final class FenceTimeouts {
     private final Topology topology;
     private final PacemakerVersion version;
     private final SbdFacts sbd;
+    private final Lazy<Set<String>> neverAlone = new Lazy<>(this::findNeverAlone);
+    private final Map<String, FenceAgentTimes> times = new ConcurrentHashMap<>();
 
     FenceTimeouts(Topology topology, PacemakerVersion version, SbdFacts sbd) {
         this.topology = topology;
@@ -38,8 +42,27 @@ public final class FenceTimeouts {
 
     /// How long Pacemaker waits for a device.
     public Limit ofPacemaker(FenceDevice device) {
-        String own = device.agent() == FenceAgent.KDUMP ? "pcmk_off_timeout" : "pcmk_reboot_timeout";
+        String own = parameter(device);
         return device.primitive().parameter(own).flatMap(Durations::millis).map(millis -> new Limit(own, millis)).orElseGet(this::ofAll);
+    }
+
+    /// Returns the parameter that sets the timeout of one device.
+    public String parameter(FenceDevice device) {
+        return "pcmk_" + action(device) + "_timeout";
+    }
+
+    /// Returns the action whose timeout and retries count. In a level with several devices, Pacemaker replaces `reboot` with `off` and `on`.
+    String action(FenceDevice device) {
+        boolean isOff = topology.cluster().property("stonith-action").filter(action -> !action.equalsIgnoreCase("reboot")).isPresent();
+        return isOff || device.agent() == FenceAgent.KDUMP || neverAlone.get().contains(device.name()) ? "off" : "reboot";
+    }
+
+    private Set<String> findNeverAlone() {
+        Set<String> together = new HashSet<>();
+        Set<String> alone = new HashSet<>();
+        topology.all(FencingLevel.class).forEach(level -> (level.devices().size() > 1 ? together : alone).addAll(level.devices()));
+        together.removeAll(alone);
+        return together;
     }
 
     /// How long Pacemaker waits for a device that says nothing else.
@@ -50,29 +73,37 @@ public final class FenceTimeouts {
 
     /// After what time `fence_sbd` gives up by itself; empty: it does not.
     public Optional<Limit> ofAgent(FenceDevice device) {
-        boolean old = version.isBefore(WITH_NEW_AGENTS);
-        boolean counts = device.primitive().parameter("disable_timeout").map(value -> !CibBoolean.isTrue(value)).orElse(old);
-        if (!device.behaviour().is(AgentTrait.OWN_TIMEOUT) || !counts) {
+        if (!device.behaviour().is(AgentTrait.OWN_TIMEOUT) || !keepsOwnTimeouts(device)) {
             return Optional.empty();
         }
         long timeout = device.primitive().parameter("power_timeout").flatMap(Durations::millis).orElse(POWER_TIMEOUT);
         return timeout > 0 ? Optional.of(new Limit("power_timeout", timeout)) : Optional.empty();
     }
 
-    /// What ends every try with a device before it can succeed; empty: nothing, as far as is known. `external/sbd` raises a
-    /// `stonith-timeout` that is too short.
-    public Optional<Limit> tooShort(FenceDevice device) {
-        boolean raised = device.behaviour().is(AgentTrait.RAISES_TIMEOUT);
-        return device.agent() != FenceAgent.SBD ? Optional.empty()
-                : sbd.messageWait().flatMap(needed -> Stream.concat(Stream.of(ofPacemaker(device)), ofAgent(device).stream())
-                        .filter(limit -> limit.millis() <= needed && !(raised && limit.equals(ofAll())))
-                        .min(Comparator.comparingLong(Limit::millis)));
+    boolean keepsOwnTimeouts(FenceDevice device) {
+        return device.primitive().parameter("disable_timeout").map(value -> !CibBoolean.isTrue(value))
+                .orElseGet(() -> version.isBefore(WITH_NEW_AGENTS));
     }
 
-    /// The same in words.
-    String why(FenceDevice device, Limit limit) {
-        return "%s needs %s (msgwait) but times out after %s (%s)".formatted(device.name(),
-                Durations.seconds(sbd.messageWait().orElseThrow()),
-                Durations.seconds(limit.millis()), limit.option());
+    /// Returns the timeout that expires first. `external/sbd` raises a `stonith-timeout` that is too short.
+    Limit first(FenceDevice device) {
+        Limit ofPacemaker = ofPacemaker(device);
+        boolean isRaised = device.behaviour().is(AgentTrait.RAISES_TIMEOUT) && ofPacemaker.equals(ofAll());
+        Limit effective = isRaised ? new Limit(ofPacemaker.option(), Long.MAX_VALUE) : ofPacemaker;
+        return ofAgent(device).filter(own -> own.millis() < effective.millis()).orElse(effective);
+    }
+
+    /// Returns the timeout that ends every call of a device before it can succeed.
+    public Optional<Limit> tooShort(FenceDevice device) {
+        return times(device).step().timesOut() ? Optional.of(first(device)) : Optional.empty();
+    }
+
+    FenceAgentTimes times(FenceDevice device) {
+        FenceAgentTimes kept = times.get(device.name());
+        if (kept == null || !kept.device().primitive().equals(device.primitive())) {
+            kept = new FenceAgentTimes(device, this, sbd);
+            times.put(device.name(), kept);
+        }
+        return kept;
     }
 }

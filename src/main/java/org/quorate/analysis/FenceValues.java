@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentCatalogue;
 import org.quorate.agents.Parameter;
-import org.quorate.model.Numbers;
 import org.quorate.model.Primitive;
 
 /// Values with which a fence agent never gets as far as its device.
@@ -30,9 +29,9 @@ public final class FenceValues {
     }
 
     /// Distinguishes the reasons for a refusal.
-    public enum Kind { NOT_A_NUMBER, UNKNOWN_WORD, LONG_WAIT, URL }
+    public enum Kind { NOT_A_NUMBER, UNKNOWN_WORD, URL }
 
-    public static Stream<Refusal> refused(FenceDevice device, FenceTimeouts timeouts) {
+    public static Stream<Refusal> refused(FenceDevice device) {
         Primitive primitive = device.primitive();
         Stream<Refusal> numbers = NUMBERS.stream()
                 .filter(name -> read(primitive, name).filter(value -> !value.matches("[+-]?[\\d.]+")).isPresent())
@@ -43,16 +42,11 @@ public final class FenceValues {
                 .map(option -> new Refusal(Kind.UNKNOWN_WORD, option.getKey(),
                         "%s has an invalid %s; expected one of %s".formatted(device.name(), option.getKey(),
                                 String.join(", ", option.getValue()))));
-        FenceTimeouts.Limit limit = timeouts.ofPacemaker(device);
-        Stream<Refusal> late = Stream.of("delay", "power_wait").flatMap(name -> read(primitive, name).flatMap(Numbers::integer)
-                .filter(delay -> delay * 1000L >= limit.millis() && primitive.parameter("pcmk_off_timeout").isEmpty())
-                .map(delay -> new Refusal(Kind.LONG_WAIT, name, "%s waits %ds (%s) but times out after %s (%s)"
-                        .formatted(device.name(), delay, name, Durations.seconds(limit.millis()), limit.option()))).stream());
         Stream<Refusal> urls =
                 Stream.of("ip", "ipaddr").filter(name -> read(primitive, name).filter(value -> value.contains("://")).isPresent())
                         .map(name -> new Refusal(Kind.URL, name,
                                 "%s has a URL in %s; expected an IP address or host name".formatted(device.name(), name)));
-        return Stream.of(numbers, words, late, urls).flatMap(each -> each);
+        return Stream.of(numbers, words, urls).flatMap(each -> each);
     }
 
     /// Whether the words of a parameter are among what [#refused] looks at.

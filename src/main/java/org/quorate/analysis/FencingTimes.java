@@ -1,11 +1,13 @@
 package org.quorate.analysis;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.quorate.analysis.FenceAvailability.Attempt;
 import org.quorate.analysis.FenceTimeouts.Limit;
-import org.quorate.model.Numbers;
+import org.quorate.fencing.SbdDefaults;
 import org.quorate.text.Count;
 
 /// How long fence devices take, in ms.
@@ -18,9 +20,12 @@ public final class FencingTimes {
 
     private static final long SECOND = 1000;
 
-    /// what `pcmk_reboot_retries` is by default
-    public static final int TRIES = 2;
-
+    /// The causes for which the fencer does not call a device.
+    private static final Set<Verdict.Cause> SKIPPED = EnumSet.of(Verdict.Cause.NO_SUCH_DEVICE, Verdict.Cause.DEVICE_DISABLED,
+            Verdict.Cause.DEVICE_IGNORED, Verdict.Cause.NOT_A_TARGET, Verdict.Cause.NO_EXECUTOR, Verdict.Cause.ONLY_TARGET_EXECUTES);
+    /// The causes for which an agent fails without waiting for its device.
+    private static final Set<Verdict.Cause> REFUSED =
+            EnumSet.of(Verdict.Cause.WRONG_VALUE, Verdict.Cause.WRONG_PLUG, Verdict.Cause.NO_ADDRESS);
 
     private final Facts facts;
 
@@ -30,13 +35,11 @@ public final class FencingTimes {
 
     /// How long a device mostly takes: experience, but for the watchdog.
     public long typically(String device) {
-        Optional<FenceDevice> found = facts.fencing().device(device);
-        return found.map(FenceDevice::agent).map(agent -> switch (agent) {
-            case WATCHDOG -> watchdog();
-            // the crash kernel's message ends the wait early
-            case KDUMP -> 5 * SECOND;
-            default -> OperationTimes.ofFencing(facts, found.get());
-        }).orElseGet(() -> isWatchdog(device) ? watchdog() : 5 * SECOND);
+        return isWatchdog(device) ? watchdog() : facts.fencing().device(device).map(found -> of(found).typical()).orElse(5 * SECOND);
+    }
+
+    private FenceAgentTimes of(FenceDevice device) {
+        return FenceAgentTimes.of(facts, device);
     }
 
     /// Returns the further wait if the target is a running cluster node. Corosync delivers no result until it has formed a membership
@@ -52,8 +55,16 @@ public final class FencingTimes {
 
     /// Whether the fencing of a running cluster node times out during the [#membershipWait], so that Pacemaker repeats it.
     public boolean timesOutBeforeMembership(List<String> devices) {
-        long left = devices.stream().mapToLong(device -> limit(device) - typically(device)).sum();
-        return left > 0 && membershipWait(devices) > left;
+        long typical = devices.stream().mapToLong(this::typically).sum();
+        long timeout = devices.stream().mapToLong(this::limit).sum();
+        return typical < timeout && withMembership(devices).mayTimeOut();
+    }
+
+    /// Compares the fencing of a running cluster node by one level with the timeout of that level.
+    public TimedStep withMembership(List<String> devices) {
+        long needed = devices.stream().mapToLong(this::typically).sum() + membershipWait(devices);
+        return new TimedStep(needed, TimedStep.Basis.ESTIMATED, "fencing, token and consensus",
+                devices.stream().mapToLong(this::limit).sum(), "1.2 × the timeouts of the devices");
     }
 
     private FenceAgent agent(String device) {
@@ -80,67 +91,138 @@ public final class FencingTimes {
         return "typically %s for %s; 1.2 × %s at worst".formatted(Durations.seconds(typically(device)), what, limit(found).option());
     }
 
-    /// A try that fails.
+    /// A fencing level or device that fails.
     ///
     /// @param typical how long it mostly takes
     /// @param bound   how long it may take
+    /// @param delay   the part of the typical time that [FenceDelays#until] counts too
     /// @param origin  where the times come from
-    public record Failure(long typical, long bound, String origin) {
+    public record Failure(long typical, long bound, long delay, String origin) {
     }
 
     /// Returns the times of one node's failed attempts, in their order.
-    public List<Failure> failures(List<Attempt> attempts) {
+    public List<Failure> failures(List<Attempt> attempts, String node) {
         List<Failure> failures = new ArrayList<>();
         for (Attempt attempt : attempts) {
-            boolean timesOut = attempt.reason() instanceof FenceFailure.Now now && now.kind() == FenceFailure.Kind.WATCHDOG_TIMES_OUT;
-            failures.add(timesOut
-                    ? new Failure(remaining(attempts.subList(0, failures.size())), 0, "the watchdog wait ends with that timeout")
-                    : attempt.devices().isEmpty() ? new Failure(0, 0, "") : failure(attempt));
+            List<Attempt> earlier = called(attempts.subList(0, failures.size()));
+            failures.add(is(attempt, FenceFailure.Kind.WATCHDOG_TIMES_OUT) && !earlier.isEmpty()
+                    ? new Failure(watchdogAfter(earlier, node).elapsed(), 0, 0, "the watchdog wait ends with that timeout")
+                    : failure(attempt, node));
         }
         return failures;
     }
 
-    /// Returns the time that Pacemaker 2.1.5 leaves the watchdog after failed attempts. The operation fails with the sum of all devices'
-    /// timeouts, or with the last device's timeout if that expires after the query's.
+    /// Returns the attempts in which the fencer calls an agent. The others take no time.
+    List<Attempt> called(List<Attempt> attempts) {
+        return attempts.stream().filter(this::isCalled).toList();
+    }
+
+    private boolean isCalled(Attempt attempt) {
+        return device(attempt).isPresent() && !isBecauseOf(attempt, SKIPPED) && !is(attempt, FenceFailure.Kind.NO_EXECUTOR);
+    }
+
+    private static boolean is(Attempt attempt, FenceFailure.Kind kind) {
+        return attempt.reason() instanceof FenceFailure.Now now && now.kind() == kind;
+    }
+
+    private static boolean isBecauseOf(Attempt attempt, Set<Verdict.Cause> causes) {
+        return attempt.reason() instanceof FenceFailure.Always(Verdict.Reason reason) && causes.contains(reason.cause());
+    }
+
+    /// Compares the watchdog wait with the time that Pacemaker 2.1.5 leaves it after [#called] attempts. The operation fails with the sum
+    /// of all devices' timeouts, or with the last device's timeout if that expires after the query's.
     ///
     /// Source: daemons/fenced/fenced_remote.c (`request_peer_fencing`, `get_op_total_timeout`)
-    long remaining(List<Attempt> failed) {
-        long used = failed.stream().mapToLong(attempt -> failure(attempt).typical()).sum();
-        Failure last = failure(failed.getLast());
-        long left = last.bound() - last.typical();
-        return Math.max(0, used + left >= facts.fenceTimeouts().ofAll().millis() * 12 / 10 ? left
-                : failed.stream().flatMap(attempt -> attempt.devices().stream()).mapToLong(this::limit).sum() - used);
+    TimedStep watchdogAfter(List<Attempt> failed, String node) {
+        long used = failed.stream().mapToLong(attempt -> failure(attempt, node).typical()).sum();
+        FenceDevice last = device(failed.getLast()).orElseThrow();
+        long left = timer(last) - ofDevice(last, failed.getLast(), node).typical();
+        long ofAll = failed.stream().flatMap(attempt -> devices(attempt).stream()).mapToLong(this::timer).sum() - used;
+        long remaining = used + left >= facts.fenceTimeouts().ofAll().millis() * 12 / 10 ? left : ofAll;
+        return new TimedStep(watchdog(), TimedStep.Basis.STATED, facts.sbd().option(), Math.max(0, remaining),
+                "the rest of " + facts.fenceTimeouts().ofPacemaker(last).option());
+    }
+
+    /// Pacemaker 2.1.5 adds `pcmk_delay_max` to a device's timer, but not `pcmk_delay_base`.
+    private long timer(FenceDevice device) {
+        return (facts.fenceTimeouts().ofPacemaker(device).millis() + FenceDelays.ceiling(device)) * 12 / 10;
+    }
+
+    /// Returns the timeout with which Pacemaker 2.1.5 awaits the watchdog after an attempt.
+    long timeoutForWatchdog(Attempt attempt, String node) {
+        FenceDevice device = device(attempt).orElseThrow();
+        FenceRetries unhurried = retries(device, attempt, Long.MAX_VALUE);
+        long delay = facts.fenceDelays().base(device, node) - of(device).delay();
+        return SbdDefaults.fencingTimeout(unhurried.millis(), watchdog() + Math.max(0, delay));
+    }
+
+    private List<FenceDevice> devices(Attempt attempt) {
+        return attempt.devices().stream().flatMap(name -> facts.fencing().device(name).stream()).toList();
     }
 
     /// Returns the device at which an attempt fails.
     Optional<FenceDevice> device(Attempt attempt) {
-        return attempt.devices().stream().filter(name -> attempt.reason().isAbout(name)).findFirst()
-                .or(() -> attempt.devices().stream().findFirst()).flatMap(name -> facts.fencing().device(name));
+        List<FenceDevice> devices = devices(attempt);
+        return devices.stream().filter(each -> attempt.reason().isAbout(each.name()) || of(each).step().timesOut()).findFirst()
+                .or(() -> devices.stream().findFirst());
     }
 
-    Failure failure(Attempt attempt) {
-        Optional<FenceDevice> failed = device(attempt);
-        Limit limit = limit(failed);
-        long bound = limit.millis() * 12 / 10;
-        Optional<Limit> tooShort = failed.flatMap(facts.fenceTimeouts()::tooShort);
-        if (tooShort.isPresent()) {
-            return new Failure(tooShort.get().millis(), bound, "%s %s".formatted(tooShort.get().option(), Durations.seconds(tooShort.get().millis())));
+    /// The devices of a level that are listed before the failing one do their work first.
+    private Failure failure(Attempt attempt, String node) {
+        if (!isCalled(attempt)) {
+            return new Failure(0, 0, 0, attempt.devices().isEmpty() ? "" : "Pacemaker skips a device that it cannot use");
         }
-        if (failed.filter(device -> device.agent() == FenceAgent.KDUMP).isPresent()) {
-            Limit own = new Limit("timeout", OperationTimes.ofFencing(facts, failed.get()));
-            Limit first = own.millis() <= limit.millis() ? own : limit;
-            return new Failure(first.millis(), bound, "%s waits %s for a message (%s)".formatted(failed.get().name(), Durations.seconds(first.millis()), first.option()));
-        }
-        int tries = tries(failed, limit.millis());
-        return new Failure(tries * OperationTimes.NO_RESPONSE, bound, "typically %s of 10s without a response; 1.2 × %s at worst".formatted(Count.of(tries, "attempt"), limit.option()));
+        FenceDevice failed = device(attempt).orElseThrow();
+        Failure own = ofDevice(failed, attempt, node);
+        List<String> earlier = attempt.devices().subList(0, attempt.devices().indexOf(failed.name()));
+        return new Failure(own.typical() + earlier.stream().mapToLong(this::typically).sum(),
+                own.bound() + earlier.stream().mapToLong(this::limit).sum(), own.delay(), own.origin());
     }
 
-    /// A device is tried again while 30 % of its time are left.
-    ///
-    /// Source: Pacemaker, lib/fencing/st_actions.c (`update_remaining_timeout`); seen on a real cluster
-    private static int tries(Optional<FenceDevice> device, long limit) {
-        int most = device.flatMap(found -> found.primitive().parameter("pcmk_reboot_retries")).flatMap(Numbers::integer).orElse(TRIES);
-        return (int) Math.clamp(Math.ceilDiv(limit * 7 / 10, OperationTimes.NO_RESPONSE), 1, Math.max(1, most));
+    private Failure ofDevice(FenceDevice device, Attempt attempt, String node) {
+        Limit limit = facts.fenceTimeouts().ofPacemaker(device);
+        FenceRetries retries = retries(device, attempt, limit.millis());
+        long least = facts.fenceDelays().base(device, node);
+        long most = Math.max(least, facts.fenceDelays().max(device));
+        long mean = (least + most) / 2;
+        long ofAgent = Math.min(least, of(device).delay());
+        String origin = origin(device, attempt, retries) + (mean > ofAgent ? ", after the fencing delay" : "");
+        return new Failure(mean - ofAgent + retries.millis(), most - ofAgent + limit.millis() * 12 / 10,
+                mean - ofAgent + Math.min(ofAgent, retries.millis()), "%s; 1.2 × %s at worst".formatted(origin, limit.option()));
+    }
+
+    private FenceRetries retries(FenceDevice device, Attempt attempt, long timeout) {
+        return FenceRetries.of(device, facts.fenceTimeouts().action(device), oneCall(device, attempt), timeout);
+    }
+
+    /// Returns the time after which one call of the agent fails; empty if the agent does not end it.
+    private Optional<Long> oneCall(FenceDevice device, Attempt attempt) {
+        if (isRefused(attempt)) {
+            return Optional.of(0L);
+        }
+        FenceAgentTimes times = of(device);
+        return times.step().timesOut() ? facts.fenceTimeouts().ofAgent(device).map(Limit::millis)
+                : times.silence().map(millis -> times.delay() + millis);
+    }
+
+    private static boolean isRefused(Attempt attempt) {
+        return isBecauseOf(attempt, REFUSED) || is(attempt, FenceFailure.Kind.NO_ADDRESS);
+    }
+
+    private String origin(FenceDevice device, Attempt attempt, FenceRetries retries) {
+        if (isRefused(attempt)) {
+            return device.name() + " fails at once";
+        }
+        if (of(device).step().timesOut()) {
+            return device.name() + " " + of(device).step().comparison();
+        }
+        String missing = device.agent() == FenceAgent.KDUMP ? "a message" : "a response";
+        Optional<Long> call = oneCall(device, attempt).filter(millis -> millis <= retries.millis());
+        if (call.isEmpty()) {
+            return "%s waits for %s until it times out after %s".formatted(device.name(), missing, Durations.seconds(retries.millis()));
+        }
+        return "typically %s of %s without %s%s".formatted(Count.of(retries.attempts(), "attempt"), Durations.seconds(call.get()), missing,
+                retries.timedOut() ? ", ended by the timeout" : "");
     }
 
     public boolean isWatchdog(String device) {
@@ -170,7 +252,7 @@ public final class FencingTimes {
             if (way.devices().stream().noneMatch(device -> agent(device) == FenceAgent.KDUMP)) {
                 break;
             }
-            time += failure(Attempt.failed(way.level(), way.devices())).typical();
+            time += failure(Attempt.failed(way.level(), way.devices()), node.name()).typical();
         }
         return time;
     }
@@ -183,7 +265,8 @@ public final class FencingTimes {
         }
         long time = ways.getLast().devices().stream().mapToLong(this::typically).sum();
         for (FencingMatrix.Way way : ways.subList(0, ways.size() - 1)) {
-            time += failure(Attempt.failed(way.level(), way.devices())).typical();
+            Failure failure = failure(Attempt.failed(way.level(), way.devices()), node.name());
+            time += failure.typical() - failure.delay();
         }
         return time + facts.fenceDelays().until(ways.getLast().devices(), node).least();
     }

@@ -20,8 +20,6 @@ public final class OperationTimes {
 
     /// The boot of a machine that no resource describes.
     public static final long BOOT = typical("machine", "boot").orElseThrow();
-    /// Until a fence agent gives up on a device that does not respond.
-    public static final long NO_RESPONSE = 10_000;
 
     private static final long CONNECT_TIMEOUT = 60_000;
     /// An action that is performed takes at least this long; 0 marks one that is implied.
@@ -127,16 +125,5 @@ public final class OperationTimes {
     private static Optional<Long> typical(String kind, String action) {
         AgentBehaviour typical = AgentDescriptions.bundled().describe(new AgentName("typical", Optional.empty(), kind)).byDefault();
         return AgentTime.of(typical, action).map(AgentTime::millis);
-    }
-
-    public static long ofFencing(Facts facts, FenceDevice device) {
-        return switch (device.agent()) {
-            case CONTROLLER, CHASSIS -> 12_000;
-            case OUTLET -> 8_000;
-            case HYPERVISOR -> Platform.of(device.behaviour()).isPresent() ? 60_000 : 2_000;
-            case SBD -> facts.sbd().messageWait().orElse(SbdFacts.MESSAGE_WAIT);
-            case KDUMP -> device.primitive().parameter("timeout").flatMap(Durations::millis).orElse(60_000L);
-            case WATCHDOG, FABRIC, SOFTWARE, PRETENCE, OTHER -> 5_000;
-        };
     }
 }

@@ -25,8 +25,6 @@ public final class WatchdogWait {
 
     public static final String OPTION = "whether watchdog fencing outlasts the timeout of the failed level";
     private static final String FIXED_IN = "2.1.6";
-    /// For a device that fails more slowly than is typical.
-    private static final long MARGIN = 30_000;
 
     private final Facts facts;
     private final boolean isAffected;
@@ -38,6 +36,12 @@ public final class WatchdogWait {
     /// @param device has the timeout as a parameter; empty for the cluster property
     /// @param needed in ms
     public record ShortTimeout(Optional<Primitive> device, Limit limit, long needed) {
+
+        /// Returns the timeout that applies to a device, which is its own or the cluster's.
+        public static ShortTimeout of(Facts facts, FenceDevice device, long needed) {
+            Limit limit = facts.fenceTimeouts().ofPacemaker(device);
+            return new ShortTimeout(Optional.of(device.primitive()).filter(_ -> !limit.equals(facts.fenceTimeouts().ofAll())), limit, needed);
+        }
 
         public Edit raising() {
             String value = Durations.seconds(needed);
@@ -74,7 +78,7 @@ public final class WatchdogWait {
     public List<ShortTimeout> shortTimeouts() {
         Map<Optional<Primitive>, ShortTimeout> longest = new LinkedHashMap<>();
         facts.nodes().all().stream().filter(node -> !isFixed && facts.fencing().isByWatchdog(node))
-                .flatMap(node -> after(levelsBeforeWatchdog(node)).stream())
+                .flatMap(node -> after(levelsBeforeWatchdog(node), node.name()).stream())
                 .sorted(Comparator.comparingLong(ShortTimeout::needed)).forEach(each -> longest.put(each.device(), each));
         return List.copyOf(longest.values());
     }
@@ -88,21 +92,21 @@ public final class WatchdogWait {
 
     /// Why the watchdog level of a lost node cannot succeed; empty if it can.
     Optional<FenceFailure> failure(Node node) {
-        return isAffected() ? failureAfter(levelsBeforeWatchdog(node)) : Optional.empty();
+        return isAffected() ? failureAfter(levelsBeforeWatchdog(node), node) : Optional.empty();
     }
 
-    private Optional<FenceFailure> failureAfter(List<Attempt> failed) {
-        return after(failed)
+    private Optional<FenceFailure> failureAfter(List<Attempt> failed, Node node) {
+        return after(failed, node.name())
                 .map(each -> FenceFailure.of(FenceFailure.Kind.WATCHDOG_TIMES_OUT, each.limit().option(),
                         Durations.seconds(each.needed())));
     }
 
     /// Corrects the outlook for a node that is not a member of the partition that fences it.
-    Outlook applyTo(Outlook outlook) {
+    Outlook applyTo(Outlook outlook, Node node) {
         if (outlook.level().isEmpty() || !mayTimeOut(outlook.devices())) {
             return outlook;
         }
-        return failureAfter(outlook.failed()).map(failure -> new Attempt(outlook.level(), outlook.devices(), failure))
+        return failureAfter(outlook.failed(), node).map(failure -> new Attempt(outlook.level(), outlook.devices(), failure))
                 .map(last -> new Outlook(false, Optional.empty(), List.of(), Optional.empty(),
                         Stream.concat(outlook.failed().stream(), Stream.of(last)).toList()))
                 .orElse(outlook);
@@ -116,8 +120,8 @@ public final class WatchdogWait {
     /// Names the assumption if the outcomes depend on a version that the design does not specify.
     ///
     /// @param failed for each node that a watchdog level fenced, the attempts before that level
-    public Optional<Gap> gap(Stream<List<Attempt>> failed) {
-        return failed.filter(_ -> !isAffected()).flatMap(attempts -> after(attempts).stream())
+    public Optional<Gap> gap(Stream<Map.Entry<String, List<Attempt>>> failed) {
+        return failed.filter(_ -> !isAffected()).flatMap(each -> after(each.getValue(), each.getKey()).stream())
                 .max(Comparator.comparingLong(ShortTimeout::needed))
                 .map(each -> new Gap(OPTION, "yes, as since Pacemaker 2.1.6",
                         "Assumed Pacemaker 2.1.6 or later. In earlier versions, this watchdog fencing times out and recovery is blocked. "
@@ -128,15 +132,11 @@ public final class WatchdogWait {
         return devices.equals(List.of(Fencing.WATCHDOG));
     }
 
-    private Optional<ShortTimeout> after(List<Attempt> failed) {
-        long wait = facts.sbd().waitMillis();
-        if (failed.isEmpty() || isFixed || wait < times.remaining(failed)) {
+    private Optional<ShortTimeout> after(List<Attempt> attempts, String node) {
+        List<Attempt> failed = isFixed ? List.of() : times.called(attempts);
+        if (failed.isEmpty() || !times.watchdogAfter(failed, node).timesOut()) {
             return Optional.empty();
         }
-        return times.device(failed.getLast()).map(device -> {
-            Limit limit = facts.fenceTimeouts().ofPacemaker(device);
-            return new ShortTimeout(Optional.of(device.primitive()).filter(_ -> !limit.equals(facts.fenceTimeouts().ofAll())), limit,
-                    times.failure(failed.getLast()).typical() + wait + MARGIN);
-        });
+        return times.device(failed.getLast()).map(device -> ShortTimeout.of(facts, device, times.timeoutForWatchdog(failed.getLast(), node)));
     }
 }

@@ -20,8 +20,12 @@ public final class SbdDefaults {
             "SBD_WATCHDOG_TIMEOUT", "5", "SBD_TIMEOUT_ACTION", "flush,reboot", "SBD_MOVE_TO_ROOT_CGROUP", "auto");
 
     private static final int DEFAULT_FENCING_TIMEOUT = 60;
-    /// Before Pacemaker 2.1.6, the wait must end within the timeout of the previous level, which takes this long to fail at worst.
-    private static final int FAILING_LEVEL = 50;
+    /// The two attempts of `fence_ipmilan` with a BMC that does not respond.
+    private static final int SILENT_BMC = 57;
+    /// For a device that fails more slowly than is typical.
+    private static final int MARGIN = 30;
+    /// For a device that fails at a known time.
+    private static final int SLACK = 5;
 
     private SbdDefaults() {
     }
@@ -56,13 +60,23 @@ public final class SbdDefaults {
         return 2 * watchdogTimeout;
     }
 
+    /// Returns the fencing timeout for a level before the watchdog. Before Pacemaker 2.1.6, the watchdog wait must end within 1.2 times
+    /// that timeout. A device that uses all of it leaves a fifth. These times are in ms.
+    ///
+    /// @param failing the time that the level takes to fail if no timeout ends it
+    public static long fencingTimeout(long failing, long wait) {
+        long forAnyDevice = 5 * (wait + SLACK * 1000L);
+        long needed = Math.min(Math.min(failing, forAnyDevice) + wait + MARGIN * 1000L, forAnyDevice);
+        return Math.ceilDiv(needed, 10_000) * 10_000;
+    }
+
     /// The properties of a new cluster whose last fencing level is the watchdog.
     public static Map<String, String> properties(int watchdogTimeout) {
         Map<String, String> properties = new LinkedHashMap<>();
         properties.put(WAIT_PROPERTY, waitFor(watchdogTimeout) + "s");
-        int fencingTimeout = waitFor(watchdogTimeout) + FAILING_LEVEL;
-        if (fencingTimeout > DEFAULT_FENCING_TIMEOUT) {
-            properties.put("stonith-timeout", fencingTimeout + "s");
+        int wait = waitFor(watchdogTimeout);
+        if (SILENT_BMC + wait + SLACK > DEFAULT_FENCING_TIMEOUT * 12 / 10) {
+            properties.put("stonith-timeout", fencingTimeout(SILENT_BMC * 1000L, wait * 1000L) / 1000 + "s");
         }
         return properties;
     }

@@ -10,14 +10,14 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.FenceAgentTimes;
 import org.quorate.analysis.FenceDevice;
+import org.quorate.analysis.FenceLogin;
 import org.quorate.analysis.FenceWiring;
 import org.quorate.analysis.Fencing;
 import org.quorate.analysis.Node;
-import org.quorate.analysis.OperationTimes;
 import org.quorate.analysis.Part;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Host;
@@ -27,6 +27,7 @@ import org.quorate.model.Numbers;
 record FenceStandIns(Facts facts, Hardware hardware, ResourceStandIns resources, Journal journal) {
 
     private static final long POLL_LAG = 5_000;
+    private static final long BEFORE_TIMEOUT = 1_000;
 
     Reply answer(String caller, Request.Call call) {
         return facts.fencing().device(call.instance())
@@ -39,7 +40,7 @@ record FenceStandIns(Facts facts, Hardware hardware, ResourceStandIns resources,
             return target.map(node -> fence(device, caller, node, call)).orElse(Reply.ERROR);
         }
         if (isDown(device, caller)) {
-            return call.hasWaited() ? Reply.ERROR : new Reply.Wait(OperationTimes.NO_RESPONSE);
+            return call.hasWaited() ? Reply.ERROR : new Reply.Wait(untilFailure(device));
         }
         if (call.action().equals("on")) {
             target.ifPresent(node -> hardware.powerOn(switched(device, node)));
@@ -63,9 +64,8 @@ record FenceStandIns(Facts facts, Hardware hardware, ResourceStandIns resources,
     private Reply fence(FenceDevice device, Node caller, Node target, Request.Call call) {
         boolean responds = responds(device, caller, target);
         if (!call.hasWaited()) {
-            return new Reply.Wait(device.primitive().parameter("delay").flatMap(Durations::millis).orElse(0L)
-                    + (responds || device.agent() == FenceAgent.KDUMP ? OperationTimes.ofFencing(facts, device)
-                            : OperationTimes.NO_RESPONSE));
+            FenceAgentTimes times = FenceAgentTimes.of(facts, device);
+            return new Reply.Wait(times.delay() + (responds ? times.typical() : untilFailure(device)));
         }
         journal.add(responds ? Observation.Kind.DEVICE_SUCCEEDED : Observation.Kind.DEVICE_FAILED, target.name(), device.name());
         if (!responds) {
@@ -76,6 +76,16 @@ record FenceStandIns(Facts facts, Hardware hardware, ResourceStandIns resources,
             hardware.powerOn(switched(device, target));
         }
         return Reply.SUCCESS;
+    }
+
+    /// An agent that waits until Pacemaker ends it fails just before that, so that the journal has its attempt.
+    private long untilFailure(FenceDevice device) {
+        if (FenceLogin.lacking(device).contains(FenceLogin.ADDRESS)) {
+            return 0;
+        }
+        FenceAgentTimes times = FenceAgentTimes.of(facts, device);
+        long latest = Math.max(0, facts.fenceTimeouts().ofPacemaker(device).millis() - times.delay() - BEFORE_TIMEOUT);
+        return Math.min(times.silence().orElse(latest), latest);
     }
 
     private boolean responds(FenceDevice device, Node caller, Node target) {

@@ -131,8 +131,7 @@ public final class SbdSetup {
         for (FenceDevice device : facts.fencing().devices().stream().filter(each -> each.agent() == FenceAgent.SBD).toList()) {
             FenceTimeouts.Limit limit = timeouts.ofPacemaker(device);
             if (limit.millis() < least) {
-                Optional<Primitive> holder = Optional.of(device.primitive()).filter(_ -> !limit.equals(timeouts.ofAll()));
-                raised = new WatchdogWait.ShortTimeout(holder, limit, proposedDiskTimeout(facts, messageWait)).raising().apply(raised);
+                raised = WatchdogWait.ShortTimeout.of(facts, device, proposedDiskTimeout(facts, messageWait)).raising().apply(raised);
             }
             Optional<FenceTimeouts.Limit> ofAgent = timeouts.ofAgent(device).filter(each -> each.millis() <= messageWait);
             if (ofAgent.isPresent()) {

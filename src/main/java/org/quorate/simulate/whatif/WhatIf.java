@@ -11,7 +11,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAvailability;
 import org.quorate.analysis.Gap;
 import org.quorate.analysis.Members;
 import org.quorate.analysis.Node;
@@ -282,8 +281,9 @@ public final class WhatIf implements Baseline {
                 .map(node -> new Gap("the machine of " + node.name(), "none of the hosts of the design",
                         "%s is not linked to a host: assuming that no host in the design runs it".formatted(node.name())));
         List<List<FencingOutcome>> fenced = outcomes.stream().map(Outcome::fenced).toList();
-        Stream<List<FenceAvailability.Attempt>> beforeWatchdog = fenced.stream().flatMap(List::stream)
-                .filter(each -> each.level().isPresent() && WatchdogWait.isWatchdog(each.devices())).map(FencingOutcome::attempts);
+        var beforeWatchdog = fenced.stream().flatMap(List::stream)
+                .filter(each -> each.level().isPresent() && WatchdogWait.isWatchdog(each.devices()))
+                .map(each -> Map.entry(each.node(), each.attempts()));
         Set<String> moved = outcomes.stream().flatMap(outcome -> Stream.concat(outcome.fates(Turn.MOVED), outcome.fates(Turn.MIGRATED)))
                 .map(Fate::resource).collect(Collectors.toSet());
         return Stream.of(facts.gaps().stream(), order.gap(fenced).stream(), new WatchdogWait(facts).gap(beforeWatchdog).stream(), machines,

@@ -108,7 +108,7 @@ class FencingAfterLossesTest {
         assertThat(Play.fenced(outcome)).isEqualTo("node3 by node1 level 2 fence-node3");
         assertThat(outcome.fenced().getFirst().tried()).containsExactly("level 1: pdu1, which outlet1 depends on, is down");
         assertThat(Play.changes(outcome)).contains("web node3>node1 MOVED");
-        assertThat(Play.times(outcome, Kind.FENCING)).as("level 1 fails first").isEqualTo("FENCING 28.5 FENCING 40.5");
+        assertThat(Play.times(outcome, Kind.FENCING)).as("level 1 times out first").isEqualTo("FENCING 68.5 FENCING 80.5");
     }
 
     @Test

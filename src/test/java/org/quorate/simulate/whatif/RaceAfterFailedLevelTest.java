@@ -15,7 +15,7 @@ import org.quorate.simulate.whatif.state.Warning;
 class RaceAfterFailedLevelTest {
 
     @ParameterizedTest
-    @CsvSource({"5s, pine2, false", "30s, pine1, false", "200s, pine1, true"})
+    @CsvSource({"5s, pine2, false", "30s, pine2, false", "90s, pine1, false", "200s, pine1, true"})
     void aFailedLevelCanUseUpTheDelay(String delay, String winner, boolean isCertain) throws IOException, UnusableFileException {
         String text = Files.readString(Path.of("src/test/resources/machines/disk.yaml"))
                 .replace("pcmk_delay_base: 30s", "pcmk_delay_base: " + delay);

@@ -55,9 +55,9 @@ class TimelineTest {
 
     @Test
     void aRemoteNodeThatIsLostWithTheHolderOfItsConnectionIsNoticedWhenNobodyCanConnect() {
-        assertThat(remotes("rack-b")).containsExactly("Membership 0.0-8.0 DONE node2 lost: token + consensus 8.0 s", "Fence node2 8.5-48.5 IN_VAIN levels 1, 2 fail",
-                "Fence node2 48.5-58.5 DONE 3: watchdog", "guest3 58.5-63.5 DONE VM starts on node3", "Fence remote2 58.5-118.5 DONE no connection",
-                "Fence remote2 118.5-158.5 IN_VAIN levels 1, 2 fail", "Fence remote2 158.5-168.5 DONE 3: watchdog");
+        assertThat(remotes("rack-b")).containsExactly("Membership 0.0-8.0 DONE node2 lost: token + consensus 8.0 s", "Fence node2 8.5-78.5 IN_VAIN levels 1, 2 fail",
+                "Fence node2 78.5-88.5 DONE 3: watchdog", "guest3 88.5-93.5 DONE VM starts on node3", "Fence remote2 88.5-148.5 DONE no connection",
+                "Fence remote2 148.5-218.5 IN_VAIN levels 1, 2 fail", "Fence remote2 218.5-228.5 DONE 3: watchdog");
     }
 
     @Test
@@ -84,7 +84,7 @@ class TimelineTest {
     @Test
     void levelsThatFailComeBeforeTheOneThatWorks() {
         assertThat(fencing(play(levels(), "fence-node1 host1"))).extracting(TimelineTest::bar)
-                .containsExactly("Fence node1 8.5-28.5 IN_VAIN level 1 fails", "Fence node1 28.5-36.5 DONE 2: pdu");
+                .containsExactly("Fence node1 8.5-29.5 IN_VAIN level 1 fails", "Fence node1 29.5-37.5 DONE 2: pdu");
     }
 
     @Test
@@ -92,7 +92,7 @@ class TimelineTest {
         assertThat(fencing(play(levels().param("fence-node1", "pcmk_reboot_retries", "1"), "fence-node1", "host1"))).first()
                 .satisfies(step -> assertThat(step.typical() - step.begin()).isEqualTo(10_000));
         assertThat(fencing(play(levels().param("fence-node1", "pcmk_reboot_retries", "9"), "fence-node1", "host1"))).first().as("30 % of 60 s are left")
-                .satisfies(step -> assertThat(step.typical() - step.begin()).isEqualTo(50_000));
+                .satisfies(step -> assertThat(step.typical() - step.begin()).isEqualTo(4 * 10_000 + 3 * 1_000));
     }
 
     @Test
@@ -162,7 +162,7 @@ class TimelineTest {
         List<TimelineStep> steps = play(three(), "fence-node1", "host1");
 
         assertThat(steps).filteredOn(step -> step.ending() == TimelineStep.Ending.OPEN).extracting(TimelineTest::bar).containsExactly(
-                "web 8.5-8.5 OPEN blocked: node1 cannot be fenced and may still be running resources", "Fence node1 28.5-28.5 OPEN blocked: needs manual confirmation");
+                "web 8.5-8.5 OPEN blocked: node1 cannot be fenced and may still be running resources", "Fence node1 29.5-29.5 OPEN blocked: needs manual confirmation");
     }
 
     @Test

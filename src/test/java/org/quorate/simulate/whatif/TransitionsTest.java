@@ -32,7 +32,7 @@ class TransitionsTest {
     void aServiceWaitsForTheRunningConnectionAttemptAndForTheNextFencing() {
         Outcome outcome = sample().then("rack-a");
         assertThat(Play.times(outcome, Kind.PLAN, Kind.CONNECTION, Kind.SERVICES))
-                .isEqualTo("PLAN 8.5 CONNECTION 98.5 PLAN 118.5 SERVICES 170.5");
+                .isEqualTo("PLAN 8.5 CONNECTION 128.5 PLAN 148.5 SERVICES 230.5");
     }
 
     @Test
@@ -50,7 +50,7 @@ class TransitionsTest {
 
     @Test
     void theDevicesOfALevelRunOneAfterTheOther() {
-        assertThat(Play.times(sample().then("host:node3/bmc", "host:node3"), Kind.FENCING)).isEqualTo("FENCING 28.5 FENCING 44.5");
+        assertThat(Play.times(sample().then("host:node3/bmc", "host:node3"), Kind.FENCING)).isEqualTo("FENCING 65.5 FENCING 81.5");
     }
 
     /// Only its stickiness keeps the application on node2 when the database's address moves.

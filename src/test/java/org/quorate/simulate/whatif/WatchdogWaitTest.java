@@ -48,7 +48,7 @@ class WatchdogWaitTest {
         Outcome outcome = Play.on(design).then("rack-b");
         assertThat(outcome.fenced().getFirst().attempts().getLast().reason())
                 .isEqualTo(FenceFailure.of(FenceFailure.Kind.WATCHDOG_TIMES_OUT, "stonith-timeout", "120s"));
-        assertThat(Downtime.toSeconds(outcome.settled())).isEqualTo(104);
+        assertThat(Downtime.toSeconds(outcome.settled())).isEqualTo(141);
 
         Advice advice =
                 Prevention.of(DesignCheck.of(new Checker(Rules.standard()), design))

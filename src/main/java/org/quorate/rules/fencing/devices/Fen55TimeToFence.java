@@ -11,11 +11,14 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.FenceAgentTimes;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FenceTimeouts;
 import org.quorate.analysis.FencingTimes;
 import org.quorate.analysis.Platform;
+import org.quorate.analysis.TimedStep;
 import org.quorate.analysis.WatchdogWait;
+import org.quorate.finding.Trait;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Primitive;
 import org.quorate.rules.Problem;
@@ -23,11 +26,12 @@ import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
 
-/// Clouds take minutes to switch a machine off and on. FEN-40 speaks of SBD.
+/// Reports fencing that may time out. FEN-40 and FEN-58 report the devices that always do.
 final class Fen55TimeToFence implements Rule {
 
-    /// what fence agents wait for a machine to go off (`power_timeout`), in milliseconds
-    private static final long SWITCHING = 20_000;
+    /// The time that a fix adds to what a device needs, in ms.
+    private static final long MARGIN = 40_000;
+    private static final String KDUMP = "kdump";
     private static final String IMPACT = "If %s expires first, fencing fails and the resources of the node are not recovered.";
 
     @Override
@@ -41,6 +45,11 @@ final class Fen55TimeToFence implements Rule {
     }
 
     @Override
+    public Set<Trait> traits(Problem problem) {
+        return problem.caseId().filter(KDUMP::equals).isPresent() ? Set.of(Trait.NO_GOAL) : Set.of();
+    }
+
+    @Override
     public RequiredInputs inputs() {
         return RequiredInputs.CIB.and(ClusterPart.OPERATIONS);
     }
@@ -49,7 +58,7 @@ final class Fen55TimeToFence implements Rule {
     public Stream<Problem> check(Facts facts) {
         WatchdogWait wait = new WatchdogWait(facts);
         Stream<Problem> ofDevices = Stream.concat(facts.fencing().devices().stream().filter(FenceDevice::enabled)
-                .flatMap(device -> problem(facts, device).or(() -> hurried(facts, device)).stream()), beforeMembership(facts));
+                .flatMap(device -> ofDevice(facts, device).stream()), beforeMembership(facts));
         return Stream.concat(ofDevices,
                 wait.isAffected() ? wait.shortTimeouts().stream().map(timeout -> watchdog(facts, timeout)) : Stream.empty());
     }
@@ -61,12 +70,11 @@ final class Fen55TimeToFence implements Rule {
         for (FenceDevice device : facts.fencing().devices()) {
             List<String> alone = List.of(device.name());
             if (facts.fencing().isEnabled() && device.enabled() && times.timesOutBeforeMembership(alone)
-                    && problem(facts, device).or(() -> hurried(facts, device)).isEmpty()
+                    && ofDevice(facts, device).isEmpty()
                     && facts.nodes().clusterNodes().stream().anyMatch(node -> device.reach(node.name()) != FenceDevice.Reach.NO)) {
-                FenceTimeouts.Limit limit = facts.fenceTimeouts().ofPacemaker(device);
-                Optional<Primitive> owner = Optional.of(device.primitive()).filter(_ -> !limit.equals(facts.fenceTimeouts().ofAll()));
-                long needed = Math.ceilDiv(times.typically(device.name()) + times.membershipWait(alone), 1000) * 1000;
-                timeouts.merge(owner, new WatchdogWait.ShortTimeout(owner, limit, needed),
+                long needed = Math.ceilDiv(times.withMembership(alone).duration(), 1000) * 1000;
+                WatchdogWait.ShortTimeout timeout = WatchdogWait.ShortTimeout.of(facts, device, needed);
+                timeouts.merge(timeout.device(), timeout,
                         BinaryOperator.maxBy(Comparator.comparingLong(WatchdogWait.ShortTimeout::needed)));
             }
         }
@@ -89,26 +97,41 @@ final class Fen55TimeToFence implements Rule {
                 .at(timeout.limit().option()).fix(timeout.raising());
     }
 
-    private static Optional<Problem> problem(Facts facts, FenceDevice device) {
+    private static Optional<Problem> ofDevice(Facts facts, FenceDevice device) {
+        return device.agent() == FenceAgent.KDUMP ? kdump(facts, device) : cloud(facts, device).or(() -> hurried(facts, device));
+    }
+
+    private static Optional<Problem> cloud(Facts facts, FenceDevice device) {
         FenceTimeouts.Limit limit = facts.fenceTimeouts().ofPacemaker(device);
         return Platform.of(device.behaviour()).filter(cloud -> limit.millis() < cloud.fencing())
                 .map(cloud -> Problem.of("Fencing with %s times out after %s, but %s recommends %s.".formatted(device.name(),
                         Durations.seconds(limit.millis()), cloud.title(), Durations.seconds(cloud.fencing())), device.primitive().id())
                         .withCase("cloud").at(limit.option())
                         .because(IMPACT.formatted(limit.option()))
-                        .fix(ResourceRemedy.setParameter(device.primitive(), "pcmk_reboot_timeout",
+                        .fix(ResourceRemedy.setParameter(device.primitive(), facts.fenceTimeouts().parameter(device),
                                 Long.toString(cloud.fencing() / 1000))));
     }
 
     private static Optional<Problem> hurried(Facts facts, FenceDevice device) {
+        TimedStep step = FenceAgentTimes.of(facts, device).step();
+        boolean isCalled = device.agent() != FenceAgent.WATCHDOG && device.agent() != FenceAgent.PRETENCE;
+        return !isCalled || step.timeout() <= 0 || step.timesOut() || !step.mayTimeOut() ? Optional.empty()
+                : Optional.of(outlasting(facts, device, step).withCase("power-cycle").because(IMPACT.formatted(step.option())));
+    }
+
+    /// The agent succeeds as soon as the crash kernel reports, so only the end of its wait is lost. The defaults are equal.
+    private static Optional<Problem> kdump(Facts facts, FenceDevice device) {
         FenceTimeouts.Limit limit = facts.fenceTimeouts().ofPacemaker(device);
-        boolean switches =
-                Set.of(FenceAgent.CONTROLLER, FenceAgent.CHASSIS, FenceAgent.OUTLET, FenceAgent.HYPERVISOR).contains(device.agent());
-        return !switches || limit.millis() <= 0 || limit.millis() >= SWITCHING ? Optional.empty()
-                : Optional.of(Problem.of("Fencing with %s times out after %s, but a power cycle can take %s or more."
-                        .formatted(device.name(), Durations.seconds(limit.millis()), Durations.seconds(SWITCHING)), device.primitive().id())
-                        .withCase("power-cycle").at(limit.option())
-                        .because(IMPACT.formatted(limit.option()))
-                        .fix(ResourceRemedy.setParameter(device.primitive(), "pcmk_reboot_timeout", "60")));
+        return FenceAgentTimes.of(facts, device).silence().filter(wait -> wait != limit.millis())
+                .map(wait -> new TimedStep(wait, TimedStep.Basis.STATED, "its timeout", limit.millis(), limit.option()))
+                .filter(TimedStep::timesOut).map(step -> outlasting(facts, device, step).withCase(KDUMP)
+                        .because("If the crash kernel reports later, the next fencing level resets the node during its dump."));
+    }
+
+    private static Problem outlasting(Facts facts, FenceDevice device, TimedStep step) {
+        boolean isOfAgent = facts.fenceTimeouts().ofAgent(device).filter(own -> own.option().equals(step.option())).isPresent();
+        String parameter = isOfAgent ? step.option() : facts.fenceTimeouts().parameter(device);
+        return Problem.of("%s %s.".formatted(device.name(), step.comparison()), device.primitive().id()).at(step.option())
+                .fix(ResourceRemedy.setParameter(device.primitive(), parameter, Long.toString((step.duration() + MARGIN) / 1000)));
     }
 }

@@ -1,7 +1,9 @@
 package org.quorate.rules.fencing.devices;
 
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAgentTimes;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FenceValues;
 import org.quorate.model.ClusterPart;
@@ -23,15 +25,25 @@ final class Fen58AgentsAcceptTheirValues implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return facts.fencing().devices().stream().filter(FenceDevice::enabled).flatMap(device -> FenceValues
-                .refused(device, facts.fenceTimeouts())
-                .map(refusal -> Problem.of(refusal.text() + ".", device.primitive().id()).at(refusal.parameter())
-                        .withCase(switch (refusal.kind()) {
-                            case NOT_A_NUMBER -> "not-a-number";
-                            case UNKNOWN_WORD -> "unknown-word";
-                            case LONG_WAIT -> "long-wait";
-                            case URL -> "url";
-                        })
-                        .because("The device cannot fence any node.")));
+        return facts.fencing().devices().stream().filter(FenceDevice::enabled)
+                .flatMap(device -> Stream.concat(refused(device), longWait(facts, device).stream()))
+                .map(problem -> problem.because("The device cannot fence any node."));
+    }
+
+    private static Stream<Problem> refused(FenceDevice device) {
+        return FenceValues.refused(device).map(refusal -> Problem.of(refusal.text() + ".", device.primitive().id()).at(refusal.parameter())
+                .withCase(switch (refusal.kind()) {
+                    case NOT_A_NUMBER -> "not-a-number";
+                    case UNKNOWN_WORD -> "unknown-word";
+                    case URL -> "url";
+                }));
+    }
+
+    /// FEN-40 reports an SBD device that times out without such a parameter.
+    private static Optional<Problem> longWait(Facts facts, FenceDevice device) {
+        FenceAgentTimes times = FenceAgentTimes.of(facts, device);
+        return times.waitParameter().filter(_ -> times.step().timesOut())
+                .map(parameter -> Problem.of("%s %s.".formatted(device.name(), times.step().comparison()), device.primitive().id())
+                        .at(parameter).withCase("long-wait"));
     }
 }

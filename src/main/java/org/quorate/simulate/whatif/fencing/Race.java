@@ -78,9 +78,9 @@ public final class Race {
                 if (outlook.possible() && !facts.fencing().isPretence(outlook.devices())) {
                     FenceDelays.Wait wait = facts.fenceDelays().until(outlook.devices(), target);
                     long priority = priorityDelay(target, shooters.size(), before.running());
-                    List<FencingTimes.Failure> failures = new FencingTimes(facts).failures(outlook.failed());
-                    failing.add(failures.stream().mapToLong(FencingTimes.Failure::typical).sum());
-                    timeouts.add(failures.stream().mapToLong(FencingTimes.Failure::bound).sum());
+                    List<FencingTimes.Failure> failures = new FencingTimes(facts).failures(outlook.failed(), target.name());
+                    failing.add(failures.stream().mapToLong(each -> each.typical() - each.delay()).sum());
+                    timeouts.add(failures.stream().mapToLong(each -> each.bound() - each.delay()).sum());
                     least = Math.min(least, wait.least() + priority);
                     most = Math.min(most, wait.most() + priority);
                 }

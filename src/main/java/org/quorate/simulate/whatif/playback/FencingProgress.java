@@ -19,7 +19,7 @@ public record FencingProgress(List<List<String>> failed, Optional<List<String>> 
 
     private static FencingProgress predicted(Snapshot step, Snapshot.Target target) {
         FencingOutcome fencing = target.fencing();
-        List<FencingTimes.Failure> failures = new FencingTimes(step.facts()).failures(fencing.attempts());
+        List<FencingTimes.Failure> failures = new FencingTimes(step.facts()).failures(fencing.attempts(), fencing.node());
         long time = step.outcome().timeline().stream()
                 .filter(each -> each.kind() == TimelineStep.Kind.FENCING && each.elements().contains(fencing.element()))
                 .mapToLong(TimelineStep::begin).min().orElse(0);

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAgentTimes;
 import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.FencingTimes;
+import org.quorate.analysis.FenceRetries;
 import org.quorate.analysis.Node;
-import org.quorate.analysis.OperationTimes;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
 import org.quorate.simulate.whatif.event.Event;
@@ -28,9 +28,14 @@ record FailingStarts(List<Start> starts) {
         List<FenceDevice> moved = course.fates().stream().filter(fate -> fate.turn() == Turn.MOVED)
                 .flatMap(fate -> facts.fencing().device(fate.resource()).stream()).toList();
         return new FailingStarts(newlyBroken(moved, facts, course).stream().map(device -> new Start(device.name(),
-                Math.min(FencingTimes.TRIES * OperationTimes.NO_RESPONSE,
-                        facts.actions().timeout(device.primitive(), "start").orElse(Long.MAX_VALUE)),
+                untilFailure(device, facts),
                 facts.fencePaths().executors(device).stream().map(Node::name).filter(node -> isAvailable(node, course)).count())).toList());
+    }
+
+    /// The start of a fence device runs its monitor.
+    private static long untilFailure(FenceDevice device, Facts facts) {
+        long timeout = facts.actions().timeout(device.primitive(), "start").orElseGet(() -> facts.fenceTimeouts().ofAll().millis());
+        return FenceRetries.of(device, "monitor", FenceAgentTimes.of(facts, device).silence(), timeout).millis();
     }
 
     /// A device whose hardware failed in an earlier step has been tried on all nodes.

@@ -108,7 +108,7 @@ public final class FencingSteps {
         List<Attempt> tried = outlook.failed().stream().filter(attempt -> !attempt.devices().isEmpty()).toList();
         When begin = start;
         if (!tried.isEmpty()) {
-            List<FencingTimes.Failure> failures = times.failures(tried);
+            List<FencingTimes.Failure> failures = times.failures(tried, node);
             When end = start.plus(failures.stream().mapToLong(FencingTimes.Failure::typical).sum(), failures.stream().mapToLong(FencingTimes.Failure::bound).sum());
             steps.add(step(duty, Ending.IN_VAIN, start, end, "%s %s".formatted(brief(tried), Count.form(tried.size(), "fails", "fail")),
                     "Fencing of %s fails with %s.".formatted(node, Names.listed(tried.stream().map(FencingSteps::words).toList(), Prose.MOST)),

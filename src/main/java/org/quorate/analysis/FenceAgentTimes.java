@@ -1,0 +1,152 @@
+package org.quorate.analysis;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.quorate.agents.AgentBehaviour;
+import org.quorate.agents.AgentDescriptions;
+import org.quorate.agents.Verb;
+import org.quorate.model.AgentName;
+import org.quorate.model.Numbers;
+import org.quorate.text.Identifiers;
+
+/// How long one call of a fence device's agent takes, by the `timing` statements of the catalogue. Times are in ms.
+///
+/// Source: fence-agents lib/fencing.py.py (`check_input`, `run_delay`, `fence_action`)
+public final class FenceAgentTimes {
+
+    private static final long SECOND = 1000;
+
+    private final FenceDevice device;
+    private final AgentBehaviour agent;
+    private final AgentBehaviour method;
+    private final Optional<Wait> delay;
+    private final long typical;
+    private final Optional<Long> silence;
+    private final List<Wait> waits = new ArrayList<>();
+    private final TimedStep step;
+
+    /// A time for which the agent is configured to wait.
+    private record Wait(String setting, int count, long each) {
+
+        long millis() {
+            return count * each;
+        }
+
+        String words() {
+            return count == 1 ? setting : count + " × " + setting;
+        }
+    }
+
+    /// The parameter and default of a statement such as `timing after power_wait 2`.
+    private record Setting(String parameter, long preset) {
+
+        static Setting parse(String words) {
+            String[] parts = words.split(" ", 2);
+            return new Setting(parts[0], parts.length == 1 ? 0 : Long.parseLong(parts[1]) * SECOND);
+        }
+
+        Optional<Long> stated(FenceDevice device) {
+            return device.primitive().parameter(parameter).flatMap(FenceAgentTimes::millis);
+        }
+
+        long value(FenceDevice device) {
+            return stated(device).orElse(preset);
+        }
+    }
+
+    FenceAgentTimes(FenceDevice device, FenceTimeouts timeouts, SbdFacts sbd) {
+        this.device = device;
+        agent = device.behaviour();
+        String kind = Platform.of(agent).isPresent() ? "cloud" : Identifiers.of(device.agent());
+        method = AgentDescriptions.bundled().describe(new AgentName("method", Optional.empty(), kind)).byDefault();
+        delay = configured("before", 1);
+        silence = silence(timeouts);
+
+        int switches = agent.value(Verb.TIMING, "switches").flatMap(Numbers::integer).orElse(2);
+        long pause = setting("after").map(each -> each.value(device)).orElse(0L);
+        long work = device.agent() == FenceAgent.SBD ? sbd.messageWait().orElse(SbdFacts.MESSAGE_WAIT) : time("typical");
+        typical = work + switches * pause;
+
+        int switchesWithinTimeout = timeouts.action(device).equals("reboot") ? switches : 1;
+        delay.ifPresent(waits::add);
+        configured("after", switchesWithinTimeout).ifPresent(waits::add);
+        Optional<Wait> message = sbd.messageWait().filter(_ -> device.agent() == FenceAgent.SBD).map(each -> new Wait("msgwait", 1, each));
+        long estimate = delay() + Math.max(time("slow"), work + switchesWithinTimeout * pause);
+        step = step(message, estimate, timeouts.first(device));
+    }
+
+    public static FenceAgentTimes of(Facts facts, FenceDevice device) {
+        return facts.fenceTimeouts().times(device);
+    }
+
+    private TimedStep step(Optional<Wait> message, long estimate, FenceTimeouts.Limit limit) {
+        List<Wait> all = new ArrayList<>(waits);
+        message.ifPresent(all::addFirst);
+        long sum = all.stream().mapToLong(Wait::millis).sum();
+        String settings = all.stream().map(Wait::words).collect(Collectors.joining(" + "));
+        TimedStep stated = new TimedStep(sum, TimedStep.Basis.STATED, settings, limit.millis(), limit.option());
+        if (message.isPresent() || (sum > 0 && stated.timesOut())) {
+            return stated;
+        }
+        String source = (time("slow") > 0 ? "a slow power cycle" : "its typical time") + (sum > 0 ? " with " + settings : "");
+        return new TimedStep(estimate, TimedStep.Basis.ESTIMATED, source, limit.millis(), limit.option());
+    }
+
+    /// Under Pacemaker, most agents disable their own timeouts. Only the programs that they call can then give up.
+    private Optional<Long> silence(FenceTimeouts timeouts) {
+        List<String> own = agent.values(Verb.TIMING, "gives-up").toList();
+        List<String> parts = own.isEmpty() ? method.values(Verb.TIMING, "gives-up").toList() : own;
+        Optional<Long> ofProgram = parts.stream().flatMap(part -> millis(part).stream()).reduce(Long::sum);
+        Optional<Long> ofAgent = setting("limit").filter(_ -> timeouts.keepsOwnTimeouts(device)).map(each -> each.value(device))
+                .filter(millis -> millis > 0).or(() -> timeouts.ofAgent(device).map(FenceTimeouts.Limit::millis));
+        return ofAgent.map(limit -> Math.min(limit, ofProgram.orElse(limit))).or(() -> ofProgram);
+    }
+
+    private Optional<Wait> configured(String word, int count) {
+        return setting(word)
+                .flatMap(each -> each.stated(device).filter(millis -> millis > 0).map(millis -> new Wait(each.parameter(), count, millis)));
+    }
+
+    private Optional<Setting> setting(String word) {
+        return agent.value(Verb.TIMING, word).map(Setting::parse);
+    }
+
+    private long time(String word) {
+        return agent.value(Verb.TIMING, word).or(() -> method.value(Verb.TIMING, word)).flatMap(FenceAgentTimes::millis).orElse(0L);
+    }
+
+    private static Optional<Long> millis(String seconds) {
+        return Numbers.integer(seconds.strip()).map(value -> Math.max(0, value) * SECOND);
+    }
+
+    /// Returns the wait before the agent contacts the device, in each attempt to fence.
+    public long delay() {
+        return delay.map(Wait::millis).orElse(0L);
+    }
+
+    /// Returns the time from the end of the [#delay] until the target is fenced.
+    public long typical() {
+        return typical;
+    }
+
+    /// Returns the time after which the agent gives up on a device that does not respond. Empty: it waits until Pacemaker ends it.
+    public Optional<Long> silence() {
+        return silence;
+    }
+
+    /// Compares a successful call with the first timeout that ends it.
+    public TimedStep step() {
+        return step;
+    }
+
+    /// Returns the first parameter that makes the agent wait.
+    public Optional<String> waitParameter() {
+        return waits.stream().map(Wait::setting).findFirst();
+    }
+
+    FenceDevice device() {
+        return device;
+    }
+}
