@@ -92,6 +92,8 @@ public enum AgentTrait {
     STALE_AFTER_STOP,
     /// lets a cleanly demoted primary rejoin without the manual step
     CLEAN_SWITCHOVER,
+    /// leaves a lock on a primary that loses power, so that it needs the manual step even without a failover
+    LOCKS_PRIMARY,
     /// confirms no commit while all synchronous replicas are missing
     WAITS_FOR_REPLICA,
     /// does not start while fencing is disabled

@@ -103,6 +103,11 @@ public final class Members {
         return reaching;
     }
 
+    /// Whether the qnetd host is a VM or an address that a resource of this cluster provides.
+    public boolean runsOwnQnetd() {
+        return !toQnetd.isEmpty() && toQnetd.getFirst().flow().destinations().stream().allMatch(host -> host.resource().isPresent());
+    }
+
     private static boolean anyDead(int[] parts, BitSet dead) {
         for (int part : parts) {
             if (dead.get(part)) {

@@ -8,6 +8,7 @@ import org.quorate.designfile.form.Reading;
 import org.quorate.designfile.yaml.Node;
 import org.quorate.designfile.yaml.Problems;
 import org.quorate.model.Design;
+import org.quorate.model.Element;
 import org.quorate.model.Machine;
 import org.quorate.model.Primitive;
 import org.quorate.model.SharedStorage;
@@ -29,6 +30,10 @@ final class FormatVersion {
     /// From this version on, storage can be on a machine and an address can be unreachable.
     private static final int OF_PATHS = 4;
 
+    private static final int OF_COLD_STARTS = 5;
+
+    private static final Pattern COLD_START = Pattern.compile("cold-start(:|-without:.*)?");
+
     /// Matches `return:` with a node, an IPv4 address, a domain name or an IPv6 address.
     private static final Pattern ADDRESS_RETURN = Pattern.compile("return:(.+@.+|[^:/]+\\.[^:/]+|(\\p{XDigit}*:){2}.*)");
 
@@ -48,7 +53,12 @@ final class FormatVersion {
     static int of(Node written, Design design) {
         Reading reading = new Reading(new Problems(), LEAST, "");
         DocumentForms.DOCUMENT.read(written, "The design", reading);
-        return Math.max(hasPathValues(design) ? OF_PATHS : LEAST, reading.neededVersion());
+        return Math.max(hasColdStart(design) ? OF_COLD_STARTS : hasPathValues(design) ? OF_PATHS : LEAST, reading.neededVersion());
+    }
+
+    private static boolean hasColdStart(Design design) {
+        return design.scenarios().stream().flatMap(each -> each.steps().stream()).flatMap(List::stream)
+                .anyMatch(event -> COLD_START.matcher(event).matches() && design.topology().named(Element.class, event).isEmpty());
     }
 
     /// Finds new values of old keys. Their forms cannot tell, because the meaning depends on other objects.

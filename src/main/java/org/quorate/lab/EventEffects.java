@@ -17,6 +17,8 @@ import org.quorate.simulate.whatif.event.Event;
 /// Applies events to the hardware and the stand-ins, and translates the administrator's events into commands.
 record EventEffects(Facts facts, Hardware hardware, ResourceStandIns resources) {
 
+    private static final String NO_COLD_START = "The lab cannot apply a cold start. Fail all hosts, and let them return in the next step.";
+
     /// @param node empty: any cluster node
     record NodeCommand(Optional<String> node, List<String> words) {}
 
@@ -32,6 +34,7 @@ record EventEffects(Facts facts, Hardware hardware, ResourceStandIns resources) 
             }, primitives(part), commands);
             case Event.Split(List<Set<String>> groups) -> hardware.split(groups);
             case Event.Move move -> commands.add(new MoveConstraint(facts, move).create());
+            case Event.ColdStart _ -> throw new IllegalArgumentException(NO_COLD_START);
             case Event.Join _ -> hardware.split(List.of());
             case Event.Standby(String node, boolean on) -> commands.add(attribute(node, "standby", on));
             case Event.Maintenance(String node, boolean on) -> commands.add(attribute(node, "maintenance", on));
@@ -52,6 +55,9 @@ record EventEffects(Facts facts, Hardware hardware, ResourceStandIns resources) 
 
     /// Returns the reason why the lab cannot apply an event.
     static Optional<String> unsupported(Facts facts, Event event) {
+        if (event instanceof Event.ColdStart) {
+            return Optional.of(NO_COLD_START);
+        }
         if (event instanceof Event.Move move) {
             return facts.resources().find(move.resource()).map(facts.resources()::outermost).filter(Bundle.class::isInstance)
                     .map(bundle -> "The lab cannot move %s, because it runs no bundles.".formatted(bundle.name()));

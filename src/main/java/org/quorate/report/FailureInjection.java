@@ -62,6 +62,9 @@ final class FailureInjection {
                     List.of(Deed.command("crm_ticket --ticket %s --%s --force".formatted(word(name), granted ? "grant" : "revoke")));
             case Event.Split split -> network.split(split, earlier);
             case Event.Move(String resource, String node) -> move(resource, node);
+            case Event.ColdStart(var without) -> List.of(Deed.byHand("Power off all equipment at the same time, without a shutdown."),
+                    Deed.byHand("Restore the power%s. Count the time from when the cluster nodes have booted."
+                            .formatted(without.map(part -> ", but keep %s switched off".formatted(name(part))).orElse(""))));
             case Event.Join _ -> network.join(earlier);
             case Event.Return(Part part) when part.aspect() == Part.Aspect.LINK -> network.restoreLink(name(part), part.number());
             case Event.Return(Part part) -> restore(part, earlier);

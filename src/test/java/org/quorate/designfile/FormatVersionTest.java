@@ -74,6 +74,8 @@ class FormatVersionTest {
             4 | topology: {storage: [{name: a}, {name: b, luns: [{name: c, mirrors: [a]}]}]}
             5 | goals: [{survive: [host, return]}]
             5 | goals: [{survive: [cold-start]}]
+            5 | scenarios: [{scenario: a, steps: [[cold-start]]}]
+            5 | scenarios: [{scenario: a, steps: [["cold-start-without:a"]]}]
             5 | goals: [{survive: [host], loseData: false}]
             4 | goals: [{survive: [host], loseData: true}]
             4 | topology: {switches: [{name: a}, {name: b, uplinks: [a]}]}

@@ -97,6 +97,7 @@ public final class FailureList {
         return events.stream().flatMap(event -> switch (event) {
             case Event.Fail fail -> Stream.of(fail.part());
             case Event.Crash crash -> Stream.of(crash.part());
+            case Event.ColdStart start -> start.without().stream();
             default -> Stream.<Part>empty();
         }).toList();
     }

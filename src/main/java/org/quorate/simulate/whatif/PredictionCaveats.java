@@ -52,7 +52,7 @@ public final class PredictionCaveats {
                                 .formatted(each.resource(), each.node(), each.until())));
         return Stream.of(ofAgents, ReplicaCaveats.gaps(facts, outcome), ofOperators, ofClients, ofPower(facts.topology(), outcome).stream(),
                 PathCaveats.ofLinks(facts, outcome.after()), ofCycles(facts, outcome), ofTargets(facts, outcome), ofZones(facts, outcome),
-                RecoveryCaveats.in(facts, outcome),
+                RecoveryCaveats.in(facts, outcome), ColdStartCaveats.gaps(outcome),
                 ofStorage(facts, outcome::isDown).stream())
                 .flatMap(gaps -> gaps);
     }

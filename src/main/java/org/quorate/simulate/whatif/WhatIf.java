@@ -237,6 +237,9 @@ public final class WhatIf implements Baseline {
 
     /// The same after failures and crashes. A monitor that detects a cut path fails, as it does in [#next].
     public FencingPlan plan(List<Event> events) {
+        if (Event.ColdStart.isAmong(events)) {
+            return plan(running, events);
+        }
         List<Part> parts = events.stream().filter(Event.Fail.class::isInstance).map(event -> ((Event.Fail) event).part()).toList();
         ClusterCondition before = running.withPaths(PathEffects.NONE);
         Failures failures =
@@ -364,6 +367,7 @@ public final class WhatIf implements Baseline {
         if (!blocked.isEmpty()) {
             warnings.add(new Warning.StopBlocked(blocked, facts.fencing().isEnabled()));
         }
+        ColdStartCaveats.warning(facts, course).ifPresent(warnings::add);
         ClusterCondition after = StableCondition.after(facts, course);
         warnings.addAll(ReplicaCaveats.warnings(running, course, after));
         Assignment assignment = course.decision().assignment();

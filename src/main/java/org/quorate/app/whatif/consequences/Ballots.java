@@ -29,7 +29,8 @@ final class Ballots {
         List<Tally> tallies = Tally.of(snapshot.votes());
         if (!snapshot.isCounted()) {
             boolean isKnown = snapshot.isNoticed()
-                    || snapshot.outcome().events().stream().allMatch(event -> event instanceof Event.Return || event instanceof Event.Join);
+                    || snapshot.outcome().events().stream().allMatch(event -> event instanceof Event.Return || event instanceof Event.Join
+                            || event instanceof Event.ColdStart);
             return List.of(new Verdict(Sign.WAITING, isKnown ? "Quorum is being recalculated" : "The failure is not detected yet", List.of(isKnown
                     ? "The previous votes still apply." : "The cluster detects the failure at %s. Until then, the previous votes apply.".formatted(StandingsReading.clock(snapshot.since() + snapshot.noticed()))),
                     tallies.stream().findFirst()));

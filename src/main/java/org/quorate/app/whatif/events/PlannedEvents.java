@@ -22,6 +22,7 @@ import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.TicketConstraint;
 import org.quorate.model.VirtualMachine;
+import org.quorate.simulate.quorum.NodeLosses;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.EventWords;
@@ -62,6 +63,7 @@ final class PlannedEvents {
         several(all, "Restore", returning());
         replication(all, _ -> true);
         several(all, "Ticket", tickets());
+        several(all, "Cold start", coldStarts());
         if (condition.up().size() > 1) {
             all.add(new EventChoice.Split("Split the cluster network…"));
         }
@@ -71,6 +73,17 @@ final class PlannedEvents {
 
     private void nodes(List<EventChoice> all, String text, Predicate<Node> fits, Function<Node, Event> event) {
         several(all, text, facts.nodes().all().stream().filter(fits).map(node -> (EventChoice) new Play(node.name(), event.apply(node))).toList());
+    }
+
+    private List<EventChoice> coldStarts() {
+        List<EventChoice> choices = new ArrayList<>();
+        for (Node node : facts.nodes().clusterNodes()) {
+            choices.add(new Play("Without " + node.name(), new Event.ColdStart(Optional.of(NodeLosses.part(facts, node)))));
+        }
+        if (!choices.isEmpty()) {
+            choices.addFirst(new Play("With all nodes", new Event.ColdStart(Optional.empty())));
+        }
+        return choices;
     }
 
     /// for objects that have no box to click

@@ -90,6 +90,16 @@ public sealed interface Event {
         }
     }
 
+    /// Everything loses power and starts again. Times count from the moment when the machines have booted.
+    ///
+    /// @param without the part that stays down
+    record ColdStart(Optional<Part> without) implements Event {
+
+        public static boolean isAmong(List<Event> events) {
+            return events.stream().anyMatch(ColdStart.class::isInstance);
+        }
+    }
+
     /// The parted network is whole again.
     record Join() implements Event {
     }

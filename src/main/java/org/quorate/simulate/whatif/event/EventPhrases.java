@@ -38,6 +38,8 @@ final class EventPhrases {
             case Event.Reachability(Unreachable(String address, var node), boolean isLost) ->
                     address + (isLost ? " becomes unreachable" : " is reachable again") + node.map(" from "::concat).orElse("");
             case Event.Move(String resource, String node) -> "%s is moved to %s".formatted(resource, node);
+            case Event.ColdStart(var without) ->
+                    "everything loses power and starts again" + without.map(part -> " without " + part(part)).orElse("");
             case Event.Join() -> "the network split ends";
         };
     }

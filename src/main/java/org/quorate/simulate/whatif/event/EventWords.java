@@ -27,7 +27,8 @@ import org.quorate.model.TicketConstraint;
 public final class EventWords {
 
     private static final List<String> VERBS = List.of("fail", "crash", "return", "standby", "unstandby", "maintenance", "unmaintenance", "shutdown",
-            "grant", "revoke", "start-fails", "stop-fails", "cut", "uncut", "unreachable", "move", "split", "join");
+            "grant", "revoke", "start-fails", "stop-fails", "cut", "uncut", "unreachable", "move", "split", "join",
+            "cold-start", "cold-start-without");
 
     private final Facts facts;
     private final PartWords parts;
@@ -66,6 +67,9 @@ public final class EventWords {
         if (verb.equals("join") && object.isEmpty()) {
             return new Event.Join();
         }
+        if (verb.equals("cold-start") && (colon < 0 ? !isNameOfObject(verb) : object.isEmpty())) {
+            return new Event.ColdStart(Optional.empty());
+        }
         if (colon < 0 || !VERBS.contains(verb)) {
             return new Event.Fail(part(words));
         }
@@ -86,8 +90,15 @@ public final class EventWords {
             case "stop-fails" -> stopping(object);
             case "cut", "uncut" -> cut(verb, object);
             case "split" -> new Event.Split(groups(object));
+            case "cold-start-without" -> new Event.ColdStart(Optional.of(part(object)));
+            case "cold-start" -> throw new UnclearEventException("Use cold-start, or cold-start-without:" + object + ".");
             default -> throw new UnclearEventException("The event join takes no target. Use join instead of " + words + ".");
         };
+    }
+
+    /// In a design with an object called `cold-start`, that word still fails the object. The event is then `cold-start:`.
+    private boolean isNameOfObject(String word) {
+        return facts.topology().named(Element.class, word).isPresent();
     }
 
     /// @throws UnclearEventException if nothing that can fail, or more than one thing, is called that
@@ -242,6 +253,8 @@ public final class EventWords {
             case Event.Cut(String resource, String node, boolean on) -> "%s:%s@%s".formatted(on ? "cut" : "uncut", resource, node);
             case Event.Reachability(Unreachable destination, boolean isLost) -> (isLost ? "unreachable:" : "return:") + destination.words();
             case Event.Move(String resource, String node) -> "move:%s@%s".formatted(resource, node);
+            case Event.ColdStart(var without) ->
+                    without.map(part -> "cold-start-without:" + of(part)).orElse(isNameOfObject("cold-start") ? "cold-start:" : "cold-start");
             case Event.Join() -> "join";
         };
     }

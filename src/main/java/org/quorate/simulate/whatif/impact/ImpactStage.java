@@ -13,6 +13,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.ReplicaCaveats;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.impact.ServiceResult.State;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
@@ -136,10 +137,11 @@ public final class ImpactStage {
 
     /// A member is down until its first instance serves again.
     private Optional<Downtime> downtime(String member) {
-        boolean wasPromoted = fates(member).anyMatch(fate -> fate.role().before());
+        boolean isColdStart = Event.ColdStart.isAmong(outcome.events());
+        boolean wasPromoted = fates(member).anyMatch(fate -> isColdStart ? fate.role().after() : fate.role().before());
         List<Fate> serving = fates(member).filter(fate -> wasPromoted ? fate.role().after() : fate.to().isPresent()).toList();
         boolean continues = serving.stream().anyMatch(fate -> UNINTERRUPTED.contains(fate.turn()) && fate.role().before() == wasPromoted);
-        if (continues || fates(member).allMatch(fate -> fate.from().isEmpty())) {
+        if (continues || (!isColdStart && fates(member).allMatch(fate -> fate.from().isEmpty()))) {
             return Optional.empty();
         }
         return serving.stream().map(fate -> outcome.downtime(fate).orElseGet(outcome::untilStable))

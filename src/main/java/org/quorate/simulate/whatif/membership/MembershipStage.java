@@ -42,7 +42,9 @@ public final class MembershipStage {
     public Membership among(BitSet up, Failures failures) {
         ClusterCondition before = failures.condition();
         Links.Partitions groups = members.partitions(up, failures.outage(), members.groups(before.split()));
-        Counted votes = count(before.votes(), groups.partitions(), members.toQnetd(up, failures.outage()), failures.left());
+        boolean isQnetdStopped = before.placement().isEmpty() && members.runsOwnQnetd();
+        BitSet toQnetd = isQnetdStopped ? new BitSet() : members.toQnetd(up, failures.outage());
+        Counted votes = count(before.votes(), groups.partitions(), toQnetd, failures.left());
         return new Membership(up, groups.partitions(), groups.stable(), votes.state(), votes.partitions());
     }
 

@@ -13,7 +13,6 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.Unreachable;
-import org.quorate.model.CibBoolean;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Host;
 import org.quorate.model.Resource;
@@ -108,6 +107,7 @@ final class Happenings {
                 case Event.Join _ -> split.clear();
                 case Event.StartFails start -> operations.start(start);
                 case Event.StopFails stop -> operations.stop(stop);
+                case Event.ColdStart(var without) -> without.ifPresent(failed::add);
                 case Event.Shutdown _, Event.Reachability _, Event.Move _ -> { }
             }
         }
@@ -119,8 +119,7 @@ final class Happenings {
     /// Source: Pacemaker Explained, Cluster Options (`startup-fencing`); lib/pengine/unpack.c (`handle_startup_fencing`)
     private Set<String> stuck(ClusterCondition before, Set<String> down) {
         Set<String> stuck = new LinkedHashSet<>(before.stuck());
-        if (before.up().isEmpty() && !down.equals(before.down()) && facts.fencing().isEnabled()
-                && facts.topology().cluster().property("startup-fencing").filter(CibBoolean::isFalse).isEmpty()) {
+        if (before.up().isEmpty() && !down.equals(before.down()) && PowerLoss.fencesAtStart(facts)) {
             stuck.addAll(down);
         }
         return stuck;

@@ -26,6 +26,9 @@ public final class OutageStage {
     }
 
     public Failures after(ClusterCondition before, List<Event> events) {
+        if (Event.ColdStart.isAmong(events)) {
+            return new PowerLoss(facts).after(happenings.after(before, events, Set.of()));
+        }
         Set<String> crashed = crashed(before, events);
         ClusterCondition changed = happenings.after(before, events, crashed);
         Outage outage = changed.outage(facts);

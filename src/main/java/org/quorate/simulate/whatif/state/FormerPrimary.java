@@ -30,6 +30,12 @@ public record FormerPrimary(String resource, String node, String until) {
                 .flatMap(each -> of(facts, each.before().resource(), each.from()).stream());
     }
 
+    /// Those whose agent refuses to start them after a power loss, even if no replica has taken over.
+    public static Stream<FormerPrimary> locked(Facts facts, Replication replication) {
+        return replication.known().filter(each -> each.set().agent().is(AgentTrait.LOCKS_PRIMARY))
+                .flatMap(each -> each.primary().flatMap(node -> of(facts, each.resource(), node)).stream());
+    }
+
     public static Optional<FormerPrimary> of(Facts facts, String resource, String node) {
         return facts.resources().find(resource).filter(Primitive.class::isInstance).map(Primitive.class::cast)
                 .flatMap(primitive -> PromotionScores.of(facts.agent(primitive)).rejoining())

@@ -62,6 +62,11 @@ public final class Replication {
         return states.isEmpty() ? this : new Replication(states.stream().map(each -> each.after(stable, lost(situation))).toList());
     }
 
+    /// Returns the state after some nodes have failed at the same instant.
+    public Replication afterLossOf(Set<String> nodes, ClusterState remaining) {
+        return new Replication(states.stream().map(each -> each.after(remaining, nodes)).toList());
+    }
+
     private static Set<String> lost(Situation situation) {
         return Stream.concat(situation.gone().stream(), situation.stuck().stream()).filter(node -> !situation.left().contains(node))
                 .collect(Collectors.toSet());

@@ -132,6 +132,14 @@ public sealed interface Warning {
         }
     }
 
+    /// After a cold start, these nodes, resources or the quorum device wait for something that waits for them.
+    record StartCircle(List<String> names) implements Warning {
+
+        public StartCircle {
+            names = List.copyOf(names);
+        }
+    }
+
     /// What a warning is of.
     enum Danger {
         /// the same resources may run twice, which destroys their data
@@ -159,6 +167,7 @@ public sealed interface Warning {
             case FencingDisabled _, NobodyCanFence _, NotReset _ -> Danger.TWICE;
             case StorageWaits _, LocksAwaitFencing _, StopBlocked _ -> Danger.HANG;
             case FailuresExpired _ -> Danger.LUCK;
+            case StartCircle _ -> Danger.HANG;
             case UnstableMembership _, Disagreement _, FencingRace _ -> Danger.CHANCE;
             case OnlyOneCanFence _, OneFencesFirst _, RandomRace _ -> Danger.RACE;
         };
@@ -181,6 +190,7 @@ public sealed interface Warning {
             case LocksAwaitFencing _ -> "locks-await-fencing";
             case StopBlocked _ -> "stop-blocked";
             case Pretended _ -> "pretended";
+            case StartCircle _ -> "start-circle";
             case FailuresExpired _ -> "failures-expired";
         };
     }
@@ -234,6 +244,9 @@ public sealed interface Warning {
             case LocksAwaitFencing(List<String> resources, List<String> nodes) ->
                     "DLM grants no locks until the fencing of %s succeeds. Access to %s hangs on the remaining nodes."
                             .formatted(Names.listed(nodes, Prose.MOST), Names.listed(resources, Prose.MOST));
+            case StartCircle(List<String> names) ->
+                "%s cannot start: the cluster provides the VM or storage for that only after this start."
+                        .formatted(Names.listed(names, Prose.MOST));
             case StorageWaits(List<String> resources) ->
                     "DLM grants no locks without quorum. Access to %s hangs until quorum returns."
                             .formatted(Names.listed(resources, Prose.MOST));

@@ -3,11 +3,13 @@ package org.quorate.simulate.whatif.timeline;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.OperationTimes;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.placement.Course;
 import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.reach.Availability;
@@ -44,10 +46,15 @@ final class Downtimes {
                 Availability.after(facts, course.before()).stream().map(Unavailable::instance).collect(Collectors.toSet()));
         Map<String, Downtime> all = new HashMap<>();
         for (List<RecoveryAction> ofResource : actions.stream().collect(Collectors.groupingBy(each -> each.fate().resource())).values()) {
-            ofResource.forEach(end -> causes(end, ofResource).mapToLong(times::downSince).min()
+            ofResource.forEach(end -> times.downSince(end, ofResource)
                     .ifPresent(since -> all.merge(end.fate().instance(), times.between(since, end), Downtime::max)));
         }
         return all;
+    }
+
+    /// After a cold start, everything is down from the beginning.
+    private OptionalLong downSince(RecoveryAction end, List<RecoveryAction> ofResource) {
+        return Event.ColdStart.isAmong(course.events()) ? OptionalLong.of(0) : causes(end, ofResource).mapToLong(this::downSince).min();
     }
 
     /// Returns the actions that begin the interruption which the given action ends.

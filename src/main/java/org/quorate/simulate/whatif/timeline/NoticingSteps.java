@@ -163,12 +163,14 @@ final class NoticingSteps {
     private Optional<TimelineStep> joining(When start, Course course) {
         List<String> joined = course.joined();
         boolean isFirst = course.before().up().isEmpty();
+        long delay = Event.ColdStart.isAmong(course.events()) && facts.sbd().isRunning() ? facts.sbd().startDelay() : 0;
         List<String> still = course.plan().lost().stream().filter(Node::isClusterNode).map(Node::name).toList();
-        return joined.isEmpty() ? Optional.empty() : Optional.of(step(Kind.DETECTION, start, start.plus(JOIN, facts.totem().consensus()),
+        return joined.isEmpty() ? Optional.empty() : Optional.of(step(Kind.DETECTION, start, start.plus(delay + JOIN, delay + facts.totem().consensus()),
                 Names.listed(joined, Prose.MOST) + " joined", "%s %s%s.".formatted(Names.listed(joined, Prose.MOST), isFirst ? Count.form(joined.size(), "starts the cluster alone", "start the cluster")
                         : Count.form(joined.size(), "has", "have") + " rejoined the cluster",
                         still.isEmpty() ? "" : "; %s %s still missing".formatted(Names.listed(still, Prose.MOST), Count.form(still.size(), "is", "are"))),
-                joined.stream().flatMap(name -> facts.nodes().find(name).stream()).map(Node::element).toList(), "typically as soon as Corosync runs; consensus timeout at worst"));
+                joined.stream().flatMap(name -> facts.nodes().find(name).stream()).map(Node::element).toList(),
+                (delay > 0 ? "SBD_DELAY_START %s, then ".formatted(Durations.seconds(delay)) : "") + "typically as soon as Corosync runs; consensus timeout at worst"));
     }
 
     private TimelineStep quorum(When start, Course course) {

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.Part;
 import org.quorate.model.ElementId;
 import org.quorate.model.Resource;
 import org.quorate.simulate.schedule.Action;
@@ -84,6 +85,7 @@ public final class Timeline {
             case Event.StopFails(String resource) -> facts.resources().find(resource).map(Resource::id).stream();
             case Event.Move move -> facts.resources().find(move.resource()).map(Resource::id).stream();
             case Event.Cut cut -> facts.resources().find(cut.resource()).map(Resource::id).stream();
+            case Event.ColdStart(var without) -> without.map(Part::element).stream();
             case Event.Ticket _, Event.Split _, Event.Join _, Event.Reachability _ -> Stream.empty();
         }).toList();
         String what = events.stream().map(words::phrase).collect(Collectors.joining(", "));
