@@ -13,6 +13,7 @@ import org.quorate.cli.output.SweepReport;
 import org.quorate.finding.Finding;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
+import org.quorate.model.FailureKind;
 import org.quorate.rules.Checker;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.goal.GoalMatrix;
@@ -50,6 +51,9 @@ final class SweepCommand implements Callable<Integer> {
 
     @Option(names = "--returns", description = "Also list the resources that are interrupted when a failed node returns.")
     private boolean returns;
+
+    @Option(names = "--restarts", description = "Add the columns return and cold-start, even if no goal requires them.")
+    private boolean restarts;
 
     @Option(names = "--format", defaultValue = "text", description = "Output format: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     private Format format = Format.text;
@@ -94,10 +98,13 @@ final class SweepCommand implements Callable<Integer> {
         SweepReport report = new SweepReport(facts, whatIf, Caveats.of(start, doubts, whatIf, List.of()),
                 returns && whatIf.refusal().isEmpty() ? NodeReturn.ofAll(facts, whatIf) : List.of(),
                 size.filter(_ -> whatIf.refusal().isEmpty()).map(each -> Headroom.of(design, facts, each)));
+        boolean starts = whatIf.refusal().isEmpty();
         if (format == Format.json) {
-            report.json(result, streams.out());
+            report.json(result, restarts && starts ? checker.goalsIncluding(design, facts, FailureKind.RESTARTS) : GoalMatrix.EMPTY,
+                    streams.out());
         } else {
-            report.text(result, whatIf.refusal().isEmpty() ? checker.allGoals(design, facts) : GoalMatrix.EMPTY, streams.text());
+            List<FailureKind> kinds = restarts ? FailureKind.OF_GOALS : FailureKind.SINGLE;
+            report.text(result, starts ? checker.goalsIncluding(design, facts, kinds) : GoalMatrix.EMPTY, streams.text());
         }
         return ExitCode.FINE;
     }

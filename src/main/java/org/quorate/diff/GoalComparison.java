@@ -34,9 +34,21 @@ final class GoalComparison {
         earlierResults = new Lazy<>(() -> checker.results(designs.before(), old.facts(),
                 WorseResults.kindsInQuestion(SingleFailures.of(old.facts().withoutStatus()), after.get())));
         CheckResult none = new CheckResult(List.of(), List.of(), List.of());
-        findings = new Lazy<>(() -> hasVerdicts() ? checker.withGoals(none, designs.after(), now.facts(), after.get()) : none);
+        findings = new Lazy<>(() -> hasVerdicts() ? ofGoals(now) : none);
         comparesResults = !designs.before().topology().equals(designs.after().topology())
                 && Stream.of(old, now).allMatch(each -> VoteRules.of(each.facts()).refusal().isEmpty());
+    }
+
+    /// The other findings decide whether a miss is an error or a warning below one of them. They are reported elsewhere.
+    private CheckResult ofGoals(Verdicts now) {
+        CheckResult others = now.checked();
+        CheckResult all = checker.withGoals(others, designs.after(), now.facts(), after.get());
+        return new CheckResult(without(all.findings(), others.findings()), without(all.muted(), others.muted()),
+                without(all.unjudged(), others.unjudged()));
+    }
+
+    private static <T> List<T> without(List<T> all, List<T> others) {
+        return all.stream().filter(each -> !others.contains(each)).toList();
     }
 
     private boolean hasVerdicts() {

@@ -21,6 +21,7 @@ import org.quorate.simulate.goal.GoalColumn;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.goal.ServiceEffects;
 import org.quorate.simulate.sweep.EffectReader;
 import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.sweep.ServiceEffect.State;
@@ -29,7 +30,6 @@ import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.UnclearEventException;
-import org.quorate.simulate.whatif.impact.ImpactStage;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -193,12 +193,11 @@ final class WorseResults {
     boolean remains(Consequence consequence, WhatIf whatIf) {
         Change shown = shown(Objects.requireNonNull(byKey.get(consequence.key())));
         GoalTrial trial = shown.trial();
-        EffectReader reader = new EffectReader(whatIf);
-        int usual = reader.usualInstances(trial.service());
+        int usual = new EffectReader(whatIf).usualInstances(trial.service());
         try {
-            Outcome outcome = whatIf.play(whatIf.words().instants(trial.steps().isEmpty() ? List.of(List.of()) : trial.steps())).getLast();
+            List<Outcome> steps = whatIf.play(whatIf.words().instants(trial.steps().isEmpty() ? List.of(List.of()) : trial.steps()));
             ServiceEffect unaffected = ServiceEffect.of(usual > 0 ? State.SERVES : State.STOPS, usual);
-            return shown.increase(reader.of(outcome, ImpactStage.after(whatIf, outcome)).getOrDefault(trial.service(), unaffected)) > 0;
+            return shown.increase(new ServiceEffects(whatIf).after(steps).getOrDefault(trial.service(), unaffected)) > 0;
         } catch (UnclearEventException objectIsMissing) {
             return false;
         }

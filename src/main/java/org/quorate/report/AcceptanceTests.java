@@ -23,6 +23,7 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.FailureKind;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.Primitive;
 import org.quorate.model.Rack;
@@ -190,7 +191,17 @@ public final class AcceptanceTests {
         });
         firstWayFails().filter(trial -> all.stream().noneMatch(other -> other.ways().containsAll(trial.ways()))).ifPresent(all::add);
         slowestRequired().filter(trial -> all.stream().mapToLong(this::goalTime).max().orElse(0) < goalTime(trial)).ifPresent(all::add);
+        FailureKind.RESTARTS.stream().flatMap(kind -> worstRestart(kind).stream())
+                .filter(trial -> all.stream().noneMatch(other -> other.events().equals(trial.events()))).forEach(all::add);
         return all;
+    }
+
+    /// A goal for returns or cold starts gets a test of its worst case.
+    private Optional<Trial> worstRestart(FailureKind kind) {
+        String title = kind == FailureKind.RETURN ? "A host fails and returns" : "Everything loses power and starts again";
+        return review.goals().required().stream().filter(cell -> cell.kind() == kind).flatMap(cell -> cell.worst().stream())
+                .filter(trial -> trial.failure().restart().isPresent()).max(GoalTrial.BY_IMPACT)
+                .flatMap(trial -> scenario(new Scenario(title, "", trial.steps(), Scenario.Expectation.NONE)));
     }
 
     /// The other tests begin with a fresh start, which need not be the worst case of a goal.
@@ -199,7 +210,7 @@ public final class AcceptanceTests {
         boolean arePromised = cells.stream().allMatch(cell -> cell.is(GoalVerdict.MET));
         String title = "The slowest %s failover".formatted(arePromised ? "promised" : "required");
         return cells.stream().flatMap(cell -> cell.trials().stream())
-                .filter(trial -> trial.effect().downtime().isPresent()).max(GoalTrial.BY_IMPACT)
+                .filter(trial -> trial.failure().restart().isEmpty() && trial.effect().downtime().isPresent()).max(GoalTrial.BY_IMPACT)
                 .flatMap(trial -> scenario(new Scenario(title, "", trial.steps(), Scenario.Expectation.NONE)));
     }
 

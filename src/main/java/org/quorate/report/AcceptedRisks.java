@@ -50,7 +50,7 @@ final class AcceptedRisks {
     private void addGoals(List<GoalMiss> misses) {
         List<FailureResult> accepted = new ArrayList<>();
         Set<String> notRequired = new HashSet<>();
-        for (List<GoalMiss> own : Groups.of(misses, miss -> miss.trial().failure().parts())) {
+        for (List<GoalMiss> own : Groups.of(misses, miss -> miss.trial().failure().key())) {
             FailureResult whole = results.of(own.getFirst().trial().failure());
             Set<String> services = own.stream().map(miss -> miss.service().name()).collect(Collectors.toSet());
             accepted.add(whole.only(trial -> services.contains(trial.service())));

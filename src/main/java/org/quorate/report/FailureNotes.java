@@ -68,7 +68,8 @@ record FailureNotes(Review review, FailureResults results) {
 
     /// The storages whose failure seems harmless, perhaps only because nothing says what is on them.
     private Optional<String> unused() {
-        List<String> names = results.all().stream().filter(each -> each.trials().isEmpty()).flatMap(each -> each.failure().parts().stream())
+        List<String> names = results.all().stream().filter(each -> each.trials().isEmpty() && each.failure().restart().isEmpty())
+                .flatMap(each -> each.failure().parts().stream())
                 .filter(part -> part.aspect() == Part.Aspect.WHOLE)
                 .flatMap(part -> review.design().topology().find(part.element(), SharedStorage.class).stream())
                 .filter(_ -> !StorageUse.of(review.facts()).unlinked().isEmpty()).map(Element::name).toList();

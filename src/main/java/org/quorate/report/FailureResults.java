@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -40,15 +41,15 @@ final class FailureResults {
     }
 
     private final Review review;
-    private final Map<List<Part>, FailureResult> results = new LinkedHashMap<>();
-    private final Map<List<Part>, List<GoalMiss>> misses;
+    private final Map<GoalFailure.Key, FailureResult> results = new LinkedHashMap<>();
+    private final Map<GoalFailure.Key, List<GoalMiss>> misses;
     private final Map<List<Part>, Failure> swept = new LinkedHashMap<>();
     private final Set<String> withGoals;
 
     FailureResults(Review review) {
         this.review = review;
         GoalMatrix matrix = review.goals();
-        misses = matrix.misses().stream().collect(Collectors.groupingBy(miss -> miss.trial().failure().parts()));
+        misses = matrix.misses().stream().collect(Collectors.groupingBy(miss -> miss.trial().failure().key()));
         withGoals = matrix.cells().stream().filter(cell -> cell.requirement().filter(Requirement::isGoal).isPresent())
                 .map(cell -> cell.service().name()).collect(Collectors.toSet());
         review.failures().failures().stream().filter(failure -> !failure.isCrash())
@@ -65,10 +66,10 @@ final class FailureResults {
         matrix.columns().forEach(column -> column.failures().forEach(failure -> add(failure, List.of(), inquorate.contains(failure))));
         List<GoalTrial> trials = Stream.concat(matrix.cells().stream().flatMap(cell -> cell.trials().stream()),
                 matrix.misses().stream().map(GoalMiss::trial)).toList();
-        for (List<GoalTrial> own : Groups.of(trials, trial -> trial.failure().parts())) {
+        for (List<GoalTrial> own : Groups.of(trials, trial -> trial.failure().key())) {
             GoalFailure failure = own.getFirst().failure();
             // A service that never runs is a failure only if a goal requires it.
-            if (!failure.events().isEmpty() || misses.containsKey(failure.parts())) {
+            if (!failure.events().isEmpty() || misses.containsKey(failure.key())) {
                 add(failure, own, inquorate.contains(failure));
             }
         }
@@ -78,7 +79,7 @@ final class FailureResults {
     private void addUnlisted() {
         WhatIf whatIf = review.fresh();
         swept.forEach((parts, result) -> {
-            if (!results.containsKey(parts) && !isManaged(parts.getFirst())) {
+            if (!results.containsKey(new GoalFailure.Key(parts, Optional.empty())) && !isManaged(parts.getFirst())) {
                 Event event = new Event.Fail(parts.getFirst());
                 GoalFailure failure = new GoalFailure(List.of(event), List.of(whatIf.words().of(event)), whatIf.words().phrase(event));
                 List<GoalTrial> trials = new ArrayList<>();
@@ -112,7 +113,7 @@ final class FailureResults {
                 onCluster.add(Ranges.of(atStart.down()) + Count.form(atStart.down().size(), " stays stopped", " stay stopped"));
             }
         }
-        results.put(failure.parts(), new FailureResult(failure, worst, onCluster));
+        results.put(failure.key(), new FailureResult(failure, worst, onCluster));
     }
 
     List<FailureResult> all() {
@@ -125,11 +126,11 @@ final class FailureResults {
     }
 
     FailureResult of(GoalFailure failure) {
-        return Objects.requireNonNull(results.get(failure.parts()));
+        return Objects.requireNonNull(results.get(failure.key()));
     }
 
     List<GoalMiss> misses(FailureResult result) {
-        return misses.getOrDefault(result.failure().parts(), List.of());
+        return misses.getOrDefault(result.failure().key(), List.of());
     }
 
     /// Keeps the outages and missed goals that are not accepted.

@@ -49,6 +49,12 @@ final class FailureWords {
     }
 
     private Noun noun(GoalFailure failure) {
+        if (Event.ColdStart.isAmong(failure.events())) {
+            return failure.parts().isEmpty() ? new Noun("cold start", "cold starts") : new Noun("cold start without", "cold starts without");
+        }
+        if (!failure.returns().isEmpty()) {
+            return new Noun("failure and return of", "failures and returns of");
+        }
         if (failure.parts().size() != 1) {
             return new Noun(failure.parts().isEmpty() ? "no failure" : "nodes", "node sets");
         }
@@ -85,6 +91,9 @@ final class FailureWords {
         }
         if (group.size() == 2) {
             return "%s %s or %s".formatted(noun.one(), name(first), name(group.getLast().failure()));
+        }
+        if (first.restart().isPresent()) {
+            return "%s one of %s".formatted(noun.one(), Ranges.sorted(group.stream().map(each -> name(each.failure())).toList()));
         }
         if (group.size() == totals.getOrDefault(noun, 0L) && first.parts().size() == 1) {
             return "any one of %d %s".formatted(group.size(), noun.many());

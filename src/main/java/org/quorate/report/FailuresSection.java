@@ -83,7 +83,7 @@ final class FailuresSection {
     }
 
     private List<String> unfenceable(FailureResult result) {
-        return unfenceable.getOrDefault(result.failure().events(), List.of());
+        return result.failure().restart().isPresent() ? List.of() : unfenceable.getOrDefault(result.failure().events(), List.of());
     }
 
     private void addRow(List<FailureResult> group) {
@@ -121,6 +121,8 @@ final class FailuresSection {
         List<String> cautions = new ArrayList<>(risks.values());
         group.stream().flatMap(each -> each.trials().stream()).flatMap(trial -> trial.effect().doubt().stream()).findFirst()
                 .ifPresent(cautions::add);
+        group.stream().flatMap(each -> each.trials().stream()).flatMap(trial -> trial.effect().comeback().manualSteps().stream()).distinct()
+                .limit(EXAMPLES).forEach(cautions::add);
         outcomes.stream().flatMap(each -> PredictionCaveats.ofStorage(review.facts(), each::isDown).stream()).findFirst()
                 .ifPresent(_ -> cautions.add("The impact on resources without a linked volume is unknown."));
         notPromised(group).ifPresent(verdict -> cautions.add(verdict == GoalVerdict.ACCEPTED ? "Not promised, because a risk is accepted."

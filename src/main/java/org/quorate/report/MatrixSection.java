@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.quorate.drawing.goals.GoalTable;
 import org.quorate.simulate.goal.ClusterRows;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalColumn;
@@ -54,7 +55,8 @@ final class MatrixSection {
         String style = cell.verdict().filter(verdict -> !isWithheld(verdict, review)).map(GoalVerdict::word).orElse("none");
         return Html.of("td", cell.verdict().map(verdict -> sign(verdict, review)).stream().toList(),
                 lines(ClusterRows.entry(cell)),
-                cell.mayLoseData() ? Html.of("small", "may lose data") : "").styled(style);
+                cell.mayLoseData() ? Html.of("small", "may lose data") : "",
+                cell.manualSteps().isEmpty() ? "" : Html.of("small", GoalTable.MANUAL)).styled(style);
     }
 
     /// A tick is a promise, and a design with errors gets none.

@@ -59,7 +59,7 @@ record Promises(Review review) {
 
     private static Object terms(GoalCell cell) {
         Requirement goal = cell.requirement().orElseThrow();
-        return List.of(goal.within(), goal.instances(), goal.duringMaintenance());
+        return List.of(goal.within(), goal.instances(), goal.duringMaintenance(), goal.loseData());
     }
 
     private String promise(List<GoalCell> cells, int services) {
@@ -69,7 +69,7 @@ record Promises(Review review) {
         return Count.form(services, "recovers", "recover") + goal.limit().map(" "::concat).orElse("") + " from "
                 + (isGeneral ? "" : "the simulated ") + failures(review, cells)
                 + (goal.instances() > 1 ? " with at least %d instances".formatted(goal.instances()) : "")
-                + (goal.duringMaintenance() ? ", also during maintenance" : "") + ".";
+                + (goal.loseData() ? "" : ", without data loss") + (goal.duringMaintenance() ? ", also during maintenance" : "") + ".";
     }
 
     String notPromised() {
@@ -78,6 +78,7 @@ record Promises(Review review) {
                 cell -> cell.trials().stream().anyMatch(trial -> trial.effect().isDown() && !trial.failure().events().isEmpty());
         sentences.addAll(risks(GoalCell::mayLoseData, "can lose committed data"));
         sentences.addAll(risks(stops, "can stay down until repair"));
+        sentences.addAll(risks(cell -> !cell.manualSteps().isEmpty(), "can need an administrator"));
         sentences.addAll(risks(stops.negate().and(cell -> !cell.misses().isEmpty()), "can miss a goal"));
         sentences.addAll(risks(cell -> cell.is(GoalVerdict.ACCEPTED) && cell.misses().isEmpty() && !stops.test(cell),
                 "can miss a goal, because of an accepted risk,"));
@@ -146,11 +147,19 @@ record Promises(Review review) {
         Set<FailureKind> kinds = cells.stream().map(GoalCell::kind).collect(Collectors.toCollection(TreeSet::new));
         List<String> phrases = new ArrayList<>();
         boolean hasNodes = kinds.remove(FailureKind.NODES);
+        boolean hasReturn = kinds.remove(FailureKind.RETURN);
+        boolean hasColdStart = kinds.remove(FailureKind.COLD_START);
         if (!kinds.isEmpty()) {
             phrases.add(Names.listed(kinds.stream().map(FailureKind::word).toList()) + " failures");
         }
         if (hasNodes) {
             phrases.add("the loss of " + Count.of(review.facts().topology().intentions().survive().orElse(1), "cluster node"));
+        }
+        if (hasReturn) {
+            phrases.add("the failure and return of a host");
+        }
+        if (hasColdStart) {
+            phrases.add("a cold start");
         }
         return String.join(", and ", phrases);
     }

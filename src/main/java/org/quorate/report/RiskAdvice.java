@@ -22,6 +22,9 @@ record RiskAdvice(Review review) {
 
     /// @param position the number of risks that have advice already
     String of(GoalTrial trial, int position) {
+        if (!trial.failure().returns().isEmpty()) {
+            return CauseChain.of(review.fresh(), trial).summary();
+        }
         Optional<String> change = trial.effect().isDown() ? countermeasure(trial, position) : concurrentFencing(trial);
         return CauseChain.of(review.fresh(), trial).summary() + change.map(" "::concat).orElse("");
     }

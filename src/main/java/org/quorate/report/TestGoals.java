@@ -31,6 +31,14 @@ final class TestGoals {
                     .filter(_ -> effect.downtime().isPresent());
         }
 
+        boolean keepsData() {
+            return !requirements.stream().allMatch(Requirement::loseData);
+        }
+
+        boolean hasSecondOutage() {
+            return effect.comeback().secondOutage().isPresent();
+        }
+
         int instances() {
             return requirements.stream().mapToInt(Requirement::instances).max().orElse(1);
         }
@@ -94,19 +102,22 @@ final class TestGoals {
         if (!accepted.isEmpty()) {
             demands.lines().add(new Line("Accepted risk: the goal of %s does not apply.".formatted(Wording.services(accepted)), 0, 0));
         }
-        lines(missed).forEach(line -> demands.obstacles().add(line.text() + (line.bound() == 0 ? " The prediction misses this goal."
+        lines(missed).forEach(line -> demands.obstacles().add(line.text() + (line.bound() == 0 || line.typical() <= line.bound() ? " The prediction misses this goal."
                 : " The prediction is %d s.".formatted(Downtime.toSeconds(line.typical())))));
     }
 
     private static List<Line> lines(List<Demand> demands) {
-        return Groups.of(demands, each -> List.of(each.limit(), each.instances())).stream().map(TestGoals::line).toList();
+        return Groups.of(demands, each -> List.of(each.limit(), each.instances(), each.keepsData(), each.hasSecondOutage())).stream()
+                .map(TestGoals::line).toList();
     }
 
     private static Line line(List<Demand> alike) {
         Demand first = alike.getFirst();
-        String text = "Goal: %s %s available%s%s.".formatted(Wording.services(alike.stream().map(Demand::service).toList()),
+        String text = "Goal: %s %s available%s%s%s%s.".formatted(Wording.services(alike.stream().map(Demand::service).toList()),
                 Count.form(alike.size(), "is", "are"), first.limit().map(" again within %d s"::formatted).orElse(" afterwards"),
-                first.instances() > 1 ? " with at least %d instances".formatted(first.instances()) : "");
+                first.instances() > 1 ? " with at least %d instances".formatted(first.instances()) : "",
+                first.hasSecondOutage() && first.limit().isPresent() ? ", counting both outages" : "",
+                first.keepsData() ? ", and no committed data is lost" : "");
         long typical = alike.stream().flatMap(each -> each.effect().downtime().stream()).mapToLong(Downtime::typical).max().orElse(0);
         // Other lines count from the failure, so a downtime is shown only beside its limit.
         return new Line(text, first.limit().isPresent() ? typical : 0, first.limit().orElse(0) * 1000L);

@@ -140,9 +140,14 @@ public final class Checker {
         return goalSearch(design, facts).required(described(design), today.get());
     }
 
-    /// Returns the verdicts for every kind of failure.
+    /// Returns the verdicts for every kind of single failure, and for the other kinds that are required.
     public GoalMatrix allGoals(Design design, Facts facts) {
-        return withDoubts(goalSearch(design, facts).all(described(design), today.get()), design, facts,
+        return goalsIncluding(design, facts, FailureKind.SINGLE);
+    }
+
+    /// Returns the verdicts for some kinds of failure, and for the required ones.
+    public GoalMatrix goalsIncluding(Design design, Facts facts, List<FailureKind> kinds) {
+        return withDoubts(goalSearch(design, facts).including(described(design), today.get(), kinds), design, facts,
                 () -> possibleDoubts(design, facts));
     }
 

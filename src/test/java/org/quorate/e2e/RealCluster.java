@@ -21,18 +21,25 @@ final class RealCluster implements AutoCloseable {
     private static final Path TOOL = Path.of("src", "test", "realcluster", "realcluster").toAbsolutePath();
     private static final int SECONDS = 300;
 
+    private final String name;
     private final Path folder;
 
-    private RealCluster(Path folder) {
+    private RealCluster(String name, Path folder) {
+        this.name = name;
         this.folder = folder;
     }
 
     /// Boots the hosts of a specification.
     static RealCluster up(Path folder, String specification) {
+        return up("e2e", folder, specification);
+    }
+
+    /// The same under a name of its own, so that it can run beside other clusters.
+    static RealCluster up(String name, Path folder, String specification) {
         RealTool.require("pcs");
         RealTool.require("corosync");
         Assumptions.assumeTrue("root".equals(System.getProperty("user.name")), "only root can make hosts: the real cluster is skipped");
-        RealCluster cluster = new RealCluster(folder);
+        RealCluster cluster = new RealCluster(name, folder);
         try {
             SampleNames.assertUnusedIn(specification);
             Path file = folder.resolve("spec.json");
@@ -55,7 +62,7 @@ final class RealCluster implements AutoCloseable {
     /// Runs a command inside a host.
     Outcome run(String host, Map<String, String> environment, String... command) {
         List<String> words = new ArrayList<>(List.of("run", host, "--", "env"));
-        environment.forEach((name, value) -> words.add(name + "=" + value));
+        environment.forEach((variable, value) -> words.add(variable + "=" + value));
         words.addAll(List.of(command));
         return tool("", words.toArray(String[]::new));
     }
@@ -149,7 +156,7 @@ final class RealCluster implements AutoCloseable {
 
     /// The command line of the tool for this cluster.
     List<String> command(String... arguments) {
-        List<String> command = new ArrayList<>(List.of("python3", TOOL.toString(), "--name", "e2e", "--state", folder.resolve("state").toString()));
+        List<String> command = new ArrayList<>(List.of("python3", TOOL.toString(), "--name", name, "--state", folder.resolve("state").toString()));
         command.addAll(List.of(arguments));
         return command;
     }

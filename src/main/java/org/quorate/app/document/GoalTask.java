@@ -17,6 +17,7 @@ import org.quorate.analysis.LongWork;
 import org.quorate.app.task.Tasks;
 import org.quorate.drawing.goals.GoalOverview;
 import org.quorate.model.Design;
+import org.quorate.model.FailureKind;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 import org.quorate.rules.GoalSummary;
@@ -43,6 +44,7 @@ public final class GoalTask {
     private boolean isShown;
     private boolean onlyWhileShown;
     private boolean isAmending;
+    private List<FailureKind> shownKinds = FailureKind.SINGLE;
     /// The findings before those about goals were added.
     private Optional<CheckResult> ofRules = Optional.empty();
     private volatile Search search = Search.LIMITED;
@@ -132,7 +134,25 @@ public final class GoalTask {
     /// Returns the computation of all kinds for the present design, for any thread.
     public Supplier<GoalOverview> allKinds() {
         Meaning meaning = session.meaning();
-        return () -> GoalOverview.of(checker(meaning.design()).allGoals(meaning.design(), meaning.facts()), meaning.facts());
+        List<FailureKind> kinds = shownKinds;
+        return () -> GoalOverview.of(checker(meaning.design()).goalsIncluding(meaning.design(), meaning.facts(), kinds), meaning.facts());
+    }
+
+    public boolean includesRestarts() {
+        return shownKinds.containsAll(FailureKind.RESTARTS);
+    }
+
+    /// Adds or removes the columns for returns and cold starts that no goal requires.
+    public void setIncludesRestarts(boolean includes) {
+        shownKinds = includes ? FailureKind.OF_GOALS : FailureKind.SINGLE;
+        result = result.map(present -> new Result(present.overview(), false));
+        if (search == Search.FINISHING) {
+            search = Search.LIMITED;
+        }
+        if (!isPending()) {
+            running = null;
+        }
+        advance();
     }
 
     /// Returns the checker that gives the verdicts which the window shows. Any thread may call it.
@@ -154,10 +174,11 @@ public final class GoalTask {
     public void finishSearch() {
         Meaning meaning = session.meaning();
         CheckResult others = ofRules.or(check::value).orElseThrow();
+        List<FailureKind> kinds = shownKinds;
         search = Search.FINISHING;
         start(() -> {
             Checker checker = checkers.apply(meaning.design()).exhaustive();
-            GoalOverview all = GoalOverview.of(checker.allGoals(meaning.design(), meaning.facts(), others), meaning.facts());
+            GoalOverview all = GoalOverview.of(checker.goalsIncluding(meaning.design(), meaning.facts(), kinds), meaning.facts());
             return Map.entry(checkRequired(checker, meaning, others), all);
         }, finished -> {
             search = Search.FINISHED;

@@ -124,12 +124,19 @@ record CellFocus(GoalMatrix matrix, GoalRow row, GoalCell cell, Optional<GoalTri
         return switch (cell.kind()) {
             case CRASH -> "crash";
             case NODES -> "node failure";
+            case RETURN -> "failure and return";
+            case COLD_START -> "cold start";
             default -> cell.kind().word() + " failure";
         };
     }
 
     private String counted(long count) {
-        return Count.of(count, "other " + noun(), "other " + noun() + (cell.kind() == FailureKind.CRASH ? "es" : "s"));
+        String plural = switch (cell.kind()) {
+            case CRASH -> "crashes";
+            case RETURN -> "failures and returns";
+            default -> noun() + "s";
+        };
+        return Count.of(count, "other " + noun(), "other " + plural);
     }
 
     private boolean hasSameFailure(GoalTrial other) {

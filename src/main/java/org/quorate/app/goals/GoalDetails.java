@@ -40,6 +40,7 @@ import org.quorate.simulate.goal.GoalSearch;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.ScenarioVerdict;
+import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.text.Count;
 
@@ -117,9 +118,11 @@ final class GoalDetails extends VBox {
 
     private void explain(CellFocus focus, GoalTrial trial) {
         if (focus.cell().mayLoseData()) {
-            add(Labels.wrapped(trial.effect().mayLoseData() ? "Committed data may be lost."
-                    : "Committed data may be lost after another failure of this kind.", "goal-data-loss"));
+            boolean isOwn = trial.effect().dataRisk() == ServiceEffect.DataRisk.POSSIBLE;
+            add(Labels.wrapped(isOwn ? "Committed data may be lost." : "Committed data may be lost after another failure of this kind.",
+                    "goal-data-loss"));
         }
+        manualSteps(focus, trial);
         VBox chain = new VBox(Labels.of("Computing…", "muted"));
         chain.setId("goal-why");
         add(Labels.of("Why", "goal-section"), chain);
@@ -135,6 +138,17 @@ final class GoalDetails extends VBox {
                 button("goal-hardware", "Show in Hardware", () -> navigation.inHardware().accept(objects))), new Separator());
         focus.miss().ifPresent(miss -> miss.waiver().ifPresentOrElse(waiver -> accepted(focus, waiver), () -> decisions(focus)));
         otherFailures(focus);
+    }
+
+    private void manualSteps(CellFocus focus, GoalTrial trial) {
+        List<String> own = trial.effect().comeback().manualSteps();
+        List<String> steps = own.isEmpty() ? focus.cell().manualSteps().stream().limit(1).toList() : own;
+        if (!steps.isEmpty()) {
+            String start = own.isEmpty() ? "Another failure of this kind needs an administrator: " : "Needs an administrator: ";
+            Label label = Labels.wrapped(start + String.join(" ", steps), "goal-data-loss");
+            label.setId("goal-manual");
+            add(label);
+        }
     }
 
     private static void showChain(VBox chain, CauseChain causes, boolean isMissed) {

@@ -33,6 +33,7 @@ final class GoalForm extends VBox {
     private final NumberField within;
     private final NumberField instances;
     private final CheckBox maintenance;
+    private final CheckBox keepsData;
 
     GoalForm(Facts facts, Design design, ServiceGoal goal) {
         super(8);
@@ -51,16 +52,17 @@ final class GoalForm extends VBox {
         flow.setPadding(new Insets(3));
         ScrollPane list = GoalControls.scrolling(flow);
         list.setMaxHeight(110);
-        for (FailureKind kind : FailureKind.SINGLE) {
+        for (FailureKind kind : FailureKind.OF_GOALS) {
             kinds.put(kind, GoalControls.box("goal-kind-" + kind.word(), kind.label() + ": " + scope(kind), goal.survive().contains(kind)));
         }
         within = new NumberField("goal-within", "Longest downtime in seconds", "no limit", Quantities.SECONDS, goal.within());
         instances = new NumberField("goal-instances", "Instances that a clone needs", "1", Codec.number(1, 100_000, ""), goal.instances());
         maintenance = GoalControls.box("goal-maintenance", "Also while one other cluster node or remote node is out of service",
                 goal.duringMaintenance());
+        keepsData = GoalControls.box("goal-keeps-data", "Without loss of committed data", !goal.loseData());
         getChildren().addAll(Labels.of("Services", "strong"), others, list, Labels.of("Failures to survive", "strong"));
         getChildren().addAll(kinds.values());
-        getChildren().addAll(Labels.of("Limits", "strong"), within, instances, maintenance);
+        getChildren().addAll(Labels.of("Limits", "strong"), within, instances, maintenance, keepsData);
     }
 
     /// @throws IllegalArgumentException with a sentence for the user
@@ -75,7 +77,8 @@ final class GoalForm extends VBox {
         if (survive.isEmpty()) {
             throw new IllegalArgumentException("Select at least one kind of failure.");
         }
-        return new ServiceGoal(chosenServices(), survive, within.value(), instances.value(), maintenance.isSelected());
+        return new ServiceGoal(chosenServices(), survive, within.value(), instances.value(), maintenance.isSelected(),
+                !keepsData.isSelected());
     }
 
     private List<String> chosenServices() {

@@ -195,8 +195,8 @@ final class GoalGrid extends ScrollPane {
         Label value = Labels.of(box.text().value(), box.verdict().isPresent() ? "strong" : "muted", "goal-value");
         box.verdict().map(Verdicts::icon).ifPresent(value::setGraphic);
         VBox cell = new VBox(value, Labels.of(box.text().detail(), "muted", "goal-detail"));
-        if (box.mayLoseData()) {
-            cell.getChildren().add(Labels.of(GoalTable.DATA_LOSS, "goal-data-loss", "goal-detail"));
+        if (!box.remark().isEmpty()) {
+            cell.getChildren().add(Labels.of(box.remark(), "goal-data-loss", "goal-detail"));
         }
         cell.getStyleClass().addAll("goal-cell", "goal-" + box.verdict().map(GoalVerdict::word).orElse("plain"));
         cell.setId("goal-%d-%s".formatted(line, table.kinds().get(column).word()));

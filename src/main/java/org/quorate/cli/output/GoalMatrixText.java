@@ -4,10 +4,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.drawing.goals.GoalTable;
 import org.quorate.model.FailureKind;
 import org.quorate.simulate.goal.AlikeConditions;
 import org.quorate.simulate.goal.ClusterRows;
@@ -57,6 +59,7 @@ record GoalMatrixText(Facts facts, GoalMatrix matrix, TextOutput out) {
         }
         out.paragraph();
         printMisses();
+        printManualSteps();
         printSlowest();
         out.paragraph();
     }
@@ -74,11 +77,12 @@ record GoalMatrixText(Facts facts, GoalMatrix matrix, TextOutput out) {
     }
 
     private List<Line> lines(List<GoalRow> rows) {
-        List<Line> lines = new ArrayList<>(List.of(new Line("SERVICE", column -> column.kind().name())));
+        List<Line> lines = new ArrayList<>(List.of(new Line("SERVICE", column -> column.kind().word().toUpperCase(Locale.ROOT))));
         for (GoalRow row : rows) {
             lines.add(new Line(label(row), column -> row.cell(column.kind()).value()));
             lines.add(new Line("  failure", column -> failure(row.cell(column.kind()))));
             lines.add(new Line("  data", column -> row.cell(column.kind()).mayLoseData() ? "may be lost" : ""));
+            lines.add(new Line("  afterwards", column -> row.cell(column.kind()).manualSteps().isEmpty() ? "" : GoalTable.MANUAL));
             lines.add(new Line("  goal", column -> text(row.cell(column.kind()))));
         }
         ClusterRows cluster = new ClusterRows(facts);
@@ -155,11 +159,20 @@ record GoalMatrixText(Facts facts, GoalMatrix matrix, TextOutput out) {
         }
     }
 
+    private void printManualSteps() {
+        List<String> steps = matrix.cells().stream().flatMap(cell -> cell.manualSteps().stream()).distinct().toList();
+        int shown = out.isVerbose() ? steps.size() : Math.min(steps.size(), MOST_ROWS);
+        steps.subList(0, shown).forEach(step -> out.field("Manual:  ", step));
+        if (shown < steps.size()) {
+            out.line(Style.DIM, "Use --verbose to list %s.".formatted(Count.of(steps.size() - shown, "more manual step")));
+        }
+    }
+
     /// A recovery whose time is partly unknown may be slower than the slowest.
     private void printSlowest() {
         matrix.slowest().ifPresent(slowest -> {
             out.line("Slowest failover: %s.".formatted(duration(slowest)));
-            matrix.cells().stream().flatMap(cell -> cell.trials().stream()).filter(trial -> isPartial(trial) && !isPartial(slowest))
+            matrix.failovers().filter(trial -> isPartial(trial) && !isPartial(slowest))
                     .max(GoalTrial.BY_IMPACT).ifPresent(other -> out.line("Possibly slower: %s.".formatted(duration(other))));
         });
     }

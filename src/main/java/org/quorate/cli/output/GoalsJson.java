@@ -5,10 +5,13 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Part;
+import org.quorate.model.FailureKind;
 import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalGap;
+import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalTrial;
+import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.ScenarioVerdict;
 import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.timeline.Downtime;
@@ -36,14 +39,31 @@ final class GoalsJson {
         json.writeEndArray();
     }
 
+    /// Writes `restarts[]`, unless the matrix has no columns.
+    static void writeRestarts(JsonGenerator json, GoalMatrix matrix) throws IOException {
+        if (matrix.columns().isEmpty()) {
+            return;
+        }
+        json.writeArrayFieldStart("restarts");
+        for (GoalCell cell : matrix.cells().stream().filter(each -> FailureKind.RESTARTS.contains(each.kind())).toList()) {
+            json.writeStartObject();
+            cell(json, cell);
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+    }
+
     private static void cell(JsonGenerator json, GoalCell cell) throws IOException {
         json.writeStringField("service", cell.service().name());
         json.writeStringField("kind", cell.kind().word());
-        json.writeStringField("verdict", cell.verdict().orElseThrow().word());
+        json.writeStringField("verdict", cell.verdict().map(GoalVerdict::word).orElse(null));
         json.writeStringField("failure", cell.worst().map(trial -> trial.failure().name()).orElse(null));
         JsonReport.number(json, "downtime", downtime(cell));
         OutcomeJson.texts(json, "replay", cell.worst().map(GoalTrial::replay).orElse(List.of()));
         json.writeBooleanField("mayLoseData", cell.mayLoseData());
+        if (FailureKind.RESTARTS.contains(cell.kind())) {
+            OutcomeJson.texts(json, "manualSteps", cell.manualSteps());
+        }
         json.writeStringField("missing", cell.gap().map(GoalGap::text).orElse(null));
         json.writeStringField("finding", cell.finding().map(each -> each.id().rule()).orElse(null));
         json.writeArrayFieldStart("conditions");

@@ -59,7 +59,8 @@ public final class SweepReport {
         new SweepText(facts, whatIf, result, goals, out).print(caveats, sizing, pinged, returns, headroom);
     }
 
-    public void json(SweepResult result, PrintStream out) throws IOException {
+    /// @param restarts has the columns for returns and cold starts, if they were requested
+    public void json(SweepResult result, GoalMatrix restarts, PrintStream out) throws IOException {
         Json.write(out, json -> {
             json.writeStartObject();
             caveats.json(json);
@@ -75,6 +76,7 @@ public final class SweepReport {
                 }
                 json.writeEndArray();
             }
+            GoalsJson.writeRestarts(json, restarts);
             json.writeArrayFieldStart("failures");
             for (SweepResult.Failure failure : result.failures()) {
                 json.writeStartObject();

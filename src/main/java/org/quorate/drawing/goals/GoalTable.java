@@ -28,6 +28,7 @@ public record GoalTable(List<FailureKind> kinds, List<Entry> headings, List<Line
 
     public static final String CORNER = "Service and goal";
     public static final String DATA_LOSS = "may lose data";
+    public static final String MANUAL = "manual step";
     public static final String NOTE = "Each cell shows the worst failure of its kind. Plain cells are not required by a goal";
 
     private static final Box PENDING = Box.plain(new Entry("…", ""));
@@ -36,14 +37,22 @@ public record GoalTable(List<FailureKind> kinds, List<Entry> headings, List<Line
     public record Line(Entry heading, List<Box> boxes, Optional<GoalRow> row) {
     }
 
-    public record Box(Entry text, Optional<GoalVerdict> verdict, boolean mayLoseData, boolean isConditional) {
+    public record Box(Entry text, Optional<GoalVerdict> verdict, boolean mayLoseData, boolean isConditional, boolean hasManualStep) {
+
+        /// Returns the third line of the cell; it can be empty.
+        public String remark() {
+            if (mayLoseData) {
+                return hasManualStep ? "data, manual" : DATA_LOSS;
+            }
+            return hasManualStep ? MANUAL : "";
+        }
 
         private static Box plain(Entry text) {
-            return new Box(text, Optional.empty(), false, false);
+            return new Box(text, Optional.empty(), false, false, false);
         }
 
         private static Box of(GoalCell cell) {
-            return new Box(ClusterRows.entry(cell), cell.verdict(), cell.mayLoseData(), cell.isConditional());
+            return new Box(ClusterRows.entry(cell), cell.verdict(), cell.mayLoseData(), cell.isConditional(), !cell.manualSteps().isEmpty());
         }
     }
 
@@ -81,7 +90,8 @@ public record GoalTable(List<FailureKind> kinds, List<Entry> headings, List<Line
         Box box = own.boxes().get(column);
         String verdict = box.verdict().map(each -> box.isConditional() ? "goal met only under conditions" : "goal " + each.text())
                 .orElse(own.row().isPresent() ? "not required" : "");
-        String result = Stream.of(box.text().value(), box.text().detail(), box.mayLoseData() ? DATA_LOSS : "", verdict)
+        String result = Stream.of(box.text().value(), box.text().detail(), box.mayLoseData() ? DATA_LOSS : "",
+                box.hasManualStep() ? "needs an administrator" : "", verdict)
                 .filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
         return "%s, %s: %s".formatted(own.heading().value(), kinds.get(column).label(), box.equals(PENDING) ? "computing" : result);
     }

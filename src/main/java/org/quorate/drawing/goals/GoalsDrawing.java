@@ -104,7 +104,7 @@ public final class GoalsDrawing {
         Sketch sketch = new Sketch();
         double x = bounds.x() + 8;
         double right = bounds.right() - 4;
-        double baseline = bounds.y() + (box.mayLoseData() ? 17 : 23);
+        double baseline = bounds.y() + (box.remark().isEmpty() ? 23 : 17);
         if (box.verdict().isPresent()) {
             VerdictLook look = VerdictLook.of(box.verdict().get());
             sketch.card(bounds, 6, look.ground(), Token.LINE, 1);
@@ -115,8 +115,8 @@ public final class GoalsDrawing {
             sketch.text(x, baseline, box.text().value(), Sketch.TEXT, Token.MUTED, right);
         }
         sketch.text(x, baseline + 16, box.text().detail(), Sketch.TEXT, Token.MUTED, right);
-        if (box.mayLoseData()) {
-            sketch.text(x, baseline + 31, GoalTable.DATA_LOSS, Sketch.HEADING, Token.WARNING, right);
+        if (!box.remark().isEmpty()) {
+            sketch.text(x, baseline + 31, box.remark(), Sketch.HEADING, Token.WARNING, right);
         }
         return sketch;
     }

@@ -60,9 +60,10 @@ final class Goal01ServicesMeetGoals implements GoalRule {
 
     private static Problem problem(GoalCause cause) {
         List<String> because = new ArrayList<>(List.of(cause.chain().summary()));
-        if (cause.example().trial().effect().mayLoseData()) {
+        if (cause.example().trial().effect().mayLoseData() && cause.chain().root().kind() != CauseChain.Kind.DATA_LOSS) {
             because.add("Committed data may be lost.");
         }
+        because.addAll(cause.example().trial().effect().comeback().manualSteps());
         because.addAll(cause.others());
         List<ElementId> subjects = cause.services().stream().map(service -> service.resource().id()).toList();
         Problem problem = new Problem(cause.title() + ".", subjects, because, List.of(), Optional.empty());
@@ -93,6 +94,10 @@ final class Goal01ServicesMeetGoals implements GoalRule {
             case INSTANCES -> "instances";
             case RESOURCE -> cause.isOverload() ? "capacity" : "resource";
             case NODES -> "placement";
+            case FAILBACK -> "failback";
+            case DATA_LOSS -> "data-loss";
+            case WAIT_FOR_ALL -> "wait-for-all";
+            case START_CIRCLE -> "start-circle";
         };
     }
 

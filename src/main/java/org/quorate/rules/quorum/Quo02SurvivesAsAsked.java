@@ -44,7 +44,9 @@ final class Quo02SurvivesAsAsked implements RequirementRule {
     @Override
     public boolean predicts(Facts facts, GoalCause missed) {
         FailureKind kind = missed.example().kind();
-        boolean isAffected = kind == FailureKind.NODES || (kind == FailureKind.HOST && QuorumTable.tolerated(facts).orElse(0) == 0);
+        OptionalInt tolerated = QuorumTable.tolerated(facts);
+        boolean isNeverQuorate = tolerated.isEmpty();
+        boolean isAffected = kind == FailureKind.NODES || (kind == FailureKind.HOST && (isNeverQuorate || tolerated.getAsInt() == 0));
         return isAffected && missed.chain().root().kind() == CauseChain.Kind.QUORUM;
     }
 

@@ -55,7 +55,7 @@ final class AlikeServices {
         return new Relation(trial.preparation(), shortcuts.seenFrom(trial.service()).of(FailureScope.subject(trial.failure())));
     }
 
-    /// Returns the slowest recovery that meets a requirement, the worst uncertain one, and one that may lose data, each if it is worse
+    /// Returns the slowest recovery that meets a requirement, the worst uncertain one, and one with each remark, each if it is worse
     /// than a service's own.
     List<GoalTrial> worstWithoutMiss(Requirement requirement, List<GoalTrial> own) {
         List<GoalTrial> all = new ArrayList<>(own);
@@ -67,6 +67,10 @@ final class AlikeServices {
         }
         all.stream().filter(trial -> trial.effect().mayLoseData() && requirement.verdict(trial.effect()) != GoalVerdict.NOT_MET).findFirst()
                 .ifPresent(worst::add);
+        all.stream().filter(trial -> !trial.effect().comeback().manualSteps().isEmpty())
+                .filter(trial -> requirement.verdict(trial.effect()) != GoalVerdict.NOT_MET).findFirst().ifPresent(worst::add);
+        all.stream().filter(trial -> requirement.isDataUnverified(trial.effect()))
+                .filter(trial -> requirement.verdict(trial.effect()) != GoalVerdict.NOT_MET).findFirst().ifPresent(worst::add);
         return worst.stream().distinct().filter(trial -> !own.contains(trial)).toList();
     }
 }

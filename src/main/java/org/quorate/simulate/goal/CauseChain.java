@@ -3,7 +3,6 @@ package org.quorate.simulate.goal;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.model.ElementId;
-import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 
 /// Explains the result of a trial, from the service to the failed part.
@@ -35,19 +34,23 @@ public record CauseChain(List<Link> links, Root root, String clause, String summ
         /// the named constraints ban the promoted role from the remaining nodes
         BAN,
         /// the scheduler or the agent does not recover the named resource
-        RESOURCE, INSTANCES, TWO_WRITERS, TIME
+        RESOURCE, INSTANCES, TWO_WRITERS, TIME,
+        /// the return of a host interrupts the service again
+        FAILBACK,
+        /// the named resource promotes a replica that may lack commits
+        DATA_LOSS,
+        /// after a cold start, `wait_for_all` withholds quorum
+        WAIT_FOR_ALL,
+        /// after a cold start, the named objects wait for the cluster, which waits for them
+        START_CIRCLE
     }
 
     /// Simulates the trial again. For a miss, prefer [#of(WhatIf, GoalMiss)], which knows whether time or instances are lacking.
     public static CauseChain of(WhatIf whatIf, GoalTrial trial) {
-        return new CauseTracer(whatIf, trial, trial.outcome(whatIf)).trace(trial.effect().downtime().isEmpty());
+        return DecisiveStep.of(whatIf, trial, Optional.empty(), trial.outcomes(whatIf)).trace();
     }
 
     public static CauseChain of(WhatIf whatIf, GoalMiss miss) {
-        return of(whatIf, miss, miss.trial().outcome(whatIf));
-    }
-
-    static CauseChain of(WhatIf whatIf, GoalMiss miss, Outcome outcome) {
-        return new CauseTracer(whatIf, miss.trial(), outcome).trace(miss.trial().effect().instances() < miss.requirement().instances());
+        return DecisiveStep.of(whatIf, miss.trial(), Optional.of(miss.requirement()), miss.trial().outcomes(whatIf)).trace();
     }
 }

@@ -25,10 +25,12 @@ import org.quorate.simulate.explain.RootCause;
 import org.quorate.simulate.explain.RootCauses;
 import org.quorate.simulate.goal.CauseChain.Kind;
 import org.quorate.simulate.schedule.Reason;
+import org.quorate.simulate.sweep.DataRisks;
 import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.sweep.TwoWriters;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.fencing.FencingReason;
 import org.quorate.simulate.whatif.impact.ImpactStage;
@@ -37,6 +39,7 @@ import org.quorate.simulate.whatif.membership.PartitionOutcome;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.FateReason;
 import org.quorate.simulate.whatif.placement.Phrase;
+import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.reach.CutFlow;
 import org.quorate.simulate.whatif.reach.CutFlows;
 import org.quorate.simulate.whatif.reach.Unavailable;
@@ -95,6 +98,60 @@ final class CauseTracer {
         };
     }
 
+    CauseChain dataLoss() {
+        Resource service = resource(trial.service());
+        chain.add(service, "may lose committed data");
+        List<Warning.Replicas> losses = outcome.warnings().stream().filter(each -> each.danger() == Warning.Danger.DATA_LOSS)
+                .filter(Warning.Replicas.class::isInstance).map(Warning.Replicas.class::cast)
+                .filter(each -> resource(each.resource()) instanceof Primitive source
+                        && DataRisks.needs(facts, outcome.after(), service, source)).toList();
+        Phrase cause = losses.stream().findFirst().map(CauseTracer::phrase)
+                .orElseGet(() -> Phrase.of("a replica that may lack commits is promoted"));
+        chain.add("Replicas", cause.clause(), Optional.empty());
+        return chain.end(Kind.DATA_LOSS, losses.stream().limit(1).map(Warning.Replicas::resource).toList(), cause);
+    }
+
+    /// Explains the second outage. The outcome is that of the return.
+    CauseChain failback() {
+        Resource service = resource(trial.service());
+        trial.effect().downtime()
+                .ifPresent(total -> chain.add(service, "is down for %d s in total%s".formatted(total.seconds(), total.addition())));
+        List<Fate> moving = outcome.fates().stream().filter(this::movesBack).toList();
+        Optional<Fate> mover = moving.stream().filter(fate -> facts.resources().isIn(owner(fate), service)).findFirst()
+                .or(() -> moving.stream().filter(fate -> isNeededBy(service, fate)).findFirst()).or(() -> moving.stream().findFirst());
+        Resource moved = mover.flatMap(fate -> facts.resources().find(owner(fate))).map(facts.resources()::outermost).orElse(service);
+        String action = mover.map(fate -> (fate.turn() == Turn.MOVED ? "moves to " : "is promoted on ") + fate.to().orElseThrow())
+                .orElse("restarts");
+        String time = trial.effect().comeback().secondOutage().map(each -> " of %d s".formatted(each.seconds())).orElse("");
+        chain.add(moved, "%s after the return, which causes a second outage%s".formatted(action, time));
+        return chain.end(Kind.FAILBACK, List.of(),
+                Phrase.of("%s %s after the return, which causes a second outage%s", moved.name(), action, time));
+    }
+
+    private boolean movesBack(Fate fate) {
+        boolean isInternal = facts.resources().find(owner(fate)).orElse(null) instanceof Primitive each
+                && (each.isFenceDevice() || each.isRemoteConnection());
+        return !isInternal && (fate.turn() == Turn.MOVED || fate.isPromotedAnew());
+    }
+
+    private boolean isNeededBy(Resource service, Fate fate) {
+        return facts.resources().find(owner(fate)).orElse(null) instanceof Primitive source
+                && DataRisks.needs(facts, outcome.after(), service, source);
+    }
+
+    /// Ends the chain if one of some objects waits for itself after a cold start.
+    private Optional<CauseChain> inCircle(Stream<String> suspects) {
+        List<String> waiting = outcome.warnings().stream()
+                .flatMap(each -> each instanceof Warning.StartCircle circle ? circle.names().stream() : Stream.empty()).toList();
+        List<String> names = suspects.filter(waiting::contains).toList();
+        if (names.isEmpty()) {
+            return Optional.empty();
+        }
+        String text = Count.form(names.size(), "needs", "need") + " a VM or storage that the cluster starts only afterwards";
+        chain.add(listed(names), text, Optional.empty());
+        return Optional.of(chain.end(Kind.START_CIRCLE, names, Phrase.of("%s %s", listed(names), text)));
+    }
+
     private Resource resource(String name) {
         return facts.resources().find(name).orElseThrow();
     }
@@ -137,6 +194,10 @@ final class CauseTracer {
     }
 
     private CauseChain unplaced(Resource resource, FateReason reason) {
+        Optional<CauseChain> circle = inCircle(facts.resources().primitives(resource).map(Primitive::name));
+        if (circle.isPresent()) {
+            return circle.get();
+        }
         boolean isCut = fates(resource).flatMap(fate -> fate.reason().stream()).anyMatch(FateReason.NoPath.class::isInstance);
         Optional<CauseChain> cut = isCut || reason instanceof FateReason.MachineDead ? withoutPath(resource) : Optional.empty();
         Optional<CauseChain> known = cut.or(() -> isCut ? withoutPing(resource) : Optional.empty()).or(() -> withoutNode(resource));
@@ -232,10 +293,15 @@ final class CauseTracer {
         if (largest == null) {
             List<Node> all = facts.nodes().clusterNodes();
             chain.add(user, "needs a running cluster node");
-            return chain.end(Kind.NODES, all.stream().map(Node::name).toList(), Phrase.of("all cluster nodes are down"),
-                    machines(all.stream()));
+            return inCircle(all.stream().map(Node::name)).orElseGet(() -> chain.end(Kind.NODES, all.stream().map(Node::name).toList(),
+                    Phrase.of("all cluster nodes are down"), machines(all.stream())));
         }
         chain.add(user, "needs a partition with quorum");
+        Optional<CauseChain> atStart = inCircle(Stream.concat(facts.nodes().clusterNodes().stream().map(Node::name),
+                facts.topology().quorumDevice().stream().map(Element::name))).or(this::waitingForAll);
+        if (atStart.isPresent()) {
+            return atStart.get();
+        }
         List<CutFlow> disks = cuts(Flow.Purpose.SBD);
         if (!disks.isEmpty() && largest.quorate()) {
             chain.add("SBD", "resets the nodes that lose their disks", Optional.empty());
@@ -256,6 +322,17 @@ final class CauseTracer {
         });
         String with = device.map(lost -> " together with the vote of " + lost.name() + addressOwner(lost)).orElse("");
         return chain.end(Kind.QUORUM, device.map(Element::name).stream().toList(), Phrase.of("quorum is lost%s (%s)", with, votes), voters);
+    }
+
+    private Optional<CauseChain> waitingForAll() {
+        if (!Event.ColdStart.isAmong(outcome.events()) || !facts.votes().waitForAll()) {
+            return Optional.empty();
+        }
+        boolean isImplied = !facts.topology().cluster().corosync().quorum().containsKey("wait_for_all");
+        String option = isImplied ? "two_node" : "wait_for_all";
+        chain.add(option, "withholds quorum until all cluster nodes have started", Optional.empty());
+        return Optional.of(chain.end(Kind.WAIT_FOR_ALL, List.of(option),
+                Phrase.of("with %s, there is no quorum until all cluster nodes have started", option)));
     }
 
     /// Explains why a quorum device is down although its `place` works.
@@ -341,7 +418,8 @@ final class CauseTracer {
         return longestStep(service, downtime).map(step -> {
             long seconds = Downtime.toSeconds(step.typical() - step.begin());
             String subject = step.kind() == TimelineStep.Kind.DETECTION ? "Detection" : step.lane().title();
-            String name = "%s (%s)".formatted(subject, step.label());
+            boolean isElection = step.kind() == TimelineStep.Kind.PLAN && Event.ColdStart.isAmong(outcome.events());
+            String name = isElection ? "Election of the DC (dc-deadtime)" : "%s (%s)".formatted(subject, step.label());
             chain.add(name, "is the longest step and takes %d s".formatted(seconds), step.elements().stream().findFirst());
             return chain.end(Kind.TIME, List.of(step.kind().name()), Phrase.of("the longest step takes %s s: %s", "" + seconds, name));
         }).orElseGet(() -> chain.end(Kind.TIME, List.of(), Phrase.of("%s %s", service.name(), total)));

@@ -117,6 +117,10 @@ final class ChainBuilder {
     }
 
     private void addFailure(List<Part> down) {
+        if (failure.restart().isPresent()) {
+            add(failure.restart().get().label(), failure.phrase(), failure.parts().stream().map(Part::element).findFirst());
+            return;
+        }
         List<String> others = down.stream().filter(part -> !outage.works(part) && !outage.failed().contains(part))
                 .flatMap(part -> facts.topology().find(part.element()).stream()).map(Element::name)
                 .filter(name -> !name.equals(failure.label())).distinct().toList();

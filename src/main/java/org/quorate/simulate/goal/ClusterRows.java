@@ -36,7 +36,7 @@ public record ClusterRows(Facts facts) {
             case HOST, RACK -> String.valueOf(count);
             case NETWORK, POWER, STORAGE -> Count.of(count, "part");
             case RETURN -> Count.of(count, "host");
-            case COLD_START -> count > 1 ? "also 1 down" : "all nodes";
+            case COLD_START -> count > 1 ? "all, or all but 1" : "all nodes";
             case SITE -> sites(column);
             case NODES -> "%d at once".formatted(facts.topology().intentions().survive().orElse(1));
         };
@@ -65,7 +65,8 @@ public record ClusterRows(Facts facts) {
         List<GoalFailure> lost = column.withoutQuorum();
         if (lost.isEmpty()) {
             boolean isAssumed = matrix.cells().stream().filter(cell -> cell.kind() == column.kind() && cell.isConditional())
-                    .flatMap(cell -> cell.conditions().stream()).anyMatch(each -> each.fact() != MissingFact.TIMES);
+                    .flatMap(cell -> cell.conditions().stream()).anyMatch(each -> each.fact() != MissingFact.TIMES
+                            && each.fact() != MissingFact.REPLICATION);
             String limit = isRequiredDuringMaintenance(matrix, column.kind()) ? "if all nodes run" : isAssumed ? "as assumed" : "";
             return column.failures().isEmpty() ? NOTHING : new Entry("Kept", limit);
         }

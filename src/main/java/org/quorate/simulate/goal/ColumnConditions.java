@@ -39,6 +39,7 @@ record ColumnConditions(SearchContext context, FailureKind kind, Lazy<WorstCases
             long left = requirement.within().get() - partial.stream().mapToLong(Downtime::seconds).max().orElseThrow();
             conditions.addAll(words.onTimes(context.couplings().of(service.name()), left, kind));
         }
+        conditions.addAll(new DataConditions(context, kind).of(service, requirement, trials));
         boolean looksMet = conditions.isEmpty() && isRequired && requirement.mustSurvive()
                 && trials.stream().allMatch(trial -> requirement.verdict(trial.effect()) == GoalVerdict.MET);
         return new Found(

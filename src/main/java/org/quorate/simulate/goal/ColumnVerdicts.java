@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.quorate.analysis.Part;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Settings;
 import org.quorate.simulate.sweep.ServiceEffect;
@@ -136,8 +135,8 @@ final class ColumnVerdicts {
     }
 
     private static <T> List<T> firstOfEachFailure(Stream<T> items, Function<T, GoalTrial> trial) {
-        Map<List<Part>, T> first = new LinkedHashMap<>();
-        items.forEachOrdered(item -> first.putIfAbsent(trial.apply(item).failure().parts(), item));
+        Map<GoalFailure.Key, T> first = new LinkedHashMap<>();
+        items.forEachOrdered(item -> first.putIfAbsent(trial.apply(item).failure().key(), item));
         return List.copyOf(first.values());
     }
 }

@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.LongWork;
+import org.quorate.model.FailureKind;
 import org.quorate.model.Settings;
 import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.timeline.Downtime;
@@ -26,7 +27,7 @@ import org.quorate.text.Ranges;
 /// @param chain  explains that counterexample
 public record GoalCause(List<GoalMiss> misses, CauseChain chain) {
 
-    private enum Shortfall { DOWN, TOO_FEW, TOO_SLOW }
+    private enum Shortfall { DOWN, LOSES_DATA, TOO_FEW, TOO_SLOW }
 
     /// Groups open and accepted misses. Causes that miss an entry of `goals` come first, then outages.
     public static List<GoalCause> of(Facts facts, List<GoalMiss> misses) {
@@ -70,8 +71,11 @@ public record GoalCause(List<GoalMiss> misses, CauseChain chain) {
         return List.of(category(example()), chain.root(), chain.root().kind() == CauseChain.Kind.QUORUM ? example().kind().word() : "");
     }
 
+    /// A cold start and a second outage have causes of their own.
     private static Object category(GoalMiss miss) {
-        return List.of(shortfall(miss), miss.waiver().map(waiver -> List.of(waiver.reason(), waiver.by(), waiver.until())));
+        boolean isFailback = shortfall(miss) == Shortfall.TOO_SLOW && miss.trial().effect().comeback().secondOutage().isPresent();
+        return List.of(shortfall(miss), miss.kind() == FailureKind.COLD_START, isFailback,
+                miss.waiver().map(waiver -> List.of(waiver.reason(), waiver.by(), waiver.until())));
     }
 
     /// A service that is too slow after several failures has one problem.
@@ -92,7 +96,10 @@ public record GoalCause(List<GoalMiss> misses, CauseChain chain) {
         if (effect.isDown()) {
             return Shortfall.DOWN;
         }
-        return effect.instances() < miss.requirement().instances() ? Shortfall.TOO_FEW : Shortfall.TOO_SLOW;
+        if (effect.instances() < miss.requirement().instances()) {
+            return Shortfall.TOO_FEW;
+        }
+        return miss.requirement().isDataLost(effect) ? Shortfall.LOSES_DATA : Shortfall.TOO_SLOW;
     }
 
     private static <T> Collection<List<T>> grouped(List<T> items, Function<T, Object> key) {
@@ -157,14 +164,14 @@ public record GoalCause(List<GoalMiss> misses, CauseChain chain) {
     }
 
     private static String label(GoalFailure failure) {
-        return failure.label().replace(", ", "+");
+        return failure.restart().isPresent() ? failure.name() : failure.label().replace(", ", "+");
     }
 
     private List<GoalMiss> inTitle() {
         GoalMiss example = example();
         List<List<String>> steps = example.trial().steps();
         return misses.stream().filter(miss -> miss.trial().steps().equals(steps)).filter(miss -> switch (shortfall(miss)) {
-            case DOWN -> true;
+            case DOWN, LOSES_DATA -> true;
             case TOO_FEW -> miss.service().equals(example.service());
             case TOO_SLOW -> miss.requirement().within().equals(example.requirement().within())
                     && miss.trial().effect().downtime().equals(example.trial().effect().downtime());
@@ -181,6 +188,7 @@ public record GoalCause(List<GoalMiss> misses, CauseChain chain) {
         Set<String> names = names(same);
         return Ranges.sorted(names) + " " + switch (shortfall(first)) {
             case DOWN -> effect.state().text(names.size());
+            case LOSES_DATA -> "may lose committed data";
             case TOO_FEW -> "has %s; the goal is %d".formatted(Count.of(effect.instances(), "instance"), first.requirement().instances());
             case TOO_SLOW -> {
                 Downtime time = effect.downtime().orElseThrow();

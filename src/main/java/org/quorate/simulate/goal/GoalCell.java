@@ -73,7 +73,13 @@ public record GoalCell(GoalService service, FailureKind kind, Optional<Requireme
     }
 
     public boolean mayLoseData() {
-        return trials.stream().anyMatch(trial -> trial.effect().mayLoseData());
+        return trials.stream().anyMatch(trial -> trial.effect().mayLoseData())
+                || misses.stream().anyMatch(miss -> miss.requirement().isDataLost(miss.trial().effect()));
+    }
+
+    /// Returns a sentence for each node, replica or fail count that needs an administrator after a return or a cold start.
+    public List<String> manualSteps() {
+        return trials.stream().flatMap(trial -> trial.effect().comeback().manualSteps().stream()).distinct().toList();
     }
 
     /// Returns the first line of the cell: `41 s`, `12 s + ?`, `39 of 40`, `Stops`, `No outage`.

@@ -1,7 +1,10 @@
 package org.quorate.simulate.goal;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.quorate.analysis.Part;
+import org.quorate.model.FailureKind;
 import org.quorate.model.Settings;
 import org.quorate.simulate.sweep.FailureList;
 import org.quorate.simulate.whatif.event.Event;
@@ -11,18 +14,46 @@ import org.quorate.simulate.whatif.event.Event;
 /// @param events the events of one instant; none for a service that misses its goal without a failure
 /// @param words  the same in the words of `simulate`
 /// @param phrase the same as a clause: `sw-san fails`
-public record GoalFailure(List<Event> events, List<String> words, String phrase) {
+/// @param returns the events that follow once the cluster is stable, in the words of `simulate`; only [FailureKind#RETURN] has some
+public record GoalFailure(List<Event> events, List<String> words, String phrase, Map<Event, String> returns) {
 
     static final GoalFailure NONE = new GoalFailure(List.of(), List.of(), "nothing fails");
 
+    /// Equal for the failures that differ only in the node on which a resource crashes.
+    public record Key(List<Part> parts, Optional<FailureKind> restart) {
+    }
+
+    public GoalFailure(List<Event> events, List<String> words, String phrase) {
+        this(events, words, phrase, Map.of());
+    }
+
+    /// Returns its kind if that is one of [FailureKind#RESTARTS].
+    public Optional<FailureKind> restart() {
+        if (Event.ColdStart.isAmong(events)) {
+            return Optional.of(FailureKind.COLD_START);
+        }
+        return returns.isEmpty() ? Optional.empty() : Optional.of(FailureKind.RETURN);
+    }
+
+    public Key key() {
+        return new Key(parts(), restart());
+    }
+
     /// Returns the name in JSON and in an accepted risk: `sw-san`, `crash:web`, `n1,n2`. It does not depend on where a resource runs.
     public String name() {
+        if (!returns.isEmpty()) {
+            return "return:" + String.join(",", words);
+        }
         return words.isEmpty() ? "none" : String.join(",", words).replaceFirst("^(crash:.*)@[^@]*$", "$1");
     }
 
     /// Returns the name without the verb and the type of object, for a table.
     public String label() {
-        return name().replaceAll("(^|,)([a-z-]+:)+", "$1").replace(",", ", ");
+        String objects = name().replaceAll("(^|,)([a-z-]+:)+", "$1").replace(",", ", ");
+        if (Event.ColdStart.isAmong(events)) {
+            return parts().isEmpty() ? "all nodes start" : "without " + objects;
+        }
+        return returns.isEmpty() ? objects : objects + " returns";
     }
 
     public List<Part> parts() {

@@ -1,9 +1,17 @@
 package org.quorate.simulate.goal;
 
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.Outage;
+import org.quorate.analysis.Part;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Topology;
 import org.quorate.simulate.quorum.NodeLosses;
@@ -28,9 +36,34 @@ final class GoalFailures {
 
     /// For [FailureKind#NODES], returns the loss of each single node.
     List<GoalFailure> of(FailureKind kind, ClusterCondition condition) {
-        Stream<Event> events = kind == FailureKind.NODES ? facts.nodes().clusterNodes().stream().map(this::loss)
-                : FailureList.of(facts).of(kind, condition).stream();
-        return events.map(event -> failure(List.of(event))).toList();
+        Stream<Event> events = switch (kind) {
+            case NODES -> facts.nodes().clusterNodes().stream().map(this::loss);
+            case RETURN -> FailureList.of(facts).of(FailureKind.HOST, condition).stream();
+            case COLD_START -> coldStarts();
+            default -> FailureList.of(facts).of(kind, condition).stream();
+        };
+        return events.map(event -> failure(kind, List.of(event))).toList();
+    }
+
+    /// A cluster of one node cannot start without it.
+    private Stream<Event> coldStarts() {
+        List<Node> nodes = facts.nodes().clusterNodes();
+        Stream<Optional<Part>> absent = nodes.stream().filter(_ -> nodes.size() > 1).map(node -> Optional.of(NodeLosses.part(facts, node)));
+        return Stream.concat(Stream.of(Optional.<Part>empty()), absent).distinct().map(Event.ColdStart::new);
+    }
+
+    GoalFailure failure(FailureKind kind, List<Event> events) {
+        GoalFailure failure = failure(events);
+        if (kind != FailureKind.RETURN) {
+            return failure;
+        }
+        Set<Part> parts = new LinkedHashSet<>(failure.parts());
+        Outage outage = facts.faultTree().outage(parts);
+        // The cluster nodes in the VMs of a hypervisor are fenced, and stay down unless they return too.
+        facts.nodes().clusterNodes().stream().filter(node -> !outage.works(node)).forEach(node -> parts.add(NodeLosses.part(facts, node)));
+        Map<Event, String> returns = new LinkedHashMap<>();
+        parts.stream().map(Event.Return::new).forEach(event -> returns.put(event, whatIf.words().of(event)));
+        return new GoalFailure(events, failure.words(), failure.phrase() + " and returns", Collections.unmodifiableMap(returns));
     }
 
     GoalFailure lossOf(List<Node> nodes) {
@@ -46,6 +79,9 @@ final class GoalFailures {
         List<Event> events = failure.events();
         int most = kind == FailureKind.NODES ? topology.intentions().survive().orElse(0) : 1;
         if (events.isEmpty() || events.size() > most) {
+            return false;
+        }
+        if (failure.returns().isEmpty() == (kind == FailureKind.RETURN)) {
             return false;
         }
         if (kind == FailureKind.CRASH && events.getFirst() instanceof Event.Crash crash) {

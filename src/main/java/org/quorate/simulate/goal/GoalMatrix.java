@@ -59,10 +59,14 @@ public record GoalMatrix(List<GoalColumn> columns, List<GoalCell> cells, List<Sc
                 .min(Comparator.naturalOrder());
     }
 
-    /// Returns the longest automatic recovery, whether or not a goal requires it.
+    /// Returns the longest automatic recovery, whether or not a goal requires it. Returns and cold starts do not count.
     public Optional<GoalTrial> slowest() {
-        return cells.stream().flatMap(cell -> cell.trials().stream()).filter(trial -> trial.effect().downtime().isPresent())
-                .max(GoalTrial.BY_IMPACT);
+        return failovers().filter(trial -> trial.effect().downtime().isPresent()).max(GoalTrial.BY_IMPACT);
+    }
+
+    /// Returns the trials of all cells, without returns and cold starts.
+    public Stream<GoalTrial> failovers() {
+        return cells.stream().flatMap(cell -> cell.trials().stream()).filter(trial -> trial.failure().restart().isEmpty());
     }
 
     /// Counts the services whose worst verdict is the given one.
@@ -134,7 +138,7 @@ public record GoalMatrix(List<GoalColumn> columns, List<GoalCell> cells, List<Sc
     private static Object likeness(GoalCell cell) {
         return List.of(cell.requirement().map(each -> List.of(each.isGoal(), each.text(cell.kind()))), cell.verdict(),
                 cell.worst().filter(trial -> trial.effect().isDown()).isPresent(), cell.mayLoseData(), cell.gap().map(GoalGap::label),
-                cell.isConditional(), cell.finding().map(GoalFinding::label));
+                cell.isConditional(), cell.manualSteps().isEmpty(), cell.finding().map(GoalFinding::label));
     }
 
     private Collection<List<GoalCell>> byService() {

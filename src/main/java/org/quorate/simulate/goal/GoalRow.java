@@ -27,6 +27,9 @@ public record GoalRow(List<GoalService> services, List<GoalCell> cells) {
         }
         all.stream().mapToInt(Requirement::instances).filter(count -> count > 1).max()
                 .ifPresent(count -> parts.add("at least %d of %d".formatted(count, first.instances())));
+        if (!all.stream().allMatch(Requirement::loseData)) {
+            parts.add("no data loss");
+        }
         if (all.stream().anyMatch(Requirement::duringMaintenance)) {
             parts.add("during maintenance");
         }

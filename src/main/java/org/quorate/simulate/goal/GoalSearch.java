@@ -28,6 +28,7 @@ import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.sweep.ServiceEffect.State;
 import org.quorate.simulate.sweep.SweepAssumptions;
 import org.quorate.simulate.sweep.TwoWriters;
+import org.quorate.simulate.whatif.ColdStartCaveats;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
@@ -86,9 +87,14 @@ public final class GoalSearch {
         return matrix(design, today, new Requirements(facts, design).kinds());
     }
 
-    /// Returns all kinds of single failure, and the loss of nodes if that is intended.
+    /// Returns all kinds of single failure, and the others that are required.
     public GoalMatrix all(Design design, LocalDate today) {
-        return matrix(design, today, Stream.concat(FailureKind.SINGLE.stream(), new Requirements(facts, design).kinds().stream()).toList());
+        return including(design, today, FailureKind.SINGLE);
+    }
+
+    /// Returns some kinds, and those that a goal or an intention needs.
+    public GoalMatrix including(Design design, LocalDate today, List<FailureKind> kinds) {
+        return matrix(design, today, Stream.concat(kinds.stream(), new Requirements(facts, design).kinds().stream()).toList());
     }
 
     /// @param design has the topology of the facts
@@ -112,7 +118,11 @@ public final class GoalSearch {
     }
 
     private Lazy<WorstCases> worstCases(FailureKind kind) {
-        return new Lazy<>(() -> new WorstCases(context.get(), kind, context.get().possibleDependencies()));
+        return new Lazy<>(() -> {
+            List<PossibleDependency> possible = context.get().possibleDependencies();
+            return new WorstCases(context.get(), kind,
+                    kind == FailureKind.COLD_START ? PossibleDependencies.atColdStart(facts, possible) : possible);
+        });
     }
 
     private GoalColumn column(FailureKind kind) {
@@ -173,8 +183,16 @@ public final class GoalSearch {
     private List<Assumption> assumptions(List<GoalColumn> columns) {
         SweepAssumptions outside = SweepAssumptions.of(facts);
         return Stream.of(facts.gaps().stream().map(gap -> gap.text() + "."), outside.quorum().stream(), outside.fencing().stream(),
-                outside.storage().stream(), mirrors(facts), cabling(columns))
+                outside.storage().stream(), mirrors(facts), cabling(columns), columns.stream().flatMap(GoalSearch::restarts))
                 .flatMap(each -> each).distinct().map(Assumption::note).toList();
+    }
+
+    private static Stream<String> restarts(GoalColumn column) {
+        return switch (column.kind()) {
+            case RETURN -> Stream.of("Assuming that a host that returns starts its VMs and cluster services at boot.");
+            case COLD_START -> Stream.of(ColdStartCaveats.BOOT, ColdStartCaveats.BMC).map(gap -> gap.text() + ".");
+            default -> Stream.empty();
+        };
     }
 
     /// Returns the condition on which mirrored volumes count as redundant.

@@ -28,7 +28,8 @@ public record GoalTrial(String service, List<String> preparation, String conditi
 
     /// Returns the steps as a scenario has them.
     public List<List<String>> steps() {
-        return Stream.concat(preparation.stream().map(List::of), Stream.of(failure.words())).filter(step -> !step.isEmpty()).toList();
+        return Stream.concat(preparation.stream().map(List::of), Stream.of(failure.words(), List.copyOf(failure.returns().values())))
+                .filter(step -> !step.isEmpty()).toList();
     }
 
     /// Returns the arguments of `simulate` after the design.
@@ -41,8 +42,12 @@ public record GoalTrial(String service, List<String> preparation, String conditi
 
     /// Simulates the trial again, and returns the outcome of its last step.
     public Outcome outcome(WhatIf whatIf) {
+        return outcomes(whatIf).getLast();
+    }
+
+    public List<Outcome> outcomes(WhatIf whatIf) {
         try {
-            return whatIf.play(steps().isEmpty() ? List.of(List.of()) : whatIf.words().instants(steps())).getLast();
+            return whatIf.play(steps().isEmpty() ? List.of(List.of()) : whatIf.words().instants(steps()));
         } catch (UnclearEventException otherDesign) {
             throw new IllegalArgumentException("The trial belongs to another design.", otherDesign);
         }

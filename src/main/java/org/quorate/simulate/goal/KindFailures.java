@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.Resources;
 import org.quorate.model.FailureKind;
 import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.state.ClusterCondition;
@@ -79,10 +80,18 @@ record KindFailures(SearchContext context, FailureKind kind, boolean duringMaint
 
     /// A failure to which the cluster does not react needs no placement.
     long work(GoalFailure failure) {
-        return isEventfulAtStart(failure) ? context.simulationWork() : context.simulationWork() / 8;
+        int steps = failure.returns().isEmpty() ? 1 : 2;
+        return isEventfulAtStart(failure) ? steps * context.simulationWork() : context.simulationWork() / 8;
+    }
+
+    /// A cold start forgets where resources ran. Only the place of a primary remains, in the data of its replicas.
+    boolean dependsOnPlaceOf(String resource) {
+        Resources resources = context.whatIf().facts().resources();
+        return kind != FailureKind.COLD_START || context.whatIf().running().replication().states().stream()
+                .anyMatch(replicas -> resources.outermost(replicas.set().resource()).name().equals(resource));
     }
 
     boolean isEventfulAtStart(GoalFailure failure) {
-        return failure.events().size() != 1 || context.scope(failure).isEventful();
+        return kind == FailureKind.COLD_START || failure.events().size() != 1 || context.scope(failure).isEventful();
     }
 }

@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Lazy;
+import org.quorate.model.FailureKind;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.timeline.Downtime;
 
@@ -30,6 +31,7 @@ final class KindSearch {
     private final SearchLimits limits;
     private final Optional<Shortcuts> shortcuts;
     private final List<GoalFailure> listed;
+    private final List<GoalFailure> simulated;
     private final Map<String, List<GoalTrial>> atStart;
     private final Lazy<Moves> withShortcuts;
     private final Lazy<Moves> withoutShortcuts;
@@ -43,20 +45,23 @@ final class KindSearch {
         boolean isLarge = MoveSearch.workWithoutShortcuts(failures) + failures.workInOneState() > limits.withoutShortcuts();
         shortcuts = isLarge && !failures.singles().isEmpty() ? Shortcuts.of(failures) : Optional.empty();
         listed = failures.duringMaintenance() ? List.of() : failures.listed(shortcuts.map(Shortcuts::start));
-        atStart = context.runner().run("simulating %s failures".formatted(failures.kind().word()), listed)
+        // Equivalent returns share no simulation, so many of them need the shortcuts and the limit.
+        boolean isPostponed = failures.kind() == FailureKind.RETURN && failures.workInOneState() > limits.withoutShortcuts();
+        simulated = isPostponed ? List.of() : listed;
+        atStart = context.runner().run("simulating %s failures".formatted(failures.kind().word()), simulated)
                 .stream().collect(Collectors.groupingBy(GoalTrial::service));
         withoutShortcuts = new Lazy<>(() -> search(Optional.empty()));
         withShortcuts = shortcuts.isEmpty() ? withoutShortcuts : new Lazy<>(() -> search(shortcuts));
     }
 
-    /// Returns the failures that are simulated in the start state.
+    /// Returns the failures of the start state.
     List<GoalFailure> failures() {
         return listed;
     }
 
     private Moves search(Optional<Shortcuts> used) {
         MoveSearch search = new MoveSearch(failures, used, limits.most());
-        return new Moves(search, failures.singles().isEmpty() ? SearchExtent.COMPLETE : search.run(Set.copyOf(listed)));
+        return new Moves(search, failures.singles().isEmpty() ? SearchExtent.COMPLETE : search.run(Set.copyOf(simulated)));
     }
 
     private List<GoalTrial> trials(String service, Moves moves) {

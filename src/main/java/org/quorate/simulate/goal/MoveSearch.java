@@ -61,7 +61,7 @@ final class MoveSearch {
 
     /// Returns the work of a search without shortcuts.
     static double workWithoutShortcuts(KindFailures failures) {
-        long moves = failures.context().places().countMoves();
+        long moves = failures.context().places().countMoves(failures::dependsOnPlaceOf);
         return moves * (failures.workInOneState() + SIMULATIONS_OF_A_MOVE * failures.context().simulationWork());
     }
 
@@ -81,8 +81,10 @@ final class MoveSearch {
     /// @param simulated the failures whose results in the start state are known
     SearchExtent run(Set<GoalFailure> simulated) {
         boolean hasMoreAtStart = failures.duringMaintenance() || failures.mostAtOnce() > 1;
-        if (hasMoreAtStart && !tryFailures(context.places().start(), failure -> !simulated.contains(failure), List.of())) {
-            return SearchExtent.SINGLE_FAILURES;
+        boolean lacksSingles = !failures.duringMaintenance() && !simulated.containsAll(failures.singles());
+        if ((hasMoreAtStart || lacksSingles)
+                && !tryFailures(context.places().start(), failure -> !simulated.contains(failure), List.of())) {
+            return lacksSingles ? SearchExtent.SOME_FAILURES : SearchExtent.SINGLE_FAILURES;
         }
         List<Event.Move> failovers = new ArrayList<>();
         boolean mayEndEarly = expectedWork() > remainingWork;
@@ -142,7 +144,7 @@ final class MoveSearch {
     }
 
     private boolean tryMove(Event.Move move, Pass pass) {
-        Optional<RestingPlaces.Arrival> arrival = arrive(move);
+        Optional<RestingPlaces.Arrival> arrival = failures.dependsOnPlaceOf(move.resource()) ? arrive(move) : Optional.empty();
         if (arrival.isEmpty()) {
             return false;
         }
@@ -167,8 +169,8 @@ final class MoveSearch {
     /// @param hasOutage whether a service is down in the state itself, and so after any failure
     private Predicate<GoalFailure> selection(StableState state, boolean hasOutage, Pass pass) {
         MovedResources moved = new MovedResources(context, state.condition());
-        Predicate<GoalFailure> affects =
-                failure -> hasOutage || failures.duringMaintenance() || moved.areAffectedBy(failures.split(failure));
+        boolean affectsAll = hasOutage || failures.duringMaintenance() || failures.kind() == FailureKind.COLD_START;
+        Predicate<GoalFailure> affects = failure -> affectsAll || moved.areAffectedBy(failures.split(failure));
         if (pass == Pass.OTHERS) {
             return shortcuts.isPresent() ? _ -> false : affects.negate();
         }
@@ -223,9 +225,10 @@ final class MoveSearch {
     }
 
     private Map<String, ServiceEffect> effects(StableState state, FencingPlan unchanged, GoalFailure failure) {
-        boolean isEventful = failure.events().isEmpty() || (!failures.duringMaintenance() && failures.isEventfulAtStart(failure))
+        boolean isEventful = failure.events().isEmpty() || failures.kind() == FailureKind.COLD_START
+                || (!failures.duringMaintenance() && failures.isEventfulAtStart(failure))
                 || !context.runner().equivalents().isUneventful(whatIf.plan(state.condition(), failure.events()), unchanged.situation());
-        return isEventful ? context.effects().of(whatIf.next(state.condition(), failure.events())) : Map.of();
+        return isEventful ? context.effects().of(state.condition(), failure) : Map.of();
     }
 
     private void add(GoalTrial trial, StableState state) {

@@ -84,6 +84,8 @@ public final class Overloads {
         for (Event event : events) {
             if (event instanceof Event.Fail(Part part)) {
                 failed.add(part);
+            } else if (event instanceof Event.ColdStart start) {
+                start.without().ifPresent(failed::add);
             } else if (event instanceof Event.Shutdown(Part node)) {
                 failed.add(node);
             }

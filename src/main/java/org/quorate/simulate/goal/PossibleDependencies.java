@@ -64,8 +64,22 @@ final class PossibleDependencies {
         found.addPower();
         found.all.addAll(PossibleCables.of(facts));
         found.addData();
-        found.addFenceDevices();
+        found.addFenceDevices(joined(found.places, found.sources, found.switches));
         return found.all.stream().filter(each -> !each.candidates().isEmpty() && !each.losses().isEmpty()).toList();
+    }
+
+    /// Adds the VMs that the cluster manages to the possible hosts of a qnetd, and to the possible owners of a fence device's address.
+    static List<PossibleDependency> atColdStart(Facts facts, List<PossibleDependency> usual) {
+        List<ElementId> vms = managedVms(facts);
+        PossibleDependencies servers = new PossibleDependencies(facts);
+        servers.addQnetd(vms);
+        servers.addFenceDevices(vms);
+        return Stream.concat(usual.stream(), servers.all.stream().filter(_ -> !vms.isEmpty())).toList();
+    }
+
+    static List<ElementId> managedVms(Facts facts) {
+        return facts.topology().all(VirtualMachine.class).map(Element::id).filter(vm -> facts.endpoints().isManagedVm(Part.of(vm)))
+                .toList();
     }
 
     private void addPlaces() {
@@ -82,8 +96,12 @@ final class PossibleDependencies {
                 .forEach(feed -> add(MissingFact.PLACE, feed, sites, whole(feed)));
         topology.all(Pdu.class).filter(pdu -> pdu.rack().isEmpty())
                 .forEach(pdu -> add(MissingFact.PLACE, pdu, joined(sites, ids(Rack.class)), whole(pdu)));
+        addQnetd(joined(places, ids(Host.class, this::isHypervisor)));
+    }
+
+    private void addQnetd(List<ElementId> candidates) {
         for (QuorumDevice device : topology.quorumDevice().filter(each -> facts.endpoints().place(each).isEmpty()).stream().toList()) {
-            add(MissingFact.PLACE, device, joined(places, ids(Host.class, this::isHypervisor)), whole(device));
+            add(MissingFact.PLACE, device, candidates, whole(device));
         }
     }
 
@@ -186,7 +204,7 @@ final class PossibleDependencies {
     }
 
     /// A device whose address belongs to no object can be any PDU, or be located anywhere.
-    private void addFenceDevices() {
+    private void addFenceDevices(List<ElementId> candidates) {
         Set<String> seen = new HashSet<>();
         for (Node executor : facts.nodes().clusterNodes().stream().limit(1).toList()) {
             for (Node target : facts.nodes().all()) {
@@ -195,8 +213,8 @@ final class PossibleDependencies {
                             && facts.flows().fencing(executor, device, target).filter(PossibleDependencies::isUnknown).isPresent();
                     if (isUnknown && seen.add(device.name())) {
                         Part part = Part.of(device.primitive().id());
-                        all.add(new PossibleDependency(MissingFact.ADDRESS, part, "fence device " + device.name(),
-                                joined(places, sources, switches), List.of(part)));
+                        all.add(new PossibleDependency(MissingFact.ADDRESS, part, "fence device " + device.name(), candidates,
+                                List.of(part)));
                     }
                 }
             }

@@ -23,11 +23,18 @@ public record ReplayedMiss(GoalMiss miss, List<List<Event>> instants, List<Outco
             return Optional.empty();
         }
         List<Outcome> outcomes = whatIf.play(instants);
-        return Optional.ofNullable(new ServiceEffects(whatIf).of(outcomes.getLast()).get(trial.service()))
+        return Optional.ofNullable(new ServiceEffects(whatIf).after(outcomes).get(trial.service()))
                 .filter(effect -> earlier.requirement().verdict(effect) == GoalVerdict.NOT_MET)
                 .map(effect -> new GoalTrial(trial.service(), trial.preparation(), trial.condition(), trial.failure(), effect))
                 .map(again -> new GoalMiss(earlier.service(), earlier.kind(), earlier.requirement(), again, earlier.waiver()))
-                .map(miss -> new ReplayedMiss(miss, instants, outcomes, CauseChain.of(whatIf, miss, outcomes.getLast())));
+                .map(miss -> untilCause(whatIf, miss, instants, outcomes));
+    }
+
+    /// Leaves out a return that is not the cause, because countermeasures read the last step.
+    private static ReplayedMiss untilCause(WhatIf whatIf, GoalMiss miss, List<List<Event>> instants, List<Outcome> outcomes) {
+        DecisiveStep decisive = DecisiveStep.of(whatIf, miss.trial(), Optional.of(miss.requirement()), outcomes);
+        int count = decisive.steps().size();
+        return new ReplayedMiss(miss, instants.subList(0, count), decisive.steps(), decisive.trace());
     }
 
     /// Whether the earlier cause is removed, which can reveal another one, or has less effect.

@@ -10,8 +10,13 @@ import org.quorate.simulate.whatif.timeline.Downtime;
 /// @param entry       the position in `goals`, from 0; empty: it comes from `intentions`
 /// @param mustSurvive false for `intentions.failOver` alone, which limits only the recoveries that succeed
 /// @param within      the longest typical downtime, in seconds
+/// @param loseData    false: a failure that may lose committed data misses the requirement
 public record Requirement(Optional<Integer> entry, boolean mustSurvive, Optional<Integer> within, int instances,
-        boolean duringMaintenance) {
+        boolean duringMaintenance, boolean loseData) {
+
+    public Requirement(Optional<Integer> entry, boolean mustSurvive, Optional<Integer> within, int instances, boolean duringMaintenance) {
+        this(entry, mustSurvive, within, instances, duringMaintenance, true);
+    }
 
     /// Missing an entry of `goals` is an error. Missing an intention is a warning.
     public boolean isGoal() {
@@ -24,11 +29,20 @@ public record Requirement(Optional<Integer> entry, boolean mustSurvive, Optional
             return mustSurvive ? GoalVerdict.NOT_MET : GoalVerdict.MET;
         }
         Optional<Downtime> limited = effect.needing(instances).downtime().filter(_ -> within.isPresent());
-        if (limited.filter(time -> time.seconds() > within.orElseThrow()).isPresent()) {
+        if (isDataLost(effect) || limited.filter(time -> time.seconds() > within.orElseThrow()).isPresent()) {
             return GoalVerdict.NOT_MET;
         }
         boolean isUnknown = limited.filter(Downtime::isPartial).isPresent() || (mustSurvive && effect.doubt().isPresent());
-        return isUnknown ? GoalVerdict.UNKNOWN : GoalVerdict.MET;
+        return isUnknown || isDataUnverified(effect) ? GoalVerdict.UNKNOWN : GoalVerdict.MET;
+    }
+
+    /// Whether an effect can lose data that this requirement protects.
+    public boolean isDataLost(ServiceEffect effect) {
+        return !loseData && effect.dataRisk() == ServiceEffect.DataRisk.POSSIBLE;
+    }
+
+    boolean isDataUnverified(ServiceEffect effect) {
+        return !loseData && effect.dataRisk() == ServiceEffect.DataRisk.UNKNOWN;
     }
 
     /// Returns a phrase such as `survive any network failure within 120 s`.
@@ -36,11 +50,13 @@ public record Requirement(Optional<Integer> entry, boolean mustSurvive, Optional
         String failure = switch (kind) {
             case CRASH -> "any crash";
             case NODES -> "the loss of cluster nodes";
+            case RETURN -> "the failure and return of any host";
+            case COLD_START -> "a cold start";
             default -> "any %s failure".formatted(kind.word());
         };
         return (mustSurvive ? "survive " + failure : "complete each failover") + limit().map(" "::concat).orElse("")
                 + (instances > 1 ? " with at least %d instances".formatted(instances) : "")
-                + (duringMaintenance ? ", also during maintenance" : "");
+                + (loseData ? "" : " without data loss") + (duringMaintenance ? ", also during maintenance" : "");
     }
 
     /// Returns a phrase such as `within 120 s`.

@@ -123,7 +123,7 @@ public final class Requirements {
             if (applies(i, service.name()) && goal.survive().contains(kind)) {
                 boolean hasInstances = service.resource() instanceof Clone || service.resource() instanceof Bundle;
                 int instances = hasInstances ? goal.instances().orElse(1) : 1;
-                all.add(new Requirement(Optional.of(i), true, goal.within(), instances, goal.duringMaintenance()));
+                all.add(new Requirement(Optional.of(i), true, goal.within(), instances, goal.duringMaintenance(), goal.loseData()));
             }
         }
         intended(kind).filter(_ -> service.instances() > 0).ifPresent(all::add);

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
@@ -103,8 +104,8 @@ final class RestingPlaces {
         return moves.stream().sorted(Comparator.comparingInt(move -> fewestAlternatives.getOrDefault(move.node(), 0))).toList();
     }
 
-    long countMoves() {
-        return targets.values().stream().mapToLong(List::size).sum();
+    long countMoves(Predicate<String> ofResource) {
+        return targets.keySet().stream().filter(ofResource).mapToLong(resource -> targets(resource).size()).sum();
     }
 
     /// Returns the moves to the nodes to which a failure takes resources.

@@ -34,7 +34,7 @@ final class SearchContext {
         this.effects = effects;
         Facts facts = whatIf.facts();
         failures = new GoalFailures(whatIf);
-        runner = new TrialRunner(whatIf);
+        runner = new TrialRunner(whatIf, effects);
         loads = new Loads(whatIf.running().running());
         places = new RestingPlaces(whatIf, effects, loads);
         competition = new Lazy<>(() -> new Competition(facts, loads));

@@ -5,6 +5,7 @@ import java.util.Optional;
 /// Tells how far a search has come. Each value includes the ones before it.
 enum SearchExtent {
 
+    SOME_FAILURES("some hosts only", "for some hosts in the start state", "host"),
     SINGLE_FAILURES("single failures only", "for each single failure in the start state", "combination of nodes"),
     START_STATE("start state only", "in the start state", "other node on which a service can run"),
     FAILOVER_PLACES("failovers only", "in the start state, and on the nodes to which a failure takes a service",

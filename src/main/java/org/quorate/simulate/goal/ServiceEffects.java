@@ -1,5 +1,6 @@
 package org.quorate.simulate.goal;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,8 +15,10 @@ import org.quorate.simulate.sweep.EffectReader;
 import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.impact.ImpactStage;
 import org.quorate.simulate.whatif.impact.Services;
+import org.quorate.simulate.whatif.state.ClusterCondition;
 
 /// Lists the services of the matrix, and reads the effects on them from an outcome.
 public final class ServiceEffects {
@@ -62,6 +65,51 @@ public final class ServiceEffects {
 
     /// Returns the effect on each service that is affected, by its name.
     public Map<String, ServiceEffect> of(Outcome outcome) {
+        Map<String, ServiceEffect> effects = ofStep(outcome);
+        return Event.ColdStart.isAmong(outcome.events()) ? withManualSteps(effects, new ManualSteps(whatIf, List.of(), outcome)) : effects;
+    }
+
+    /// The same for the last of some steps. If that is the return after a failure, the effects of both count.
+    public Map<String, ServiceEffect> after(List<Outcome> steps) {
+        if (!endsWithReturn(steps)) {
+            return of(steps.getLast());
+        }
+        Outcome failure = steps.get(steps.size() - 2);
+        Map<String, ServiceEffect> first = ofStep(failure);
+        Map<String, ServiceEffect> second = ofStep(steps.getLast());
+        Map<String, ServiceEffect> effects = new HashMap<>();
+        for (GoalService service : services) {
+            String name = service.name();
+            if (first.containsKey(name) || second.containsKey(name)) {
+                ServiceEffect usual = ServiceEffect.of(ServiceEffect.State.SERVES, service.instances());
+                effects.put(name, first.getOrDefault(name, usual).followedBy(second.getOrDefault(name, usual)));
+            }
+        }
+        return withManualSteps(effects, new ManualSteps(whatIf, failure.fenced(), steps.getLast()));
+    }
+
+    /// Simulates a failure, and the return if it has one.
+    Map<String, ServiceEffect> of(ClusterCondition state, GoalFailure failure) {
+        Outcome first = whatIf.next(state, failure.events());
+        return failure.returns().isEmpty() ? of(first)
+                : after(List.of(first, whatIf.next(first.after(), List.copyOf(failure.returns().keySet()))));
+    }
+
+    static boolean endsWithReturn(List<Outcome> steps) {
+        return steps.size() > 1 && consistsOf(steps.getLast(), Event.Return.class)
+                && consistsOf(steps.get(steps.size() - 2), Event.Fail.class);
+    }
+
+    private static boolean consistsOf(Outcome step, Class<? extends Event> type) {
+        return !step.events().isEmpty() && step.events().stream().allMatch(type::isInstance);
+    }
+
+    private Map<String, ServiceEffect> ofStep(Outcome outcome) {
         return reader.of(outcome, ImpactStage.after(whatIf, outcome));
+    }
+
+    private static Map<String, ServiceEffect> withManualSteps(Map<String, ServiceEffect> effects, ManualSteps steps) {
+        effects.replaceAll((service, effect) -> effect.withManualSteps(steps.of(service)));
+        return effects;
     }
 }

@@ -71,12 +71,12 @@ final class Shortcuts {
                 .ifPresent(demand -> residents.computeIfAbsent(node, _ -> new ArrayList<>()).add(demand)));
     }
 
-    /// Returns empty if the result of a failure can depend on names or sizes.
+    /// Returns empty if the result of a failure can depend on names or sizes. That of a cold start does, because everything is placed again.
     static Optional<Shortcuts> of(KindFailures failures) {
         SearchContext context = failures.context();
         boolean duringMaintenance = failures.duringMaintenance();
         Facts facts = context.whatIf().facts();
-        if (context.statements().readsSpelling() || context.paths().needsPlacement()
+        if (failures.kind() == FailureKind.COLD_START || context.statements().readsSpelling() || context.paths().needsPlacement()
                 || facts.topology().all(Primitive.class).anyMatch(facts.actions()::neverStops)
                 || context.places().movable().stream().anyMatch(resource -> drifts(context, resource))) {
             return Optional.empty();

@@ -7,13 +7,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.model.Design;
-import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
 import org.quorate.model.Settings;
 import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.sweep.ServiceEffect.State;
@@ -46,10 +47,12 @@ public final class StepGoals {
         }
 
         private Line ending() {
+            String total = effect.needing(requirement.instances()).downtime().filter(_ -> kind == FailureKind.RETURN)
+                    .map(time -> " (%s in total)".formatted(time.brief())).orElse("");
             return new Line(verdict, requirement.text(kind) + switch (verdict) {
-                case MET -> ": met for this failure.";
+                case MET -> ": met for this failure%s.".formatted(total);
                 case UNKNOWN -> ": unknown.";
-                case NOT_MET -> ": not met.";
+                case NOT_MET -> ": not met%s.".formatted(total);
                 case ACCEPTED -> ": this risk is accepted.";
             });
         }
@@ -80,32 +83,41 @@ public final class StepGoals {
     /// @param past the earlier steps; goals apply only after moves, and during the [Maintenance] of a node if they say so
     public List<Line> of(ServiceImpact impact, List<Outcome> past, Outcome outcome) {
         List<Line> lines = new ArrayList<>();
-        requirements.anyFailover().flatMap(limit -> failover(limit, impact)).ifPresent(lines::add);
+        requirements.anyFailover().filter(_ -> !Event.ColdStart.isAmong(outcome.events())).flatMap(limit -> failover(limit, impact)).ifPresent(lines::add);
         liveMigration(outcome).ifPresent(lines::add);
         Map<Line, List<String>> servicesByEnding = new LinkedHashMap<>();
-        for (Result result : results(past, outcome).stream().filter(Result::isShown).sorted(Comparator.comparing(Result::verdict))
-                .toList()) {
+        List<Result> shown = results(past, outcome).stream().filter(Result::isShown).sorted(Comparator.comparing(Result::verdict)).toList();
+        for (Result result : shown) {
             servicesByEnding.computeIfAbsent(result.ending(), _ -> new ArrayList<>()).add(result.service.name());
         }
         servicesByEnding.forEach((ending, names) -> lines.add(new Line(ending.verdict, Ranges.sorted(names) + " must " + ending.text)));
+        shown.stream().flatMap(result -> result.effect().comeback().manualSteps().stream()).distinct()
+                .forEach(step -> lines.add(new Line(GoalVerdict.MET, "Needs an administrator: " + step)));
         return lines;
     }
 
     /// Returns the results for goals and intentions alike.
     public List<Result> results(List<Outcome> past, Outcome outcome) {
-        List<Event> earlier = past.stream().flatMap(step -> step.events().stream()).filter(each -> !(each instanceof Event.Move)).toList();
+        List<Outcome> steps = Stream.concat(past.stream(), Stream.of(outcome)).toList();
+        boolean isReturn = ServiceEffects.endsWithReturn(steps);
+        int failing = steps.size() - (isReturn ? 2 : 1);
+        List<Event> earlier = steps.stream().limit(failing).flatMap(step -> step.events().stream()).filter(this::reducesCluster).toList();
         boolean isMaintenance = earlier.size() == 1 && Maintenance.of(whatIf.facts()).beginsWith(earlier.getFirst());
         if (!earlier.isEmpty() && !isMaintenance) {
             return List.of();
         }
         GoalFailures failures = new GoalFailures(whatIf);
-        GoalFailure failure = failures.failure(outcome.events().stream().map(this::ofMachine).toList());
+        List<Event> failed = steps.get(failing).events().stream().map(this::ofMachine).toList();
+        GoalFailure failure = isReturn ? failures.failure(FailureKind.RETURN, failed) : failures.failure(failed);
+        if (isReturn && !failure.returns().keySet().equals(outcome.events().stream().map(this::ofMachine).collect(Collectors.toSet()))) {
+            return List.of();
+        }
         List<FailureKind> kinds = requirements.kinds().stream().filter(each -> failures.includes(each, failure)).toList();
         if (kinds.isEmpty()) {
             return List.of();
         }
         ServiceEffects reader = new ServiceEffects(whatIf);
-        Map<String, ServiceEffect> effects = reader.of(outcome);
+        Map<String, ServiceEffect> effects = reader.after(steps);
         Overloads overloads = Overloads.of(whatIf.facts());
         List<Event> events = Stream.concat(earlier.stream(), failure.events().stream()).toList();
         List<Result> results = new ArrayList<>();
@@ -129,14 +141,25 @@ public final class StepGoals {
         return results;
     }
 
-    /// The failure of a cluster node counts as that of its machine.
+    /// A move does not, and neither does the recovery of the former primary after one.
+    private boolean reducesCluster(Event event) {
+        return !(event instanceof Event.Move)
+                && !(event instanceof Event.Return(Part part) && whatIf.facts().topology().find(part.element(), Resource.class).isPresent());
+    }
+
+    /// The failure, return or absence of a cluster node counts as that of its machine.
     private Event ofMachine(Event event) {
-        if (event instanceof Event.Fail(Part part) && part.aspect() == Part.Aspect.WHOLE) {
-            Optional<ElementId> machine = whatIf.facts().nodes().clusterNodes().stream()
-                    .filter(node -> node.element().equals(part.element())).findFirst().flatMap(Node::machine);
-            return new Event.Fail(machine.map(Part::of).orElse(part));
-        }
-        return event;
+        return switch (event) {
+            case Event.Fail(Part part) -> new Event.Fail(machine(part));
+            case Event.Return(Part part) -> new Event.Return(machine(part));
+            case Event.ColdStart start -> new Event.ColdStart(start.without().map(this::machine));
+            default -> event;
+        };
+    }
+
+    private Part machine(Part part) {
+        return whatIf.facts().nodes().clusterNodes().stream().filter(node -> Part.of(node.element()).equals(part)).findFirst()
+                .flatMap(Node::machine).map(Part::of).orElse(part);
     }
 
     /// Judges the slowest recovery. The limit is never shown as met while a service stays down.

@@ -23,8 +23,10 @@ final class TrialRunner {
     }
 
     private final SingleFailures singles;
+    private final ServiceEffects effects;
 
-    TrialRunner(WhatIf whatIf) {
+    TrialRunner(WhatIf whatIf, ServiceEffects effects) {
+        this.effects = effects;
         singles = SingleFailures.of(whatIf);
     }
 
@@ -50,7 +52,8 @@ final class TrialRunner {
     }
 
     private List<GoalTrial> trials(GoalFailure failure) {
-        Map<String, ServiceEffect> effects = new TreeMap<>(singles.result(failure.events()).effects());
-        return effects.entrySet().stream().map(each -> new GoalTrial(each.getKey(), List.of(), "", failure, each.getValue())).toList();
+        Map<String, ServiceEffect> byService = new TreeMap<>(
+                failure.restart().isPresent() ? effects.of(singles.whatIf().running(), failure) : singles.result(failure.events()).effects());
+        return byService.entrySet().stream().map(each -> new GoalTrial(each.getKey(), List.of(), "", failure, each.getValue())).toList();
     }
 }

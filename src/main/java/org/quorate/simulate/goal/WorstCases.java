@@ -10,8 +10,10 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Outage;
+import org.quorate.analysis.Part;
 import org.quorate.model.FailureKind;
 import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.WhatIf;
@@ -62,12 +64,22 @@ final class WorstCases {
         this.kind = kind;
         boolean isHardware = kind != FailureKind.CRASH && !possible.isEmpty();
         for (GoalFailure failure : isHardware ? context.failures().of(kind, context.whatIf().running()) : List.<GoalFailure>of()) {
-            Outage outage = context.runner().plan(failure).failures().outage();
+            Outage outage = outage(failure);
             List<PossibleDependency> following = possible.stream().filter(each -> each.mayFollow(outage)).toList();
             if (!following.isEmpty()) {
-                origins.put(context.failures().failure(events(failure, following)), new Origin(failure, outage, following));
+                origins.put(context.failures().failure(kind, events(failure, following)), new Origin(failure, outage, following));
             }
         }
+    }
+
+    /// The VMs that the cluster manages are still off when it starts.
+    private Outage outage(GoalFailure failure) {
+        Facts facts = context.whatIf().facts();
+        if (kind != FailureKind.COLD_START) {
+            return context.runner().plan(failure).failures().outage();
+        }
+        Stream<Part> off = PossibleDependencies.managedVms(facts).stream().map(Part::of);
+        return facts.faultTree().outage(Stream.concat(failure.parts().stream(), off).toList());
     }
 
     private static List<Event> events(GoalFailure failure, Collection<PossibleDependency> dependencies) {
@@ -161,7 +173,7 @@ final class WorstCases {
     private Map<String, ServiceEffect> simulate(Simulation simulation) {
         ClusterCondition state = states.computeIfAbsent(simulation.preparation(), words -> new Lazy<>(() -> after(words))).get();
         return effects.computeIfAbsent(simulation,
-                _ -> new Lazy<>(() -> context.effects().of(context.whatIf().next(state, simulation.events())))).get();
+                _ -> new Lazy<>(() -> context.effects().of(state, context.failures().failure(kind, simulation.events())))).get();
     }
 
     private ClusterCondition after(List<String> preparation) {

@@ -10,7 +10,8 @@ final class Countermeasures {
             new AddLink(), new PowerController(), new SecondFeed(), new FenceByWatchdog(),
             new AddSiteLink(), new AddRoom(), new AddQuorumDevice(), new MoveQuorumDevice(), new MoveHost(),
             new MoveDependency(),
-            new SecondPath(), new MirrorStorage(), new SkipRetries(), new KeepDeviceVotes(), new RemoveBan(), new ShortenMonitor());
+            new SecondPath(), new MirrorStorage(), new SkipRetries(), new KeepDeviceVotes(), new RemoveBan(), new ShortenMonitor(),
+            new RaiseStickiness());
 
     private Countermeasures() {
     }

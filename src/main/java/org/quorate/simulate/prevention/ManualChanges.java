@@ -77,6 +77,11 @@ final class ManualChanges {
             case INSTANCES -> "Add %s on nodes that remain %s."
                     .formatted(Count.of(miss.requirement().instances() - trial.effect().instances(), "instance"), survives);
             case TWO_WRITERS -> "Ensure that the first writer is fenced before another one starts.";
+            case FAILBACK -> "Give the resource more stickiness than its preference for the host, or remove that preference.";
+            case DATA_LOSS -> "Replicate synchronously, and specify that mode in the replicas of the clone.";
+            case WAIT_FOR_ALL -> root.names().contains("two_node") ? "Add a quorum device or a third cluster node."
+                    : "Remove wait_for_all if no other quorum option needs it, or accept that an administrator unblocks quorum.";
+            case START_CIRCLE -> "Provide the VM or storage for %s from outside the cluster.".formatted(names);
             case TIME -> "Shorten the recovery by %d s, or allow more time."
                     .formatted(trial.effect().downtime().map(Downtime::seconds).orElse(0L) - miss.requirement().within().orElse(0));
         };

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -340,6 +341,14 @@ public final class ClusterState {
             }
         }
         return changes.isEmpty() ? this : with(changes);
+    }
+
+    /// Returns the resources that have a fail count on any node.
+    public Set<String> failedResources() {
+        return nodesWithFailures().stream().flatMap(node -> node(node.index()).attributes().keySet().stream())
+                .filter(attribute -> attribute.startsWith("fail-count-"))
+                .map(attribute -> attribute.substring("fail-count-".length()).replaceFirst("[:#].*", ""))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /// Whether an instance has failures that count no more [#later()].

@@ -90,6 +90,7 @@ public final class EffectReader {
         Set<String> twice = TwoWriters.after(facts, outcome);
         Optional<String> doubt = outcome.warnings().stream().filter(each -> each.danger() == Warning.Danger.CHANCE).findFirst()
                 .map(Warning::text);
+        DataRisks risks = new DataRisks(facts, outcome);
         Map<String, ServiceEffect> effects = new HashMap<>();
         for (ServiceResult result : results) {
             int usual = usualInstances(result.name());
@@ -98,7 +99,7 @@ public final class EffectReader {
                     instances(result.unit(), counts), usual > 1 ? restarts(result.unit(), serving, outcome) : List.of(),
                     mayLoseData(result.unit(), outcome), doubt);
             if (usual > 0 && !effect.equals(ServiceEffect.of(State.SERVES, usual))) {
-                effects.put(result.name(), effect);
+                effects.put(result.name(), effect.with(risks.of(result.unit())));
             }
         }
         return effects;

@@ -1,8 +1,11 @@
 package org.quorate.simulate.sweep;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
 
@@ -13,8 +16,10 @@ import org.quorate.text.Count;
 /// @param restarts    the downtimes of those instances of a clone that were interrupted, the shortest first
 /// @param mayLoseData whether committed data may be lost
 /// @param doubt       a sentence that tells why the real result can be worse
+/// @param dataRisk    the same as `mayLoseData`, but it includes the resources that hold the service's data, and unknown replication
+/// @param comeback    what follows when machines start again
 public record ServiceEffect(State state, Optional<Downtime> downtime, int instances, List<Downtime> restarts, boolean mayLoseData,
-        Optional<String> doubt) {
+        Optional<String> doubt, DataRisk dataRisk, Comeback comeback) {
 
     /// Orders effects from the mildest to the worst.
     public static final Comparator<ServiceEffect> BY_IMPACT = Comparator.comparing(ServiceEffect::state)
@@ -53,6 +58,23 @@ public record ServiceEffect(State state, Optional<Downtime> downtime, int instan
         }
     }
 
+    /// From the mildest to the worst.
+    public enum DataRisk {
+        NONE, UNKNOWN, POSSIBLE
+    }
+
+    /// @param secondOutage the part of the downtime that the return of a host causes
+    /// @param manualSteps  a sentence for each node, replica or fail count that needs an administrator afterwards
+    public record Comeback(Optional<Downtime> secondOutage, List<String> manualSteps) {
+
+        public static final Comeback NONE = new Comeback(Optional.empty(), List.of());
+    }
+
+    public ServiceEffect(State state, Optional<Downtime> downtime, int instances, List<Downtime> restarts, boolean mayLoseData,
+            Optional<String> doubt) {
+        this(state, downtime, instances, restarts, mayLoseData, doubt, mayLoseData ? DataRisk.POSSIBLE : DataRisk.NONE, Comeback.NONE);
+    }
+
     public static ServiceEffect of(State state, int instances) {
         return new ServiceEffect(state, Optional.empty(), instances, List.of(), false, Optional.empty());
     }
@@ -72,6 +94,39 @@ public record ServiceEffect(State state, Optional<Downtime> downtime, int instan
             return this;
         }
         Downtime last = restarts.get(needed - uninterrupted() - 1);
-        return new ServiceEffect(state, Optional.of(downtime.map(last::max).orElse(last)), instances, restarts, mayLoseData, doubt);
+        return new ServiceEffect(state, Optional.of(downtime.map(last::max).orElse(last)), instances, restarts, mayLoseData, doubt,
+                dataRisk, comeback);
+    }
+
+    ServiceEffect with(DataRisk risk) {
+        return new ServiceEffect(state, downtime, instances, restarts, mayLoseData, doubt, risk, comeback);
+    }
+
+    public ServiceEffect withManualSteps(List<String> steps) {
+        return new ServiceEffect(state, downtime, instances, restarts, mayLoseData, doubt, dataRisk,
+                new Comeback(comeback.secondOutage(), steps));
+    }
+
+    /// Returns the effect of a failure together with that of the return: the worse state, the fewer instances and the sum of the downtimes.
+    public ServiceEffect followedBy(ServiceEffect second) {
+        State worst = isDown() ? state : second.state;
+        int fewest = Math.min(instances, second.instances);
+        List<Downtime> sums = new ArrayList<>();
+        for (int needed = Math.min(uninterrupted(), second.uninterrupted()) + 1; needed <= fewest; needed++) {
+            sum(timeWithout(needed), second.timeWithout(needed)).ifPresent(sums::add);
+        }
+        Optional<Downtime> again = second.downtime.filter(_ -> worst == State.SERVES);
+        return new ServiceEffect(worst, sum(downtime, again).filter(_ -> worst == State.SERVES), fewest, List.copyOf(sums),
+                mayLoseData || second.mayLoseData, doubt.or(second::doubt), Collections.max(List.of(dataRisk, second.dataRisk)),
+                new Comeback(again, List.of()));
+    }
+
+    /// Returns how long fewer than some instances serve.
+    private Optional<Downtime> timeWithout(int needed) {
+        return needing(needed).downtime.or(() -> restarts.stream().findFirst().filter(_ -> needed > uninterrupted()));
+    }
+
+    private static Optional<Downtime> sum(Optional<Downtime> first, Optional<Downtime> second) {
+        return Stream.concat(first.stream(), second.stream()).reduce(Downtime::plus);
     }
 }

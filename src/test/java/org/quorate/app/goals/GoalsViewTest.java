@@ -21,6 +21,7 @@ import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
+import org.quorate.cli.GoalCases;
 import org.quorate.compose.GoalEdits;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
@@ -29,6 +30,7 @@ import org.quorate.model.ServiceGoal;
 import org.quorate.model.Settings;
 import org.quorate.model.Switch;
 import org.quorate.simulate.goal.GoalMiss;
+import org.quorate.simulate.goal.RestartGoalsTest;
 import org.quorate.simulate.whatif.impact.Services;
 
 @ExtendWith(WindowExtension.class)
@@ -87,6 +89,33 @@ class GoalsViewTest {
         window.clickOn("#goal-2-host");
         tap(KeyCode.UP);
         assertThat(currentCell()).isEqualTo("Quorum, Host: Kept");
+    }
+
+    @Test
+    void returnsAndColdStartsAreShownOnRequestOrForAGoal() throws Exception {
+        show(GoalCases.parsed(RestartGoalsTest.failingBack("")));
+        assertThat(window.lookup("#goal-0-return").tryQuery()).isEmpty();
+
+        fire("#goals-restarts");
+        tap(KeyCode.END, KeyCode.LEFT);
+        assertThat(currentCell()).startsWith("web, Return: ").endsWith("n1 returns, needs an administrator, not required");
+        assertThat(window.labels("#goal-manual")).singleElement().asString().contains("stonith-action=off");
+
+        tap(KeyCode.SPACE);
+        fire("#goals-restarts");
+        assertThat(window.design().goals()).flatMap(ServiceGoal::survive).containsExactly(FailureKind.RETURN);
+        assertThat(window.lookup("#goal-0-cold-start").tryQuery()).isEmpty();
+        assertThat(window.lookup("#goal-0-return").tryQuery()).isPresent();
+    }
+
+    @Test
+    void aColdStartIsPlayedFromItsCell() throws Exception {
+        show(GoalCases.parsed(RestartGoalsTest.failingBack("{survive: [cold-start], within: 5}")));
+        assertThat(currentCell()).startsWith("web, Cold start: ").endsWith("goal not met");
+
+        tap(KeyCode.ENTER);
+
+        assertThat(window.lookup(".what-if-chip").queryAll()).hasSize(1);
     }
 
     @Test

@@ -30,7 +30,7 @@ import org.quorate.model.Topology;
 class ConditionLawTest {
 
     private static final String COMPLETE = "src/test/resources/cases/conditions/complete.yaml";
-    private static final List<FailureKind> KINDS = FailureKind.SINGLE.stream().filter(kind -> kind != FailureKind.CRASH).toList();
+    private static final List<FailureKind> KINDS = FailureKind.OF_GOALS.stream().filter(kind -> kind != FailureKind.CRASH).toList();
 
     static IntStream manySeeds() {
         return IntStream.range(0, 20);

@@ -11,6 +11,7 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
 import org.quorate.model.Element;
 import org.quorate.model.FailureKind;
@@ -23,6 +24,7 @@ import org.quorate.model.SharedStorage;
 import org.quorate.model.Site;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
+import org.quorate.simulate.sweep.FailureList;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
@@ -31,6 +33,7 @@ import org.quorate.simulate.whatif.impact.ServiceResult;
 import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.simulate.whatif.timeline.Downtime;
+import org.quorate.text.Groups;
 
 /// Simulates every failure after every move. It lists both by itself, and uses nothing of the search.
 final class EveryFailure {
@@ -81,12 +84,37 @@ final class EveryFailure {
 
     private void addWorst(FailureKind kind, List<Event> before, ClusterCondition state, Map<String, Witness> worst) {
         for (List<Event> failure : failures(kind, state)) {
-            for (ServiceResult result : ServiceImpact.of(whatIf, whatIf.next(state, failure)).results()) {
-                long seconds = result.isDown() ? DOWN : result.downtime().map(Downtime::seconds).orElse(0L);
+            Outcome outcome = whatIf.next(state, failure);
+            List<ServiceResult> results = new ArrayList<>(ServiceImpact.of(whatIf, outcome).results());
+            if (kind == FailureKind.RETURN) {
+                results.addAll(ServiceImpact.of(whatIf, whatIf.next(outcome.after(), returns(failure))).results());
+            }
+            for (List<ServiceResult> own : Groups.of(results, ServiceResult::name)) {
+                ServiceResult result = own.getFirst();
+                long millis = own.stream().flatMap(each -> each.downtime().stream()).mapToLong(Downtime::typical).sum();
+                long seconds = own.stream().anyMatch(ServiceResult::isDown) ? DOWN : Downtime.toSeconds(millis);
                 worst.merge(result.name(), new Witness(seconds, followed(before, failure)),
                         BinaryOperator.maxBy(Comparator.comparingLong(Witness::seconds)));
             }
         }
+    }
+
+    private List<Event> returns(List<Event> failure) {
+        Outage outage = facts.faultTree().outage(FailureList.parts(failure));
+        Stream<Part> machines = facts.nodes().clusterNodes().stream().filter(node -> !outage.works(node)).map(EveryFailure::machine);
+        return Stream.concat(FailureList.parts(failure).stream(), machines).distinct().<Event>map(Event.Return::new).toList();
+    }
+
+    private static Part machine(Node node) {
+        return Part.of(node.machine().orElse(node.element()));
+    }
+
+    private List<List<Event>> coldStarts() {
+        List<List<Event>> starts = new ArrayList<>(List.of(List.of(new Event.ColdStart(Optional.empty()))));
+        for (Node node : facts.nodes().clusterNodes().size() > 1 ? facts.nodes().clusterNodes() : List.<Node>of()) {
+            starts.add(List.of(new Event.ColdStart(Optional.of(machine(node)))));
+        }
+        return starts;
     }
 
     private static List<Event> followed(List<Event> first, List<Event> second) {
@@ -96,7 +124,7 @@ final class EveryFailure {
     private List<List<Event>> failures(FailureKind kind, ClusterCondition state) {
         return switch (kind) {
             case CRASH -> crashes(state);
-            case COLD_START -> throw new IllegalArgumentException("A cold start is no single step.");
+            case COLD_START -> coldStarts();
             case HOST, RETURN -> each(whole(Host.class), facts.nodes().all().stream()
                     .filter(node -> node.kind() != Node.Kind.GUEST && node.machine().isEmpty()).map(node -> Part.of(node.element())));
             case NETWORK -> each(whole(Switch.class),

@@ -31,7 +31,11 @@ import org.quorate.model.Topology;
 import org.quorate.rules.RandomMachineRoom;
 import org.quorate.simulate.goal.EveryFailure.Witness;
 import org.quorate.simulate.sweep.RandomRacks;
+import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.impact.ServiceImpact;
+import org.quorate.simulate.whatif.impact.ServiceResult;
 import org.quorate.simulate.whatif.impact.Services;
 
 /// Compares the verdicts with plain simulations of every failure at every resting place.
@@ -69,6 +73,9 @@ class GoalLawTest {
     void holdForManyDesigns(int seed) throws IOException, UnusableFileException {
         for (Family family : Family.values()) {
             holdForRandomDesigns(family, seed);
+            if (seed % 5 == 0) {
+                holdForReturnsAndColdStarts(family, seed);
+            }
         }
     }
 
@@ -77,6 +84,22 @@ class GoalLawTest {
     @CsvSource({"ROOM, 0", "ROOM, 92", "SHOP, 0", "SHOP, 1", "CABLING, 0", "RACKS, 1", "FLEET, 0", "FLEET, 1"})
     void holdForRandomDesigns(Family family, int seed) throws IOException, UnusableFileException {
         compare(family.create(seed), FailureKind.SINGLE, false);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ROOM, 0", "SHOP, 1", "RACKS, 1", "FLEET, 0"})
+    void holdForReturnsAndColdStarts(Family family, int seed) throws IOException, UnusableFileException {
+        Topology topology = family.create(seed);
+        compare(topology, FailureKind.RESTARTS, false);
+
+        // With all nodes, a cold start ends like the first start.
+        WhatIf whatIf = WhatIf.of(Facts.of(topology));
+        Outcome start = whatIf.next(whatIf.running(), List.of(new Event.ColdStart(Optional.empty())));
+        assertThat(down(whatIf, start)).isSubsetOf(down(whatIf, whatIf.next(whatIf.running(), List.of())));
+    }
+
+    private static List<String> down(WhatIf whatIf, Outcome outcome) {
+        return ServiceImpact.of(whatIf, outcome).down().stream().map(ServiceResult::name).toList();
     }
 
     @ParameterizedTest
@@ -214,7 +237,7 @@ class GoalLawTest {
         GoalTrial trial = miss.trial();
         assertThat(trial.service()).isEqualTo(miss.service().name());
         if (!trial.steps().isEmpty()) {
-            assertThat(new ServiceEffects(whatIf).of(trial.outcome(whatIf))).as("%s", trial.replay()).containsEntry(trial.service(),
+            assertThat(new ServiceEffects(whatIf).after(trial.outcomes(whatIf))).as("%s", trial.replay()).containsEntry(trial.service(),
                     trial.effect());
         }
     }

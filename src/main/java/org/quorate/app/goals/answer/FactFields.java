@@ -88,7 +88,7 @@ record FactFields(Forms forms, Topology topology, Facts facts) {
             case VOLUME -> FieldPath.of(
                     object instanceof VirtualMachine ? "storage" : object instanceof SharedStorage ? "luns" : "instanceAttributes");
             case TIMES -> FieldPath.of("times");
-            case SITE_LINKS, OTHER -> null;
+            case SITE_LINKS, REPLICATION, OTHER -> null;
         });
     }
 

@@ -45,7 +45,10 @@ record UnstatedFacts(Facts facts) {
         if (kind == FailureKind.STORAGE) {
             return StorageUse.of(facts).unlinked().stream().map(each -> question(MissingFact.VOLUME, Part.of(each.id())));
         }
-        return kind == FailureKind.CRASH || kind == FailureKind.NODES ? Stream.empty()
+        if (kind == FailureKind.RETURN) {
+            return ofKind(FailureKind.HOST);
+        }
+        return kind == FailureKind.CRASH || kind == FailureKind.NODES || kind == FailureKind.COLD_START ? Stream.empty()
                 : facts.nodes().all().stream().filter(node -> node.kind() != Node.Kind.GUEST).flatMap(node -> ofNode(node, kind));
     }
 

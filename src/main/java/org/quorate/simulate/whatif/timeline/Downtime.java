@@ -34,6 +34,10 @@ public record Downtime(long typical, long worst, boolean isPartial) {
         return toSeconds(worst);
     }
 
+    public Downtime plus(Downtime other) {
+        return new Downtime(typical + other.typical, worst + other.worst, isPartial || other.isPartial);
+    }
+
     public Downtime max(Downtime other) {
         return new Downtime(Math.max(typical, other.typical), Math.max(worst, other.worst), isPartial || other.isPartial);
     }
