@@ -50,7 +50,8 @@ final class FailureWords {
 
     private Noun noun(GoalFailure failure) {
         if (Event.ColdStart.isAmong(failure.events())) {
-            return failure.parts().isEmpty() ? new Noun("cold start", "cold starts") : new Noun("cold start without", "cold starts without");
+            return failure.parts().isEmpty() ? new Noun("cold start", "cold starts")
+                    : new Noun("cold start without", "cold starts without");
         }
         if (!failure.returns().isEmpty()) {
             return new Noun("failure and return of", "failures and returns of");

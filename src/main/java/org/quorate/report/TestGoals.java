@@ -102,7 +102,8 @@ final class TestGoals {
         if (!accepted.isEmpty()) {
             demands.lines().add(new Line("Accepted risk: the goal of %s does not apply.".formatted(Wording.services(accepted)), 0, 0));
         }
-        lines(missed).forEach(line -> demands.obstacles().add(line.text() + (line.bound() == 0 || line.typical() <= line.bound() ? " The prediction misses this goal."
+        lines(missed).forEach(line -> demands.obstacles().add(line.text() + (line.bound() == 0 || line.typical() <= line.bound()
+                ? " The prediction misses this goal."
                 : " The prediction is %d s.".formatted(Downtime.toSeconds(line.typical())))));
     }
 

@@ -156,7 +156,8 @@ final class RealCluster implements AutoCloseable {
 
     /// The command line of the tool for this cluster.
     List<String> command(String... arguments) {
-        List<String> command = new ArrayList<>(List.of("python3", TOOL.toString(), "--name", name, "--state", folder.resolve("state").toString()));
+        List<String> command =
+                new ArrayList<>(List.of("python3", TOOL.toString(), "--name", name, "--state", folder.resolve("state").toString()));
         command.addAll(List.of(arguments));
         return command;
     }

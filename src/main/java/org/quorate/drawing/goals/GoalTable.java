@@ -52,7 +52,8 @@ public record GoalTable(List<FailureKind> kinds, List<Entry> headings, List<Line
         }
 
         private static Box of(GoalCell cell) {
-            return new Box(ClusterRows.entry(cell), cell.verdict(), cell.mayLoseData(), cell.isConditional(), !cell.manualSteps().isEmpty());
+            return new Box(ClusterRows.entry(cell), cell.verdict(), cell.mayLoseData(), cell.isConditional(),
+                    !cell.manualSteps().isEmpty());
         }
     }
 

@@ -29,7 +29,8 @@ final class GoalReferences {
     /// The `failure` of this rule's waivers names objects.
     private static final String MISSED_GOAL = "GOAL-01";
     /// The name in each event of a failure such as `crash:web` or `host:n1/psu1,host:n1/psu2`.
-    private static final Pattern FAILED_OBJECT = Pattern.compile("(?<=^|,)(?<verb>crash:|fail:|return:|cold-start-without:|)(?<name>[^,/@]+)");
+    private static final Pattern FAILED_OBJECT =
+            Pattern.compile("(?<=^|,)(?<verb>crash:|fail:|return:|cold-start-without:|)(?<name>[^,/@]+)");
 
     private GoalReferences() {
     }

@@ -71,7 +71,7 @@ final class Shortcuts {
                 .ifPresent(demand -> residents.computeIfAbsent(node, _ -> new ArrayList<>()).add(demand)));
     }
 
-    /// Returns empty if the result of a failure can depend on names or sizes. That of a cold start does, because everything is placed again.
+    /// Returns empty if the result of a failure can depend on names or sizes. That of a cold start does: it places everything.
     static Optional<Shortcuts> of(KindFailures failures) {
         SearchContext context = failures.context();
         boolean duringMaintenance = failures.duringMaintenance();

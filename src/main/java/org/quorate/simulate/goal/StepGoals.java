@@ -83,7 +83,8 @@ public final class StepGoals {
     /// @param past the earlier steps; goals apply only after moves, and during the [Maintenance] of a node if they say so
     public List<Line> of(ServiceImpact impact, List<Outcome> past, Outcome outcome) {
         List<Line> lines = new ArrayList<>();
-        requirements.anyFailover().filter(_ -> !Event.ColdStart.isAmong(outcome.events())).flatMap(limit -> failover(limit, impact)).ifPresent(lines::add);
+        requirements.anyFailover().filter(_ -> !Event.ColdStart.isAmong(outcome.events()))
+                .flatMap(limit -> failover(limit, impact)).ifPresent(lines::add);
         liveMigration(outcome).ifPresent(lines::add);
         Map<Line, List<String>> servicesByEnding = new LinkedHashMap<>();
         List<Result> shown = results(past, outcome).stream().filter(Result::isShown).sorted(Comparator.comparing(Result::verdict)).toList();
@@ -143,8 +144,9 @@ public final class StepGoals {
 
     /// A move does not, and neither does the recovery of the former primary after one.
     private boolean reducesCluster(Event event) {
-        return !(event instanceof Event.Move)
-                && !(event instanceof Event.Return(Part part) && whatIf.facts().topology().find(part.element(), Resource.class).isPresent());
+        boolean isRecovery =
+                event instanceof Event.Return(Part part) && whatIf.facts().topology().find(part.element(), Resource.class).isPresent();
+        return !isRecovery && !(event instanceof Event.Move);
     }
 
     /// The failure, return or absence of a cluster node counts as that of its machine.

@@ -52,8 +52,8 @@ final class TrialRunner {
     }
 
     private List<GoalTrial> trials(GoalFailure failure) {
-        Map<String, ServiceEffect> byService = new TreeMap<>(
-                failure.restart().isPresent() ? effects.of(singles.whatIf().running(), failure) : singles.result(failure.events()).effects());
+        Map<String, ServiceEffect> byService = new TreeMap<>(failure.restart().isPresent()
+                ? effects.of(singles.whatIf().running(), failure) : singles.result(failure.events()).effects());
         return byService.entrySet().stream().map(each -> new GoalTrial(each.getKey(), List.of(), "", failure, each.getValue())).toList();
     }
 }
