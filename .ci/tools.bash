@@ -3,7 +3,7 @@
 
 packages=(pcs crmsh pacemaker pacemaker-cli-utils pacemaker-resource-agents corosync corosync-qdevice corosync-qnetd corosync-vqsim fence-agents resource-agents
     iproute2 iptables iputils-ping iputils-arping libnss3-tools libxml2-utils openssh-client openssh-server openssl procps psmisc shellcheck shfmt black flake8 util-linux xvfb xauth libgtk-3-0 librsvg2-bin xsel xz-utils fish zsh
-    ansible-core)
+    ansible-core ipmitool snmp)
 
 tools=(pcs crm ansible-playbook fish zsh crm_verify crm_simulate cibadmin crm_diff corosync corosync-quorumtool corosync-vqsim shellcheck shfmt black flake8 sshd xmllint xvfb-run java mvn)
 

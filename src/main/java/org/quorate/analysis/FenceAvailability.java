@@ -359,15 +359,25 @@ public final class FenceAvailability {
             case CONTROLLER -> topology.find(target.machine(), Host.class).map(host -> new Need(outage -> outage.isControllerUp(host),
                     FenceFailure.of(Kind.CONTROLLER_DEAD, host.name())));
             case OUTLET -> paths.wiring().pdu(device).map(Pdu::id).map(pdu -> works(pdu, Kind.PDU_DEAD, name(pdu)));
-            case HYPERVISOR -> topology.find(target.machine(), VirtualMachine.class).flatMap(VirtualMachine::host)
-                    .filter(_ -> device.behaviour().is(AgentTrait.ONE_HYPERVISOR))
-                    .map(host -> works(host, Kind.HYPERVISOR_DEAD, name(host)));
+            case HYPERVISOR -> paths.neededHost(device, target).map(host -> device.behaviour().is(AgentTrait.ONE_HYPERVISOR)
+                    ? works(host, Kind.HYPERVISOR_DEAD, name(host)) : works(host, Kind.HOST_OF_VM_DEAD, device.name(), name(host)))
+                    .or(() -> unknownHost(device, target));
             case SBD -> Optional.of(new Need(_ -> sbd.disks().isUnknown() || sbd.disks().value().isPresent(),
                     FenceFailure.of(Kind.DISKS_LOST)));
             case CHASSIS, FABRIC, WATCHDOG, PRETENCE, OTHER -> Optional.empty();
             case KDUMP -> Optional.of(new Need(_ -> false, FenceFailure.of(Kind.NO_CRASH, device.name(), target.name())));
             case SOFTWARE -> Optional.of(new Need(outage -> outage.works(target), FenceFailure.of(Kind.SYSTEM_DEAD, target.name())));
         };
+    }
+
+    /// A VM without a host that is down together with a possible hypervisor may have run there. Stating its host must not be worse.
+    private Optional<Need> unknownHost(FenceDevice device, Node target) {
+        Optional<VirtualMachine> vm = topology.find(target.machine(), VirtualMachine.class).filter(_ -> FencePaths.needsHost(device));
+        return vm.map(machine -> {
+            List<ElementId> hosts = topology.all(Host.class).map(Host::id).filter(host -> facts.nodes().on(host).isEmpty()).toList();
+            return new Need(outage -> outage.works(machine.id()) || hosts.stream().allMatch(outage::works),
+                    FenceFailure.of(Kind.HOST_OF_VM_UNKNOWN, device.name(), machine.name()));
+        });
     }
 
     private Need works(ElementId id, Kind otherwise, String... names) {

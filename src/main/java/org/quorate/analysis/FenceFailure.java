@@ -63,7 +63,9 @@ public sealed interface FenceFailure {
         NO_PATH("the network of %s is not carried by %s"),
         NO_ANSWER("%s cannot reach %s"),
         RESOURCE_STOPPED("%s depends on %s, which is stopped"),
-        PING_FAILED("the ping of %s fails");
+        PING_FAILED("the ping of %s fails"),
+        HOST_OF_VM_DEAD("%s cannot power off a VM on %s, which is down"),
+        HOST_OF_VM_UNKNOWN("%s cannot power off %s if its unknown host is down");
 
         private final String text;
 

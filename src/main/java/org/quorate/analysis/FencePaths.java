@@ -299,11 +299,25 @@ public final class FencePaths {
                     isNetworkKnown(device, node) ? network(device, node) : Verdict.WORKS));
         }
         if (!device.behaviour().is(AgentTrait.ONE_HYPERVISOR)) {
-            return network(device, node);
+            Optional<Verdict> host =
+                    neededHost(device, node).map(each -> Verdict.of(Cause.NEEDS_TARGET_HOST, "host " + nameOf(each) + " is up"));
+            return Verdict.all(Stream.concat(host.stream(), Stream.of(network(device, node))));
         }
         return Verdict.of(Cause.NEEDS_HYPERVISOR, vm.flatMap(VirtualMachine::host).map(this::nameOf)
                 .orElse("the hypervisor of " + node.name())
                 + " is up and runs " + node.name());
+    }
+
+    /// Returns the host that must be up for a hypervisor agent to fence a node. A management server passes the request to that host, and
+    /// does not report a VM as off after it has lost the host. Public clouds are assumed to do so.
+    ///
+    /// Source: vSphere API, `VirtualMachineConnectionState`; fence-agents agents/vmware_rest, rhevm, pve and openstack (`get_power_status`)
+    Optional<ElementId> neededHost(FenceDevice device, Node node) {
+        return topology.find(node.machine(), VirtualMachine.class).flatMap(VirtualMachine::host).filter(_ -> needsHost(device));
+    }
+
+    static boolean needsHost(FenceDevice device) {
+        return Platform.of(device.behaviour()).filter(cloud -> cloud != Platform.OPENSTACK).isEmpty();
     }
 
     private Verdict slow(FenceDevice device) {
@@ -318,7 +332,9 @@ public final class FencePaths {
     }
 
     private Verdict awaitedWatchdog(Node node) {
-        return Verdict.all(Stream.concat(Stream.of(watchdog(node)),
+        Verdict reset = !RemoteWatchdogs.isBlindToCluster(facts, node) ? Verdict.WORKS
+                : Verdict.of(Cause.NEEDS_NODE_DOWN, node.name() + " is down or hangs, not just unreachable");
+        return Verdict.all(Stream.concat(Stream.of(reset, watchdog(node)),
                 wait.failure(node).stream().map(failure -> Verdict.of(Cause.WATCHDOG_TIMES_OUT, failure.text()))));
     }
 

@@ -200,6 +200,9 @@ public final class FencingTimes {
         if (isRefused(attempt)) {
             return Optional.of(0L);
         }
+        if (is(attempt, FenceFailure.Kind.HOST_OF_VM_DEAD) || is(attempt, FenceFailure.Kind.HOST_OF_VM_UNKNOWN)) {
+            return Optional.empty();
+        }
         FenceAgentTimes times = of(device);
         return times.step().timesOut() ? facts.fenceTimeouts().ofAgent(device).map(Limit::millis)
                 : times.silence().map(millis -> times.delay() + millis);

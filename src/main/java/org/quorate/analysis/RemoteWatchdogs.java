@@ -7,6 +7,8 @@ import org.quorate.text.Ranges;
 /// Finds the remote nodes whose fencing relies on their own watchdog. Pacemaker cannot tell whether sbd runs on them.
 public final class RemoteWatchdogs {
     public static final String LIMIT = "Diskless SBD resets a remote node that hangs, but not one that is only unreachable (FEN-66).";
+    /// Source: Pacemaker lib/common/watchdog.c, which the controller calls when a program on the remote node first connects
+    public static final String SYMPTOM = "pacemaker-remoted can exit with \"SBD not active\"";
     /// The Pacemaker version since which sbd on a remote node does not see the cluster.
     public static final String BLIND_SINCE = "2.0.5";
 
@@ -29,14 +31,15 @@ public final class RemoteWatchdogs {
     }
 
     /// The assumption of a prediction in which sbd fences these remote nodes.
-    public static Optional<Gap> assumption(List<String> nodes) {
+    public static Optional<Gap> assumption(Facts facts, List<String> nodes) {
         if (nodes.isEmpty()) {
             return Optional.empty();
         }
         String names = Ranges.of(nodes);
+        String symptom = facts.sbd().waits() ? ", and " + SYMPTOM : "";
         return Optional.of(new Gap("whether sbd and a watchdog run on " + names, "yes; otherwise resources can run twice",
                 "Pacemaker cannot verify sbd and the watchdog on %s: assuming that both work. Otherwise, resources can run twice"
-                        .formatted(names)));
+                        .formatted(names) + symptom));
     }
 
     /// Whether sbd on a node never sees the cluster's state. It first waits for pacemakerd, which remote nodes do not have.

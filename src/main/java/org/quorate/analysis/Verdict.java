@@ -169,7 +169,9 @@ public record Verdict(List<Reason> reasons) {
         /// the device connects to the host of its target, or to a VM or storage on that host
         NEEDS_TARGET_HOST(Kind.CONDITIONAL),
         /// it fails in the simulation of the node's own failure
-        FAILS_WITH_NODE(Kind.IMPOSSIBLE);
+        FAILS_WITH_NODE(Kind.IMPOSSIBLE),
+        /// diskless SBD does not reset a remote node that keeps running
+        NEEDS_NODE_DOWN(Kind.CONDITIONAL);
 
         private final Kind kind;
 

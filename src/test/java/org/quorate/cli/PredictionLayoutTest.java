@@ -21,7 +21,8 @@ class PredictionLayoutTest {
         assertThat(printed("simulate", SAMPLE, "--fail", "rack-a")).isEqualTo("""
                 If rack-a fails, backup-1 stays stopped and web-2 is down for about 171 s.
                 Assumption: Pacemaker cannot verify sbd and the watchdog on remote1: assuming that both work.
-                            Otherwise, resources can run twice.
+                            Otherwise, resources can run twice, and pacemaker-remoted can exit with "SBD not
+                            active".
                 Quorum: kept by node2 and node3 (2 votes, 2 required)
                 Down:   node1, remote1, pdu-a1, pdu-a2
 
@@ -74,7 +75,8 @@ class PredictionLayoutTest {
                 9 of 77 single failures leave services stopped. 1 also causes loss of quorum.
                 18 single failures interrupt services during failover.
                 Assumption: Pacemaker cannot verify sbd and the watchdog on remote1 and remote2: assuming that both
-                            work. Otherwise, resources can run twice.
+                            work. Otherwise, resources can run twice, and pacemaker-remoted can exit with "SBD not
+                            active".
 
                 FAILURE  QUORUM  STOPPED RESOURCES
                 hall-1   LOST    all 4 VMs, all 6 services
@@ -88,7 +90,8 @@ class PredictionLayoutTest {
 
                 Quorum:   3 votes, 2 required. Tolerates the loss of 1 cluster node.
                 Fencing:  All 9 nodes can be fenced.
-                          Level 3 of remote1 and remote2 requires SBD and a watchdog on those nodes.
+                          Level 3 of remote1 and remote2 works only if the node is down or hangs, not just
+                          unreachable. It requires SBD and a watchdog on those nodes.
                 Capacity: At least 96 GiB of memory stays free (lowest after rack-a fails).
                 Sizing:   3 of at most 32 corosync members.
                           One member holds up to 2 connections, or 4 after node1 fails.

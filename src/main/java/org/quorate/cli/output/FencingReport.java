@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Verdict;
@@ -67,12 +68,15 @@ final class FencingReport {
     }
 
     /// @param verdict empty if SBD on the remote node is the only condition
-    private record Limit(String method, Optional<String> verdict) {
+    private record Limit(String method, Optional<String> verdict, boolean needsNodeDown) {
+
+        private static final Set<Verdict.Cause> OF_SBD = Set.of(Verdict.Cause.NEEDS_SBD_THERE, Verdict.Cause.NEEDS_NODE_DOWN);
 
         static Limit of(FencingMatrix.Way way) {
-            boolean needsSbd = way.verdict().reasons().stream().allMatch(reason -> reason.cause() == Verdict.Cause.NEEDS_SBD_THERE);
+            boolean needsSbd = way.verdict().reasons().stream().allMatch(reason -> OF_SBD.contains(reason.cause()));
             return new Limit(way.level().map(level -> "Level " + level.index()).orElseGet(() -> "Device " + devices(way)),
-                    needsSbd ? Optional.empty() : Optional.of(predicate(way.verdict())));
+                    needsSbd ? Optional.empty() : Optional.of(predicate(way.verdict())),
+                    needsSbd && way.verdict().has(Verdict.Cause.NEEDS_NODE_DOWN));
         }
 
         private static String predicate(Verdict verdict) {
@@ -81,8 +85,9 @@ final class FencingReport {
         }
 
         String text(List<String> nodes) {
-            return "%s of %s %s.".formatted(method, Names.listed(nodes, NAMED), verdict
-                    .orElseGet(() -> "requires SBD and a watchdog on " + Count.form(nodes.size(), "that node", "those nodes")));
+            String needs = "requires SBD and a watchdog on " + Count.form(nodes.size(), "that node", "those nodes");
+            String predicate = needsNodeDown ? "works only if the node is down or hangs, not just unreachable. It " + needs : needs;
+            return "%s of %s %s.".formatted(method, Names.listed(nodes, NAMED), verdict.orElse(predicate));
         }
     }
 

@@ -143,7 +143,7 @@ record OutcomeTables(WhatIf whatIf, Outcome outcome, ServiceImpact impact, TextO
                 case WATCHDOG_TIMES_OUT -> "timed out; set " + String.join("=", names);
                 case CONTROLLER_DEAD -> "BMC down";
                 case UNIT_DEAD, PDU_DEAD, HYPERVISOR_DEAD -> names.getFirst() + " down";
-                case DEVICE_POWER, DEVICE_CUT_OFF -> Names.listed(names.subList(1, names.size())) + " down";
+                case DEVICE_POWER, DEVICE_CUT_OFF, HOST_OF_VM_DEAD -> Names.listed(names.subList(1, names.size())) + " down";
                 default -> failure.text();
             };
         }

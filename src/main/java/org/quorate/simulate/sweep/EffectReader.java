@@ -88,12 +88,13 @@ public final class EffectReader {
                 outcome.fates().stream().filter(fate -> fate.to().isPresent() && !unavailable.contains(fate.instance())).toList();
         Map<String, Long> counts = counts(serving.stream().map(Fate::instance));
         Set<String> twice = TwoWriters.after(facts, outcome);
-        Optional<String> doubt = outcome.warnings().stream().filter(each -> each.danger() == Warning.Danger.CHANCE).findFirst()
-                .map(Warning::text);
         DataRisks risks = new DataRisks(facts, outcome);
+        List<Warning> doubts = outcome.warnings().stream().filter(each -> each.danger() == Warning.Danger.CHANCE).toList();
         Map<String, ServiceEffect> effects = new HashMap<>();
         for (ServiceResult result : results) {
             int usual = usualInstances(result.name());
+            Optional<String> doubt = doubts.isEmpty() ? Optional.empty()
+                    : doubts.stream().filter(each -> concerns(each, result.unit(), outcome)).findFirst().map(Warning::text);
             State state = twice.contains(result.name()) ? State.TWO_WRITERS : state(result);
             ServiceEffect effect = new ServiceEffect(state, result.downtime().filter(_ -> state == State.SERVES),
                     instances(result.unit(), counts), usual > 1 ? restarts(result.unit(), serving, outcome) : List.of(),
@@ -103,6 +104,12 @@ public final class EffectReader {
             }
         }
         return effects;
+    }
+
+    /// An address that stays up leads clients to the services that ran on its node.
+    private static boolean concerns(Warning doubt, Services.Unit unit, Outcome outcome) {
+        return !(doubt instanceof Warning.AddressKept kept) || outcome.fates().stream()
+                .anyMatch(fate -> fate.from().filter(kept.nodes()::contains).isPresent() && unit.members().contains(fate.resource()));
     }
 
     private static State state(ServiceResult result) {

@@ -108,7 +108,7 @@ public record SweepAssumptions(List<String> quorum, List<String> fencing, List<S
     }
 
     private static Stream<String> ofWatchdogs(Facts facts) {
-        return RemoteWatchdogs.assumption(RemoteWatchdogs.of(facts).stream().map(Node::name).toList()).stream()
+        return RemoteWatchdogs.assumption(facts, RemoteWatchdogs.of(facts).stream().map(Node::name).toList()).stream()
                 .map(gap -> gap.text() + ".");
     }
 

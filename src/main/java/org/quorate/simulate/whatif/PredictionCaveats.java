@@ -1,5 +1,6 @@
 package org.quorate.simulate.whatif;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -14,6 +15,7 @@ import org.quorate.analysis.Fencing;
 import org.quorate.analysis.Gap;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
+import org.quorate.analysis.Platform;
 import org.quorate.analysis.RemoteWatchdogs;
 import org.quorate.analysis.StorageUse;
 import org.quorate.model.Element;
@@ -52,7 +54,7 @@ public final class PredictionCaveats {
                                 .formatted(each.resource(), each.node(), each.until())));
         return Stream.of(ofAgents, ReplicaCaveats.gaps(facts, outcome), ofOperators, ofClients, ofPower(facts.topology(), outcome).stream(),
                 PathCaveats.ofLinks(facts, outcome.after()), ofCycles(facts, outcome), ofTargets(facts, outcome), ofZones(facts, outcome),
-                RecoveryCaveats.in(facts, outcome), ColdStartCaveats.gaps(outcome),
+                RecoveryCaveats.in(facts, outcome), ofHypervisors(facts, outcome), ColdStartCaveats.gaps(outcome),
                 ofStorage(facts, outcome::isDown).stream())
                 .flatMap(gaps -> gaps);
     }
@@ -62,7 +64,8 @@ public final class PredictionCaveats {
         Set<String> fenced = outcomes.stream().flatMap(outcome -> outcome.fenced().stream()).filter(FencingOutcome::possible)
                 .filter(each -> each.devices().stream().anyMatch(device -> needsSbd(facts, device))).map(FencingOutcome::node)
                 .collect(Collectors.toSet());
-        return RemoteWatchdogs.assumption(facts.nodes().of(Node.Kind.REMOTE).map(Node::name).filter(fenced::contains).toList());
+        return RemoteWatchdogs.assumption(facts,
+                facts.nodes().of(Node.Kind.REMOTE).map(Node::name).filter(fenced::contains).toList());
     }
 
     private static boolean needsSbd(Facts facts, String device) {
@@ -113,6 +116,26 @@ public final class PredictionCaveats {
                         "no; no volume is linked to " + Count.form(unlinked.size(), "this resource", "these resources"),
                         "No volume is linked to %s: assuming that the data is not on %s".formatted(Names.listed(unlinked, 4),
                                 Names.listed(down, 4))));
+    }
+
+    /// A node that has failed may have failed with a hypervisor that the design does not name.
+    private static Stream<Gap> ofHypervisors(Facts facts, Outcome outcome) {
+        List<Gap> gaps = new ArrayList<>();
+        for (FencingOutcome each : outcome.fenced()) {
+            Optional<FenceDevice> manager = each.devices().stream().flatMap(name -> facts.fencing().device(name).stream())
+                    .filter(device -> device.agent() == FenceAgent.HYPERVISOR && Platform.of(device.behaviour()).isEmpty()).findFirst();
+            if (each.possible() && manager.isPresent() && outcome.isDown(Part.of(each.element())) && lacksHost(facts, each.node())) {
+                gaps.add(new Gap("whether the hypervisor of %s is up".formatted(each.node()), "yes; otherwise fencing fails",
+                        "The hypervisor of %s is unknown: assuming that it is up. Otherwise, %s fails"
+                                .formatted(each.node(), manager.get().name())));
+            }
+        }
+        return gaps.stream();
+    }
+
+    private static boolean lacksHost(Facts facts, String node) {
+        return facts.nodes().find(node).flatMap(each -> facts.topology().find(each.machine(), VirtualMachine.class))
+                .flatMap(VirtualMachine::host).isEmpty();
     }
 
     private static Stream<Gap> ofZones(Facts facts, Outcome outcome) {

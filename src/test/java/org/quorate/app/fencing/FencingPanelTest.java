@@ -70,7 +70,8 @@ class FencingPanelTest {
         window.clickOn(cell);
         Frames.pass();
         assertThat(window.labels(".explanation .label"))
-                .containsExactly("Fencing level 3 for node remote1", "watchdog only if", "sbd and a watchdog run on remote1");
+                .containsExactly("Fencing level 3 for node remote1", "watchdog only if",
+                        "remote1 is down or hangs, not just unreachable", "sbd and a watchdog run on remote1");
         window.type(KeyCode.ESCAPE);
         Frames.until(() -> window.lookup(".explanation").queryAll().isEmpty());
         Frames.after(cell::requestFocus);

@@ -3,12 +3,16 @@ package org.quorate.rules.fencing.devices;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.analysis.Drift;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Verdict;
+import org.quorate.model.Bundle;
+import org.quorate.model.Clone;
 import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 import org.quorate.simulate.sweep.NodeReturn;
@@ -65,6 +69,13 @@ final class Fen63NotByAFloatingAddress implements Rule {
                 .anyMatch(each -> way.uses(each.name()) && FloatingAddresses.of(facts).usedBy(each).contains(address)));
     }
 
+    /// Whether any change of load can move an address. The stickiness or preference of a colocated resource can hold it.
+    private static boolean isLoose(Facts facts, Resource address) {
+        List<Resource> loose = Drift.loose(facts);
+        return loose.contains(address) && facts.resources().topLevel().filter(each -> !(each instanceof Clone || each instanceof Bundle))
+                .filter(each -> facts.colocations().areTied(each.name(), address.name())).allMatch(loose::contains);
+    }
+
     private static Optional<Problem> problem(Facts facts, FenceDevice device, Primitive address) {
         List<Node> targets = dependentTargets(facts, device, address);
         String lead = "%s connects to the floating IP address %s".formatted(device.name(), address.name());
@@ -79,11 +90,12 @@ final class Fen63NotByAFloatingAddress implements Rule {
             return Optional.empty();
         }
         WhatIf whatIf = WhatIf.of(facts, Engine.BUILT_IN);
-        return targets.stream()
-                .filter(node -> whatIf.refusal().isEmpty() && NodeReturn.of(facts, whatIf, node).interrupted().contains(address.name()))
+        boolean isLoose = places.size() > 1 && isLoose(facts, facts.resources().outermost(address));
+        return targets.stream().filter(node -> isLoose
+                        || (whatIf.refusal().isEmpty() && NodeReturn.of(facts, whatIf, node).interrupted().contains(address.name())))
                 .findFirst()
                 .map(node -> Problem
-                        .of("%s may be unable to rejoin: fence device %s, which moves when the node returns.".formatted(node.name(), lead),
+                        .of("%s may be unable to rejoin: fence device %s, which can move when the node returns.".formatted(node.name(), lead),
                                 device.primitive().id(), address.id()).withCase("moves")
                         .because("The device must re-enable (unfence) the node. That fails while the address is stopped for the move."));
     }

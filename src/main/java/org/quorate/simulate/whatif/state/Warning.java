@@ -140,6 +140,15 @@ public sealed interface Warning {
         }
     }
 
+    /// Storage fencing leaves these nodes running, so their floating IP addresses may stay up.
+    record AddressKept(List<String> nodes, List<String> addresses) implements Warning {
+
+        public AddressKept {
+            nodes = List.copyOf(nodes);
+            addresses = List.copyOf(addresses);
+        }
+    }
+
     /// What a warning is of.
     enum Danger {
         /// the same resources may run twice, which destroys their data
@@ -168,7 +177,7 @@ public sealed interface Warning {
             case StorageWaits _, LocksAwaitFencing _, StopBlocked _ -> Danger.HANG;
             case FailuresExpired _ -> Danger.LUCK;
             case StartCircle _ -> Danger.HANG;
-            case UnstableMembership _, Disagreement _, FencingRace _ -> Danger.CHANCE;
+            case UnstableMembership _, Disagreement _, FencingRace _, AddressKept _ -> Danger.CHANCE;
             case OnlyOneCanFence _, OneFencesFirst _, RandomRace _ -> Danger.RACE;
         };
     }
@@ -186,6 +195,7 @@ public sealed interface Warning {
             case FencingRace _ -> "fencing-race";
             case RandomRace _ -> "random-race";
             case NotReset _ -> "not-reset";
+            case AddressKept _ -> "address-kept";
             case StorageWaits _ -> "storage-waits";
             case LocksAwaitFencing _ -> "locks-await-fencing";
             case StopBlocked _ -> "stop-blocked";
@@ -231,6 +241,10 @@ public sealed interface Warning {
                 case REMOTE_NODE -> "Diskless SBD cannot see the cluster from a remote node, so it does not reset %s. ";
             })
                     .formatted(String.join(", ", nodes)) + "The other nodes assume a reset anyway, so resources may run twice.";
+            case AddressKept(List<String> nodes, List<String> addresses) ->
+                ("Storage fencing does not stop %s, so %s can be up on two nodes. Add power fencing, "
+                        + "or a watchdog script such as fence_scsi_check that reboots the node.")
+                        .formatted(Names.listed(nodes, Prose.MOST), Names.listed(addresses, Prose.MOST));
             case Pretended(List<String> nodes, boolean up) ->
                     "Fencing of %s reports success without powering anything off%s".formatted(String.join(", ", nodes),
                             up ? ", so resources run twice." : ". This is harmless here, because no resources still run there.");

@@ -45,6 +45,20 @@ class Fen55TimeToFenceTest {
                 .finds(on("f").ofCase("power-cycle").at("stonith-timeout").stating("5s", "20s")).everyFixRemoves();
     }
 
+    @Test
+    void theWaitsOfAnAgentAddToItsEstimate() {
+        Designs design = Designs.cluster().nodes(2).fence("f", "fence_ipmilan", "node1").param("f", "power_wait", "27");
+        RuleVerdict.of(rule, design).finds(on("f").ofCase("power-cycle").at("stonith-timeout").stating("62s", "60s")).everyFixRemoves();
+    }
+
+    @Test
+    void pacemakerEndsTheWaitForACrashKernel() {
+        Designs design = Designs.cluster().nodes(2).fence("dump", "fence_kdump", "node1");
+        RuleVerdict.of(rule, design).findsNothing();
+        RuleVerdict.of(rule, design.param("dump", "timeout", "90"))
+                .finds(on("dump").ofCase("kdump").at("stonith-timeout").stating("90s", "60s")).everyFixRemoves();
+    }
+
     /// The downtimes were measured in the lab.
     @ParameterizedTest
     @CsvSource({"3000, 60s, 24, false", "40000, 60s, 118, true", "40000, 120s, 106, false"})

@@ -28,6 +28,14 @@ class Fen63NotByAFloatingAddressTest {
         RuleVerdict.of(rule, asking("10.0.0.80").location("api", "node1", "-INFINITY")).findsNothing();
     }
 
+    /// In this placement, the return of the target moves nothing. Another load would.
+    @Test
+    void unfencingNeedsAnAddressThatNothingHolds() {
+        Designs design = asking("10.0.0.80").location("api", "node1", "-INFINITY").meta("power", "provides", "unfencing");
+        RuleVerdict.of(rule, design).finds(on("power", "api").ofCase("moves"));
+        RuleVerdict.of(rule, design.meta("api", "resource-stickiness", "100")).findsNothing();
+    }
+
     @Test
     void theAddressIsAnother() {
         RuleVerdict.of(rule, asking("https://10.0.0.8/")).findsNothing();
