@@ -437,7 +437,7 @@ cluster:
   properties:
     stonith-enabled: "true"
     stonith-watchdog-timeout: 70s
-    stonith-timeout: 120s
+    stonith-timeout: 160s
     migration-limit: 2
     concurrent-fencing: "true"
   resourceDefaults: {resource-stickiness: 1}

@@ -211,7 +211,7 @@ cluster:
     stonith-enabled: "true"
     concurrent-fencing: "true"
     stonith-watchdog-timeout: 70s
-    stonith-timeout: 120s
+    stonith-timeout: 160s
   resourceDefaults: {resource-stickiness: 1}
   resources:
     - primitive: fence-node1

@@ -81,6 +81,25 @@ cluster:
       meta: {remote-node: "guest{n}", remote-addr: "10.0.0.{n+100}", allow-migrate: "true"}
     - primitive: web1..web2
       agent: systemd:nginx
+    # These replace the devices that "fencing" would create. With one attempt each, a rack without power recovers in time.
+    - primitive: fence-node1..fence-node3
+      agent: stonith:fence_ipmilan
+      parameters:
+        ip: 10.0.9.{n+10}
+        lanplus: 1
+        username: fencing
+        password: {secret: bmc-password}
+        pcmk_host_list: node{n}
+        pcmk_reboot_retries: 1
+    - primitive: fence-backup
+      agent: stonith:fence_ipmilan
+      parameters:
+        ip: 10.0.9.14
+        lanplus: 1
+        username: fencing
+        password: {secret: bmc-password}
+        pcmk_host_list: backup
+        pcmk_reboot_retries: 1
   constraints:
     - location: web-on-guest1..web-on-guest2
       resource: "web{n}"

@@ -114,7 +114,7 @@ cluster:
   nodes:
     - {node: node1, nodeId: 1, machine: node1, addresses: [10.0.0.11, 10.0.1.11]}
     - {node: node2, nodeId: 2, machine: node2, addresses: [10.0.0.12, 10.0.1.12]}
-  properties: {stonith-enabled: "true", stonith-watchdog-timeout: 40s, stonith-timeout: 90s}
+  properties: {stonith-enabled: "true", stonith-watchdog-timeout: 40s, stonith-timeout: 130s}
   resourceDefaults: {resource-stickiness: 1}
   resources:
     - primitive: fence-node1
@@ -125,6 +125,8 @@ cluster:
         username: fencing
         password: {secret: bmc-password}
         pcmk_host_list: node1
+        pcmk_reboot_retries: 1
+        pcmk_off_retries: 1
       operations: [{name: monitor, interval: 60s}]
     - primitive: fence-node2
       agent: stonith:fence_ipmilan
@@ -134,25 +136,47 @@ cluster:
         username: fencing
         password: {secret: bmc-password}
         pcmk_host_list: node2
+        pcmk_reboot_retries: 1
+        pcmk_off_retries: 1
       operations: [{name: monitor, interval: 60s}]
     - primitive: fence-pdu-a1
       agent: stonith:fence_apc_snmp
-      parameters: {ip: 10.0.9.201, community: {secret: pdu-community}, pcmk_host_map: node1:1}
+      parameters:
+        ip: 10.0.9.201
+        community: {secret: pdu-community}
+        pcmk_host_map: node1:1
+        pcmk_reboot_retries: 1
+        pcmk_off_retries: 1
       operations: [{name: monitor, interval: 60s}]
       wiring: {unit: pdu-a1}
     - primitive: fence-pdu-a2
       agent: stonith:fence_apc_snmp
-      parameters: {ip: 10.0.9.202, community: {secret: pdu-community}, pcmk_host_map: node1:1}
+      parameters:
+        ip: 10.0.9.202
+        community: {secret: pdu-community}
+        pcmk_host_map: node1:1
+        pcmk_reboot_retries: 1
+        pcmk_off_retries: 1
       operations: [{name: monitor, interval: 60s}]
       wiring: {unit: pdu-a2}
     - primitive: fence-pdu-b1
       agent: stonith:fence_apc_snmp
-      parameters: {ip: 10.0.9.203, community: {secret: pdu-community}, pcmk_host_map: node2:1}
+      parameters:
+        ip: 10.0.9.203
+        community: {secret: pdu-community}
+        pcmk_host_map: node2:1
+        pcmk_reboot_retries: 1
+        pcmk_off_retries: 1
       operations: [{name: monitor, interval: 60s}]
       wiring: {unit: pdu-b1}
     - primitive: fence-pdu-b2
       agent: stonith:fence_apc_snmp
-      parameters: {ip: 10.0.9.204, community: {secret: pdu-community}, pcmk_host_map: node2:1}
+      parameters:
+        ip: 10.0.9.204
+        community: {secret: pdu-community}
+        pcmk_host_map: node2:1
+        pcmk_reboot_retries: 1
+        pcmk_off_retries: 1
       operations: [{name: monitor, interval: 60s}]
       wiring: {unit: pdu-b2}
     - primitive: watchdog

@@ -51,6 +51,9 @@ final class TwoNodes implements Template {
             draft.quorumDevice("qnetd-1", "10.0.5.5", office);
         }
         hall.fenceDevices();
+        if (isCurrent) {
+            draft.fenceWithoutRetries();
+        }
         Sbd sbd = draft.watchdogs(hall.hosts(), isCurrent ? 20 : 35);
         for (int i = 1; i <= counts.get("services"); i++) {
             draft.service("fs-db" + i, "ocf:heartbeat:Filesystem", Ordered.of("device", "/dev/disk/by-id/lun-data-part" + i,
