@@ -31,7 +31,7 @@ public enum Verb {
     /// the milliseconds that each stop waits
     WAITS(1),
     /// the seconds that an action needs, with `about` before an estimate; only in the built-in catalogue
-    TAKES(2, List.of("start", "stop", "promote", "demote", "migrate_to", "boot")),
+    TAKES(2, List.of("start", "stop", "promote", "demote", "migrate_to", "boot", "start-before-takeover")),
     /// the seconds for which clients wait after a start, where `$1` is a group of the last condition's pattern
     GRACE(1),
     /// the program or image that a generic agent starts

@@ -11,6 +11,7 @@ import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Verb;
 import org.quorate.analysis.TimedStep.Basis;
 import org.quorate.model.AgentName;
+import org.quorate.model.Bundle;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Numbers;
 import org.quorate.model.Primitive;
@@ -34,6 +35,11 @@ public final class OperationTimes {
     /// Whether a resource runs a VM, by its link or by its agent.
     public static boolean isMachine(Facts facts, Primitive primitive) {
         return !primitive.isRemoteConnection() && (primitive.machine().isPresent() || facts.agent(primitive).is(AgentTrait.MACHINE));
+    }
+
+    /// Returns the resource that Pacemaker creates for each container of a bundle, with the bundle's id and name. It has no operations.
+    public static Primitive container(Bundle bundle) {
+        return Primitive.of(bundle.id(), bundle.name(), AgentName.ocf("heartbeat", bundle.container().engine()));
     }
 
     /// Returns the time until an action has succeeded or timed out.

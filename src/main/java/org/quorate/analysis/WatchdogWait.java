@@ -40,7 +40,8 @@ public final class WatchdogWait {
         /// Returns the timeout that applies to a device, which is its own or the cluster's.
         public static ShortTimeout of(Facts facts, FenceDevice device, long needed) {
             Limit limit = facts.fenceTimeouts().ofPacemaker(device);
-            return new ShortTimeout(Optional.of(device.primitive()).filter(_ -> !limit.equals(facts.fenceTimeouts().ofAll())), limit, needed);
+            return new ShortTimeout(Optional.of(device.primitive()).filter(_ -> !limit.equals(facts.fenceTimeouts().ofAll())), limit,
+                    needed);
         }
 
         public Edit raising() {
@@ -137,6 +138,7 @@ public final class WatchdogWait {
         if (failed.isEmpty() || !times.watchdogAfter(failed, node).timesOut()) {
             return Optional.empty();
         }
-        return times.device(failed.getLast()).map(device -> ShortTimeout.of(facts, device, times.timeoutForWatchdog(failed.getLast(), node)));
+        return times.device(failed.getLast())
+                .map(device -> ShortTimeout.of(facts, device, times.timeoutForWatchdog(failed.getLast(), node)));
     }
 }

@@ -114,7 +114,8 @@ public record Fact(Kind kind, String resource) {
     }
 
     private static Stream<TimelineStep> done(Outcome outcome) {
-        return outcome.timeline().stream().filter(step -> step.ending() == TimelineStep.Ending.DONE && step.kind() != TimelineStep.Kind.CLIENTS);
+        return outcome.timeline().stream()
+                .filter(step -> step.ending() == TimelineStep.Ending.DONE && step.kind() != TimelineStep.Kind.CLIENTS);
     }
 
     private static String seconds(TimelineStep step) {

@@ -17,6 +17,8 @@ public enum Coverage {
     DANGER,
     /// Predictions show that a resource does not run.
     PLACEMENT,
+    /// Predictions show the failure in each recovery that performs the operation.
+    OPERATION,
     /// The finding is that a prediction misses a goal of the design, or that there is nothing to predict.
     NOT_NEEDED,
     /// Findings of every severity are doubts.
@@ -35,7 +37,7 @@ public enum Coverage {
             case NOT_EVEN_INFO -> true;
             case NONE -> severity != Severity.INFO;
             case WARNINGS -> severity == Severity.ERROR;
-            case FENCING, QUORUM, DANGER, PLACEMENT, NOT_NEEDED -> false;
+            case FENCING, QUORUM, DANGER, PLACEMENT, OPERATION, NOT_NEEDED -> false;
         };
     }
 }

@@ -108,7 +108,7 @@ class PredictionFollowsCheckTest {
         assertThat(SimulateAnswer.typing(EXPORT.formatted(20), "--do", "standby:n1").fenced())
                 .containsExactly("n1 by n2 [fence] operation-failed");
         assertThat(inTime.fenced()).isEmpty();
-        assertThat(inTime.states("timeline", "wait_for_leasetime_on_stop").seconds("stop", "typical")).containsExactly(94.5);
+        assertThat(inTime.states("timeline", "wait_for_leasetime_on_stop").seconds("stop", "typical")).containsExactly(92.5);
         CheckAnswer.typing(EXPORT.formatted(120)).only("RES-50").states("ex", "92s");
     }
 

@@ -19,7 +19,8 @@ class WaitingClientsTest {
     }
 
     private static Stream<Double> waits(SimulateAnswer answer) {
-        return answer.steps("clients").stream().map(step -> (double) Math.round(step.get("typical").asDouble() - step.get("begin").asDouble()));
+        return answer.steps("clients").stream()
+                .map(step -> (double) Math.round(step.get("typical").asDouble() - step.get("begin").asDouble()));
     }
 
     @Test

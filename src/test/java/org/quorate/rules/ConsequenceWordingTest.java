@@ -19,7 +19,7 @@ class ConsequenceWordingTest {
             QUO-23 | primitive d ocf:pacemaker:controld                                      | its node is fenced   | stays blocked
             RES-19 | primitive r ocf:pacemaker:remote;primitive d pgsql;location l d -inf: r | the node is fenced   | is blocked
             RES-23 | primitive d pgsql                                                       | fences the node      | is blocked
-            RES-23 | primitive d exportfs params wait_for_leasetime_on_stop=true             | the node is fenced   | is blocked
+            RES-70 | primitive d exportfs params wait_for_leasetime_on_stop=true             | fences the node      | is blocked
             """)
     void theConsequenceDependsOnFencing(String rule, String lines, String withFencing, String withoutFencing) {
         assertThat(because(rule, lines, true)).contains(withFencing).doesNotContain(withoutFencing);

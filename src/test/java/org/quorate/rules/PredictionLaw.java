@@ -15,6 +15,7 @@ import org.quorate.simulate.sweep.Sweep;
 import org.quorate.simulate.sweep.SweepResult;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.timeline.TimelineStep;
 
 /// No prediction passes over an error: it shows its harm, or names it as a doubt. [RuleVerdict] asks this of every design with which a rule
 /// is tested, and so of all rules.
@@ -43,6 +44,10 @@ final class PredictionLaw {
                     case DANGER -> facts.nodes().clusterNodes().stream().anyMatch(node ->
                             !whatIf.next(whatIf.running(), List.of(new Event.Fail(Part.of(node.element())))).warnings().isEmpty());
                     case PLACEMENT -> !Placement.estimate(facts).idle().isEmpty();
+                    case OPERATION -> facts.nodes().clusterNodes().stream()
+                            .flatMap(node -> whatIf.next(whatIf.running(), List.of(new Event.Standby(node.name(), true))).timeline()
+                                    .stream())
+                            .anyMatch(step -> step.ending() == TimelineStep.Ending.IN_VAIN);
                     case NOT_NEEDED -> true;
                     case NONE, NOT_EVEN_INFO, WARNINGS -> false;
                 };

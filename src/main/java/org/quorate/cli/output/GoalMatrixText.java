@@ -106,7 +106,8 @@ record GoalMatrixText(Facts facts, GoalMatrix matrix, TextOutput out) {
         if (cell.isConditional()) {
             return "met if…";
         }
-        return cell.is(GoalVerdict.NOT_MET) ? "NOT MET" : cell.verdict().map(GoalVerdict::text).orElse("");
+        String spare = cell.tightMargin().map(margin -> ", " + margin.text()).orElse("");
+        return cell.is(GoalVerdict.NOT_MET) ? "NOT MET" : cell.verdict().map(GoalVerdict::text).orElse("") + spare;
     }
 
     private boolean isShown(GoalColumn column) {

@@ -60,6 +60,7 @@ final class GoalsJson {
         json.writeStringField("failure", cell.worst().map(trial -> trial.failure().name()).orElse(null));
         JsonReport.number(json, "downtime", downtime(cell));
         OutcomeJson.texts(json, "replay", cell.worst().map(GoalTrial::replay).orElse(List.of()));
+        JsonReport.number(json, "tightMargin", cell.tightMargin().map(margin -> (int) margin.seconds()));
         json.writeBooleanField("mayLoseData", cell.mayLoseData());
         if (FailureKind.RESTARTS.contains(cell.kind())) {
             OutcomeJson.texts(json, "manualSteps", cell.manualSteps());

@@ -8,9 +8,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AdvisedOperations;
 import org.quorate.agents.AgentCatalogue;
-import org.quorate.analysis.Actions;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.SlowOperations;
 import org.quorate.finding.Severity;
 import org.quorate.model.AgentName;
 import org.quorate.model.Clone;
@@ -36,9 +36,13 @@ final class Res23TimeToStartAndStop implements Rule {
     /// Resources of one agent with the same timeouts are one problem.
     @Override
     public Stream<Problem> check(Facts facts) {
+        return Stream.concat(ofPrimitives(facts), ContainerTimeouts.problems(facts));
+    }
+
+    private static Stream<Problem> ofPrimitives(Facts facts) {
         return facts.topology().all(Primitive.class).filter(primitive -> !primitive.isFenceDevice())
                 .map(primitive -> new Hurried(primitive, tooShort(facts, primitive))).filter(each -> !each.times().isEmpty())
-                .collect(Collectors.groupingBy(each -> each.primitive().agent() + each.text() + Actions.waitAtStop(each.primitive()),
+                .collect(Collectors.groupingBy(each -> each.primitive().agent() + each.text(),
                         LinkedHashMap::new, Collectors.toList()))
                 .values().stream().map(alike -> Problem.alike(alike.stream().map(Hurried::primitive).toList(),
                         some -> problem(facts, some.stream().map(primitive -> new Hurried(primitive, alike.getFirst().times())).toList())));
@@ -67,6 +71,8 @@ final class Res23TimeToStartAndStop implements Rule {
         boolean isPromotable = facts.resources().cloneOf(primitive.name()).filter(Clone::isPromotable).isPresent();
         return Stream.concat(Stream.of("start", STOP), isPromotable ? Stream.of("promote", "demote") : Stream.empty())
                 .filter(action -> !(primitive.isRemoteConnection() && action.equals(STOP)))
+                // RES-70 reports an action that always times out
+                .filter(action -> SlowOperations.of(facts).timingOut(primitive.name(), action).isEmpty())
                 // where operations are not known, pcs adds those that are not written, with the agent's advice
                 .filter(action -> !facts.topology().cluster().unknown().contains(ClusterPart.OPERATIONS) || primitive.operations().stream()
                         .anyMatch(operation -> operation.name().equals(action) && operation.options().containsKey("timeout")))
@@ -86,9 +92,9 @@ final class Res23TimeToStartAndStop implements Rule {
                 .filter(Optional::isPresent).findFirst().orElse(Optional.empty());
     }
 
-    /// Whether anything fences the node of what cannot be stopped.
-    private static boolean isFenced(Facts facts) {
-        return facts.fencing().isEnabled() && facts.fencing().hasMeans();
+    static String afterStop(Facts facts) {
+        return facts.fencing().isEnabled() && facts.fencing().hasMeans() ? "If the stop times out, Pacemaker fences the node."
+                : "If the stop times out, the resource is blocked.";
     }
 
     private static Problem problem(Facts facts, List<Hurried> alike) {
@@ -98,12 +104,7 @@ final class Res23TimeToStartAndStop implements Rule {
                 .atOperation(first.times().getFirst().action());
         Problem explained = first.times().stream().noneMatch(time -> time.action().equals(STOP))
                 ? problem.because("Pacemaker treats an operation that times out as failed, even on a healthy node.")
-                : problem.because(facts.actions().neverStops(first.primitive())
-                        ? "Each stop waits %s for NFSv4 leases (wait_for_leasetime_on_stop), so it always times out and %s.".formatted(
-                                Durations.seconds(Actions.waitAtStop(first.primitive())),
-                                isFenced(facts) ? "the node is fenced" : "the resource is blocked")
-                        : isFenced(facts) ? "If the stop times out, Pacemaker fences the node."
-                        : "If the stop times out, the resource is blocked.");
+                : problem.because(afterStop(facts));
         Map<String, String> advised = first.times().stream().collect(Collectors.toMap(Time::action, Time::advised, (one, _) -> one,
                 LinkedHashMap::new));
         Edit edit = alike.stream().map(each -> OperationRemedy.allow(each.primitive(), advised)).reduce(Edit::then).orElseThrow();

@@ -3,10 +3,14 @@ package org.quorate.rules.resources;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.quorate.agents.AgentBehaviour;
+import org.quorate.agents.AgentTime;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Actions;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.OperationTimes;
+import org.quorate.analysis.SlowOperations;
 import org.quorate.finding.Severity;
 import org.quorate.model.Operation;
 import org.quorate.model.Primitive;
@@ -49,13 +53,18 @@ final class Res50OperationsDoTheirWork implements Rule {
                 .withCase("ignored-stop").at("on-fail", "ignore"));
     }
 
-    /// RES-23 speaks of a stop that has no time for it.
+    /// RES-70 reports a stop that has no time for it.
     private static Optional<Problem> slow(Facts facts, Primitive primitive) {
-        long wait = Actions.waitAtStop(primitive);
-        return wait == 0 || facts.actions().neverStops(primitive) ? Optional.empty()
-                : Optional.of(Problem.of("wait_for_leasetime_on_stop delays each move of %s by %s (the NFSv4 lease time)."
-                        .formatted(primitive.name(), Durations.seconds(wait)), primitive.id())
-                        .withCase("lease-time").at("wait_for_leasetime_on_stop").as(Severity.INFO));
+        AgentBehaviour agent = facts.agent(primitive);
+        Optional<String> parameter = AgentTime.of(agent, "stop").flatMap(AgentTime::parameter).filter(_ -> agent.is(AgentTrait.EXPORT));
+        if (parameter.isEmpty() || SlowOperations.of(facts).timingOut(primitive.name(), "stop").isPresent()) {
+            return Optional.empty();
+        }
+        String wait = Durations.seconds(OperationTimes.needed(facts, primitive, "stop"));
+        return Optional.of(Problem
+                .of("%s delays each move of %s by %s (the NFSv4 lease time).".formatted(parameter.get(), primitive.name(), wait),
+                        primitive.id())
+                .withCase("lease-time").at(parameter.get()).as(Severity.INFO));
     }
 
     private static Optional<Problem> hurried(Facts facts, Primitive primitive, Operation monitor) {

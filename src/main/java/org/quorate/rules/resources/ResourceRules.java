@@ -79,6 +79,9 @@ public final class ResourceRules {
                 new Res66StateStaysWithTheHost(),
                 new Res67StorageIsAccessible(),
                 new Res68ReplicasAreConsistent(),
-                new Res69MountSurvivesItsUser());
+                new Res69MountSurvivesItsUser(),
+                new Res70OperationsFinishInTime(),
+                new Res71OperationsUsuallyFinishInTime(),
+                new Res72NodesAreHealthy());
     }
 }

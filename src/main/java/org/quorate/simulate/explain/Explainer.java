@@ -1,6 +1,7 @@
 package org.quorate.simulate.explain;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,12 +23,14 @@ import org.quorate.simulate.StartState;
 import org.quorate.simulate.explain.Explanation.Answer;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.ClusterState;
+import org.quorate.simulate.schedule.HealthScores;
 import org.quorate.simulate.schedule.InstanceScores;
 import org.quorate.simulate.schedule.NodeScore;
 import org.quorate.simulate.schedule.Placed;
 import org.quorate.simulate.schedule.Reason;
 import org.quorate.simulate.schedule.RecordedRun;
 import org.quorate.simulate.schedule.Role;
+import org.quorate.simulate.schedule.ScoreOrigin;
 import org.quorate.simulate.schedule.ScoreTerm;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.placement.FateReason;
@@ -40,6 +43,8 @@ public final class Explainer {
     /// the reasons that the score table details
     private static final Set<Reason> NO_ELIGIBLE_NODE =
             Set.of(Reason.BANNED, Reason.COLOCATION, Reason.NO_NODE, Reason.CAPACITY, Reason.FAILED);
+
+    private static final int MOST_UNHEALTHY = 3;
 
     private final Facts facts;
     private final ClusterState placedIn;
@@ -87,7 +92,26 @@ public final class Explainer {
 
     /// @return empty: the name is not one of [#names()]
     public Optional<Explanation> explain(String name) {
-        return Optional.ofNullable(names().get(name)).map(subject -> explain(subject, this::answerOf));
+        return Optional.ofNullable(names().get(name)).map(subject -> withHealth(explain(subject, this::answerOf)));
+    }
+
+    /// Names the attributes behind a negative health score. A location rule can read them too, and would hide the cause.
+    private Explanation withHealth(Explanation explanation) {
+        Answer answer = explanation.placement();
+        HealthScores health = new HealthScores(facts.topology().cluster()::property);
+        List<String> sentences = new ArrayList<>(List.of(answer.text()));
+        for (NodeScore other : answer.table().others()) {
+            if (sentences.size() <= MOST_UNHEALTHY
+                    && other.terms().stream().anyMatch(term -> term.origin() == ScoreOrigin.HEALTH && term.score() < 0)) {
+                Map<String, String> attributes = new HashMap<>(HealthScores.configured(facts, other.node()));
+                attributes.putAll(placedIn.node(other.node()).attributes());
+                Optional.of(health.causesOfExclusion(attributes)).filter(causes -> !causes.isEmpty())
+                        .ifPresent(causes -> sentences.add(HealthScores.sentence(other.node(), causes)));
+            }
+        }
+        return new Explanation(explanation.resource(),
+                new Answer(answer.nodes(), answer.ground(), String.join(" ", sentences), answer.table()),
+                explanation.promotion(), explanation.rootCause());
     }
 
     private Optional<Answer> answerOf(ScoreTerm colocation) {

@@ -16,6 +16,7 @@ import org.quorate.analysis.Flow;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
+import org.quorate.analysis.SlowOperations;
 import org.quorate.model.Element;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
@@ -378,7 +379,10 @@ final class CauseTracer {
                 .filter(each -> each instanceof Warning.Replicas own && facts.resources().isIn(own.resource(), service)
                         && (own.danger() == Warning.Danger.NO_PRIMARY || own.risk() == ReplicaRisk.COMMITS_WAIT))
                 .findFirst();
-        Phrase cause = replicas.map(CauseTracer::phrase)
+        Optional<Phrase> timeout = facts.resources().primitives(service)
+                .flatMap(each -> SlowOperations.of(facts).timingOut(each.name(), "promote").stream()).findFirst()
+                .map(step -> Phrase.of("the promotion of %s %s", service.name(), step.comparison()));
+        Phrase cause = timeout.or(() -> replicas.map(CauseTracer::phrase))
                 .orElseGet(() -> Phrase.of("no remaining instance of %s can take over", service.name()));
         chain.add("Replicas", cause.clause(), Optional.empty());
         return chain.end(Kind.RESOURCE, List.of(service.name()), cause);

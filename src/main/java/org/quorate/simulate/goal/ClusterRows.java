@@ -25,7 +25,7 @@ public record ClusterRows(Facts facts) {
 
     /// Returns the lines of a service's cell in a table that has no other place for the verdict.
     public static Entry entry(GoalCell cell) {
-        return new Entry(cell.value(), cell.isConditional() ? "Met if…" : cell.detail());
+        return new Entry(cell.value(), cell.isConditional() ? "Met if…" : cell.tightMargin().map(SpareTime::text).orElseGet(cell::detail));
     }
 
     /// Returns the kind and the number of its failures: `Network`, `9 parts`.

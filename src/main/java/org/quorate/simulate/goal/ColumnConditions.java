@@ -37,7 +37,7 @@ record ColumnConditions(SearchContext context, FailureKind kind, Lazy<WorstCases
                 .flatMap(trial -> trial.effect().downtime().stream()).filter(Downtime::isPartial).toList();
         if (!partial.isEmpty() && requirement.within().isPresent()) {
             long left = requirement.within().get() - partial.stream().mapToLong(Downtime::seconds).max().orElseThrow();
-            conditions.addAll(words.onTimes(context.couplings().of(service.name()), left, kind));
+            conditions.addAll(words.onTimes(service.resource(), context.couplings().of(service.name()), left, kind));
         }
         conditions.addAll(new DataConditions(context, kind).of(service, requirement, trials));
         boolean looksMet = conditions.isEmpty() && isRequired && requirement.mustSurvive()

@@ -49,7 +49,8 @@ final class ColumnVerdicts {
                     plain.trials(), plain.gap(), List.of());
         }
         GoalCell worst = Collections.min(cells,
-                Comparator.comparing((GoalCell cell) -> cell.verdict().orElseThrow()).thenComparing(GoalCell::isConditional));
+                Comparator.comparing((GoalCell cell) -> cell.verdict().orElseThrow()).thenComparing(GoalCell::isConditional)
+                        .thenComparingLong(cell -> cell.tightMargin().map(SpareTime::seconds).orElse(Long.MAX_VALUE)));
         boolean keepsConditions = worst.isConditional() || worst.is(GoalVerdict.ACCEPTED);
         List<Assumption> all = keepsConditions ? Conditions.of(cells) : List.of();
         Map<String, GoalMiss> misses = new LinkedHashMap<>();

@@ -13,12 +13,13 @@ import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
-import org.quorate.model.Clone;
+import org.quorate.analysis.SlowOperations;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Primitive;
 import org.quorate.model.Rack;
+import org.quorate.model.Resource;
 import org.quorate.model.Site;
 import org.quorate.model.SiteLink;
 import org.quorate.model.VirtualMachine;
@@ -137,19 +138,21 @@ record Conditions(Facts facts) {
         return facts.topology().find(id).map(Element::name).orElse(id.value());
     }
 
-    /// Returns an assumption for each database without typical times on which a recovery can wait.
+    /// Returns an assumption for each database without typical times on which a recovery can wait. If no database is known to lack
+    /// them, the assumption is about the service, so that a partial time never meets a limit without a condition.
     ///
     /// @param coupled the top-level resources that can affect the service
     /// @param seconds the time that its limit leaves
-    List<Assumption> onTimes(Set<String> coupled, long seconds, FailureKind kind) {
+    List<Assumption> onTimes(Resource service, Set<String> coupled, long seconds, FailureKind kind) {
         List<Primitive> untimed = facts.primitives(AgentTrait.DATABASE).filter(this::lacksTimes).toList();
         List<Primitive> near = untimed.stream().filter(each -> coupled.contains(facts.resources().outermost(each).name())).toList();
         List<Primitive> databases = near.isEmpty() ? untimed : near;
-        String condition = "%s %s within %d s".formatted(Names.listed(databases.stream().map(Primitive::name).toList(), NAMED),
+        List<? extends Resource> subjects = databases.isEmpty() ? List.of(service) : databases;
+        String condition = "%s %s within %d s".formatted(Names.listed(subjects.stream().map(Resource::name).toList(), NAMED),
                 databases.stream().anyMatch(this::isPromotable)
-                        ? Count.form(databases.size(), "starts and is promoted", "start and are promoted")
-                        : Count.form(databases.size(), "starts", "start"), seconds);
-        return databases.stream().map(each -> new Assumption(MissingFact.TIMES, Optional.of(Part.of(each.id())), each.name(), List.of(kind),
+                        ? Count.form(subjects.size(), "starts and is promoted", "start and are promoted")
+                        : Count.form(subjects.size(), "starts", "start"), seconds);
+        return subjects.stream().map(each -> new Assumption(MissingFact.TIMES, Optional.of(Part.of(each.id())), each.name(), List.of(kind),
                 List.of(), condition, Optional.empty(), Optional.of(seconds))).toList();
     }
 
@@ -158,7 +161,7 @@ record Conditions(Facts facts) {
     }
 
     private boolean isPromotable(Primitive primitive) {
-        return facts.resources().cloneOf(primitive.name()).filter(Clone::isPromotable).isPresent();
+        return SlowOperations.isPromotable(facts, primitive);
     }
 
     /// Returns the reason why a verdict is conditional; empty if all its conditions are accepted.

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.model.FailureKind;
 import org.quorate.simulate.sweep.ServiceEffect;
+import org.quorate.simulate.whatif.timeline.Downtime;
 
 /// The result for one service and one kind of failure.
 ///
@@ -70,6 +71,13 @@ public record GoalCell(GoalService service, FailureKind kind, Optional<Requireme
     /// Whether the search ended before it had tried everything for this cell.
     public boolean isCutShort() {
         return gap.filter(GoalGap::isCutShort).isPresent();
+    }
+
+    /// Returns the time that the slowest recovery leaves, if the goal is met with less than a tenth of its limit to spare.
+    public Optional<SpareTime> tightMargin() {
+        Optional<Integer> limit = requirement.flatMap(Requirement::within).filter(_ -> is(GoalVerdict.MET));
+        return limit.flatMap(seconds -> trials.stream().flatMap(trial -> trial.effect().downtime().stream()).reduce(Downtime::max)
+                .map(slowest -> SpareTime.of(slowest, seconds))).filter(SpareTime::isTight);
     }
 
     public boolean mayLoseData() {

@@ -98,8 +98,8 @@ public record GoalMatrix(List<GoalColumn> columns, List<GoalCell> cells, List<Sc
             case UNKNOWN ->
                     isConditional() ? share(count) + Count.form(count, " meets its goals", " meet their goals") + " only under conditions"
                             : "The verdict is unknown for " + (count > 0 ? share(count) : ofScenarios);
-            case ACCEPTED -> "All goals are met, apart from accepted risks";
-            case MET -> count == 0 ? "No goals are specified" : allMet(count);
+            case ACCEPTED -> "All goals are met, apart from accepted risks" + tightest();
+            case MET -> count == 0 ? "No goals are specified" : allMet(count) + tightest();
         };
     }
 
@@ -116,6 +116,13 @@ public record GoalMatrix(List<GoalColumn> columns, List<GoalCell> cells, List<Sc
         int others = services().size() - count;
         return others == 0 ? share(count) + meet
                 : "%s%s; %d %s no goal".formatted(Count.of(count, "service"), meet, others, Count.form(others, "has", "have"));
+    }
+
+    /// Names the service with the least time to spare, if that is tight.
+    private String tightest() {
+        return cells.stream().filter(cell -> cell.tightMargin().isPresent())
+                .min(Comparator.comparingLong(cell -> cell.tightMargin().orElseThrow().seconds()))
+                .map(cell -> "; %s has only %s".formatted(cell.service().name(), cell.tightMargin().orElseThrow().text())).orElse("");
     }
 
     private String share(int count) {
@@ -138,7 +145,8 @@ public record GoalMatrix(List<GoalColumn> columns, List<GoalCell> cells, List<Sc
     private static Object likeness(GoalCell cell) {
         return List.of(cell.requirement().map(each -> List.of(each.isGoal(), each.text(cell.kind()))), cell.verdict(),
                 cell.worst().filter(trial -> trial.effect().isDown()).isPresent(), cell.mayLoseData(), cell.gap().map(GoalGap::label),
-                cell.isConditional(), cell.manualSteps().isEmpty(), cell.finding().map(GoalFinding::label));
+                cell.isConditional(), cell.manualSteps().isEmpty(), cell.tightMargin().isPresent(),
+                cell.finding().map(GoalFinding::label));
     }
 
     private Collection<List<GoalCell>> byService() {

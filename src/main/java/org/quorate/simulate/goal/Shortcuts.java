@@ -15,6 +15,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAvailability.Outlook;
 import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.SlowOperations;
 import org.quorate.model.FailureKind;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Primitive;
@@ -77,7 +78,7 @@ final class Shortcuts {
         boolean duringMaintenance = failures.duringMaintenance();
         Facts facts = context.whatIf().facts();
         if (failures.kind() == FailureKind.COLD_START || context.statements().readsSpelling() || context.paths().needsPlacement()
-                || facts.topology().all(Primitive.class).anyMatch(facts.actions()::neverStops)
+                || SlowOperations.of(facts).anyTimesOut()
                 || context.places().movable().stream().anyMatch(resource -> drifts(context, resource))) {
             return Optional.empty();
         }

@@ -9,6 +9,7 @@ import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.Requirement;
+import org.quorate.simulate.goal.SpareTime;
 import org.quorate.simulate.whatif.timeline.Downtime;
 
 /// A simulated recovery that stays within the time limit of a goal.
@@ -17,9 +18,6 @@ import org.quorate.simulate.whatif.timeline.Downtime;
 record Recovery(GoalCell cell, GoalTrial trial, Downtime downtime, int limit) {
 
     static final Comparator<Recovery> TIGHTEST_FIRST = Comparator.comparingLong(Recovery::secondsLeft);
-
-    /// Times are estimates, so a smaller share of the limit is easily used up.
-    private static final double SAFE_MARGIN = 0.2;
 
     /// Returns the recoveries of a cell; none if it has no time limit.
     static Stream<Recovery> of(GoalCell cell) {
@@ -34,12 +32,12 @@ record Recovery(GoalCell cell, GoalTrial trial, Downtime downtime, int limit) {
     }
 
     long secondsLeft() {
-        return limit - downtime.seconds();
+        return SpareTime.of(downtime, limit).seconds();
     }
 
     /// A database without typical times needs an unknown part of the time that is left.
     boolean isThin() {
-        return downtime.isPartial() || secondsLeft() < limit * SAFE_MARGIN;
+        return downtime.isPartial() || !SpareTime.of(downtime, limit).isAmple();
     }
 
     /// Returns the same trial as the miss of a goal that allows no downtime, so that it can be replayed.

@@ -22,20 +22,14 @@ final class NodeHealth {
     }
 
     void apply(List<Item> top, LocationReading locations) {
-        String strategy = options.value("node-health-strategy").orElse("none").toLowerCase(java.util.Locale.ROOT);
-        if (!List.of("migrate-on-red", "only-green", "progressive", "custom").contains(strategy)) {
+        HealthScores scores = new HealthScores(options::value);
+        if (!scores.applies()) {
             return;
         }
-        int base = strategy.equals("progressive") ? Scores.of(options.value("node-health-base").orElse(null)) : 0;
         for (SchedulerNode node : nodes) {
-            int health = base;
             Map<String, String> all = new TreeMap<>(node.attributes());
             all.putAll(attributes.transientOnes(node.index()));
-            for (Map.Entry<String, String> attribute : all.entrySet()) {
-                if (attribute.getKey().startsWith("#health")) {
-                    health = Scores.add(health, score(attribute.getValue(), strategy));
-                }
-            }
+            int health = scores.total(all);
             if (health != 0) {
                 add(top, locations, node, health);
             }
@@ -52,16 +46,5 @@ final class NodeHealth {
                 locations.add(new Location("", item, Role.UNKNOWN, Location.Discovery.ALWAYS, scores));
             }
         }
-    }
-
-    private int score(String value, String strategy) {
-        return switch (value.toLowerCase(java.util.Locale.ROOT)) {
-            case "red" -> strategy.equals("progressive") || strategy.equals("custom") && options.value("node-health-red").isPresent()
-                    ? Scores.of(options.value("node-health-red").orElse("-INFINITY")) : -Scores.INFINITY;
-            case "yellow" -> strategy.equals("only-green") ? -Scores.INFINITY
-                    : strategy.equals("migrate-on-red") ? 0 : Scores.of(options.value("node-health-yellow").orElse("0"));
-            case "green" -> strategy.equals("migrate-on-red") || strategy.equals("only-green") ? 0 : Scores.of(options.value("node-health-green").orElse("0"));
-            default -> Scores.of(value);
-        };
     }
 }

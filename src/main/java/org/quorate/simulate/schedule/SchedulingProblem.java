@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntPredicate;
@@ -294,6 +295,15 @@ public final class SchedulingProblem {
     /// Whether a start that fails is tried on the same node for ever: `start-failure-is-fatal` is false, and there is no `migration-threshold`.
     public boolean isTriedForEver(String instance) {
         return !options.startFailureFatal() && item(instance).filter(item -> item.threshold == 0 || item.threshold >= Scores.INFINITY).isPresent();
+    }
+
+    /// Returns how often an operation fails on one node before the instance must leave it; empty if there is no limit.
+    public OptionalInt attempts(String instance, String task) {
+        if (task.equals("start") && options.startFailureFatal()) {
+            return OptionalInt.of(1);
+        }
+        int threshold = item(instance).map(item -> item.threshold).orElse(0);
+        return threshold > 0 && threshold < Scores.INFINITY ? OptionalInt.of(threshold) : OptionalInt.empty();
     }
 
     /// Whether an instance goes nowhere else once its start has failed on a node.

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
+import org.quorate.analysis.SlowOperations;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.schedule.PathLimits;
@@ -53,7 +54,7 @@ public final class EquivalentFailures {
     private final TieBreaks ties;
     private final FencingSteps fencing;
     private final Symmetry symmetry;
-    private final boolean hasFailingStops;
+    private final boolean hasTimeouts;
     private final Situation unchanged;
     private final Lazy<Boolean> isStable = new Lazy<>(this::isStable);
 
@@ -64,7 +65,7 @@ public final class EquivalentFailures {
         ties = new TieBreaks(facts, whatIf.running());
         fencing = new FencingSteps(facts, new FencingOrder(facts));
         symmetry = new Symmetry(facts, whatIf.running());
-        hasFailingStops = facts.topology().all(Primitive.class).anyMatch(facts.actions()::neverStops);
+        hasTimeouts = SlowOperations.of(facts).anyTimesOut();
         unchanged = whatIf.plan(List.of()).situation();
     }
 
@@ -168,7 +169,7 @@ public final class EquivalentFailures {
     }
 
     private boolean isContained(Footprint footprint) {
-        boolean othersStay = footprint.cells().isEmpty() || (ties.keepPlaces() && !hasFailingStops);
+        boolean othersStay = footprint.cells().isEmpty() || (ties.keepPlaces() && !hasTimeouts);
         return othersStay && footprint.isLocal() && footprint.cells().stream().allMatch(ties::isSelfContained) && isStable.get();
     }
 

@@ -1,15 +1,10 @@
 package org.quorate.simulate.whatif;
 
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
-import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
-import org.quorate.model.Primitive;
 import org.quorate.simulate.whatif.event.Event;
-import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.simulate.whatif.state.Replication;
@@ -20,23 +15,9 @@ final class InducedFailures {
     private InducedFailures() {
     }
 
-    static List<Event> in(Facts facts, ClusterCondition before, Outcome planned) {
-        return Stream.concat(failingStops(facts, before, planned), siteFailures(before.replication(), planned))
-                .filter(failure -> !planned.events().contains(failure)).toList();
-    }
-
-    /// The stops that a plan has and that cannot succeed, since their agent waits longer than they may take.
-    private static Stream<Event> failingStops(Facts facts, ClusterCondition before, Outcome planned) {
-        Set<String> stopping = new LinkedHashSet<>(planned.after().up());
-        planned.events().stream()
-                .flatMap(event -> event instanceof Event.Shutdown(Part part) ? facts.topology().find(part.element()).stream()
-                        : Stream.empty()).forEach(node -> stopping.add(node.name()));
-        return planned.fates().stream().filter(fate -> fate.turn() != Turn.KEPT && fate.turn() != Turn.BLOCKED)
-                .filter(fate -> fate.from().filter(stopping::contains).isPresent() && !before.isBlocked(fate.instance()))
-                .map(Fate::resource).distinct()
-                .filter(name -> facts.resources().find(name).filter(each -> each instanceof Primitive it && facts.actions().neverStops(it))
-                        .isPresent())
-                .map(Event.StopFails::new);
+    /// For operations that time out, see [InducedTimeouts].
+    static List<Event> in(ClusterCondition before, Outcome planned) {
+        return siteFailures(before.replication(), planned).filter(failure -> !planned.events().contains(failure)).toList();
     }
 
     /// Returns the crashes that follow from an outcome: a primary fails together with any worker of its site.

@@ -11,12 +11,10 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Gap;
 import org.quorate.analysis.Platform;
 import org.quorate.model.Primitive;
-import org.quorate.model.TypicalTimes;
 import org.quorate.simulate.whatif.event.Prose;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.timeline.Downtime;
-import org.quorate.simulate.whatif.timeline.Timeline;
 import org.quorate.text.Names;
 
 /// Lists what can make the recovery of a resource take longer than its predicted downtime.
@@ -30,7 +28,6 @@ public final class RecoveryCaveats {
     static Stream<Gap> in(Facts facts, Outcome outcome) {
         List<Primitive> recovered = recovered(facts, outcome);
         return Stream.of(ofDatabases(outcome), ofMigration(facts, outcome).stream(),
-                recovered.stream().flatMap(each -> ofTimeouts(facts, each)),
                 recovered.stream().flatMap(each -> ofCloud(facts, outcome, each).stream())).flatMap(gaps -> gaps);
     }
 
@@ -64,15 +61,6 @@ public final class RecoveryCaveats {
     private static Stream<Primitive> primitives(Facts facts, Outcome outcome, Predicate<Fate> which) {
         return outcome.fates().stream().filter(which).flatMap(fate -> facts.resources().find(fate.resource()).stream())
                 .flatMap(facts.resources()::primitives);
-    }
-
-    private static Stream<Gap> ofTimeouts(Facts facts, Primitive service) {
-        return TypicalTimes.OPERATIONS.stream().flatMap(operation -> service.times().of(operation)
-                .flatMap(seconds -> facts.actions().timeout(service, operation).filter(limit -> limit < seconds * Timeline.SECOND)
-                        .map(limit -> new Gap("whether the %s of %s times out".formatted(operation, service.name()), "no",
-                                "The typical %s time of %s (%d s) exceeds its timeout (%d s): assuming success anyway. Raise the timeout"
-                                        .formatted(operation, service.name(), seconds, Downtime.toSeconds(limit)))))
-                .stream());
     }
 
     /// An agent that moves an address or a disk calls the same API as the fence devices.

@@ -17,6 +17,7 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.Resources;
+import org.quorate.analysis.SlowOperations;
 import org.quorate.analysis.WatchdogWait;
 import org.quorate.model.Host;
 import org.quorate.model.Names;
@@ -42,9 +43,9 @@ import org.quorate.simulate.whatif.fencing.FencingStage;
 import org.quorate.simulate.whatif.membership.Membership;
 import org.quorate.simulate.whatif.membership.MembershipStage;
 import org.quorate.simulate.whatif.outage.Death;
-import org.quorate.simulate.whatif.outage.FailedOperations;
 import org.quorate.simulate.whatif.outage.Failures;
 import org.quorate.simulate.whatif.outage.OutageStage;
+import org.quorate.simulate.whatif.outage.TimedOut;
 import org.quorate.simulate.whatif.outage.Upkeep;
 import org.quorate.simulate.whatif.placement.Course;
 import org.quorate.simulate.whatif.placement.Engine;
@@ -272,9 +273,9 @@ public final class WhatIf implements Baseline {
                 .allFates();
     }
 
-    /// Whether a service can be down although [#place] runs it: because of its replicas, or because a stop fails.
+    /// Whether a service can be down although [#place] runs it: because of its replicas, or because an operation times out.
     public boolean hasEffectsBeyondPlacement() {
-        return running.replication().known().findAny().isPresent() || facts.topology().all(Primitive.class).anyMatch(facts.actions()::neverStops);
+        return running.replication().known().findAny().isPresent() || SlowOperations.of(facts).anyTimesOut();
     }
 
     /// What nobody says and some outcomes were predicted with all the same.
@@ -309,14 +310,24 @@ public final class WhatIf implements Baseline {
         return outcomes;
     }
 
-    /// What follows when some events happen at one instant.
+    /// What follows when some events happen at one instant. The prediction is repeated with each failure that its recovery causes.
     public Outcome next(ClusterCondition before, List<Event> events) {
-        Outcome planned = follow(before, events);
-        List<Event> failures = InducedFailures.in(facts, before, planned);
-        if (failures.isEmpty()) {
-            return planned;
+        List<Event> all = new ArrayList<>(events);
+        List<TimedOut> timeouts = new ArrayList<>();
+        Outcome real = follow(before, events, List.of());
+        while (true) {
+            List<TimedOut> late = InducedTimeouts.in(facts, real, timeouts);
+            List<Event> induced = late.isEmpty() ? InducedFailures.in(before, real) : List.of();
+            if (late.isEmpty() && induced.isEmpty()) {
+                break;
+            }
+            timeouts.addAll(late);
+            all.addAll(induced);
+            real = follow(before, List.copyOf(all), List.copyOf(timeouts));
         }
-        Outcome real = follow(before, Stream.concat(events.stream(), failures.stream()).toList());
+        if (all.size() == events.size()) {
+            return real;
+        }
         return new Outcome(events, real.dead(), real.partitions(), real.fenced(), real.fates(), real.warnings(), real.timeline(), real.downtimes(), real.isTimePartial(), real.engine(),
                 real.loopsEstimated(), real.after(), real.decision(), real.actions(), real.unavailable());
     }
@@ -330,7 +341,7 @@ public final class WhatIf implements Baseline {
     }
 
     /// The pipeline. Each stage reads only the results of earlier stages. It is repeated if the placement needs a cut path.
-    private Outcome follow(ClusterCondition before, List<Event> events) {
+    private Outcome follow(ClusterCondition before, List<Event> events, List<TimedOut> timeouts) {
         Failures failures = outageStage.after(before.withPaths(PathEffects.NONE), events);
         Membership membership = membershipStage.after(failures);
         ReachStage reach = new ReachStage(facts, before.paths(), failures, membership);
@@ -338,9 +349,10 @@ public final class WhatIf implements Baseline {
         Decision decision;
         do {
             PathEffects paths = reach.effects();
-            Failures all = paths.failedMonitors().isEmpty() ? failures.withPaths(paths) : outageStage.after(before.withPaths(paths), events);
+            Failures direct = paths.failedMonitors().isEmpty() ? failures.withPaths(paths) : outageStage.after(before.withPaths(paths), events);
+            Failures all = outageStage.withTimeouts(direct, timeouts);
             required = fencingStage.after(all, membership);
-            decision = placementStage.decide(all.condition(), required.situation(), events);
+            decision = placementStage.decide(all, required.situation(), events);
         } while (reach.rejects(decision.assignment()));
         FencingPlan plan = fencingStage.withStranded(required, decision.assignment().fenced());
         Course course = placementStage.course(events, plan, plan.duties().stream().map(fencingStage::result).toList(), decision);
@@ -363,7 +375,7 @@ public final class WhatIf implements Baseline {
         if (!forgotten.isEmpty()) {
             warnings.add(new Warning.FailuresExpired(forgotten));
         }
-        List<String> blocked = FailedOperations.blocked(course.before(), course.events());
+        List<String> blocked = course.plan().failures().blocked(course.events());
         if (!blocked.isEmpty()) {
             warnings.add(new Warning.StopBlocked(blocked, facts.fencing().isEnabled()));
         }

@@ -57,10 +57,7 @@ class Res23TimeToStartAndStopTest {
                         "40s");
         RuleVerdict.of(rule, export)
                 .finds(on("ex").at("op").stating("stop", "20s", "120s").omitting("start")).hasReasons(1);
-        RuleVerdict.of(rule, export.param("ex", "wait_for_leasetime_on_stop", "true"))
-                .finds(on("ex").at("op").stating("stop", "20s", "120s").omitting("start"))
-                .cites("92s", "wait_for_leasetime_on_stop")
-                .everyFixRemoves();
+        RuleVerdict.of(rule, export.param("ex", "wait_for_leasetime_on_stop", "true")).findsNothing(); // RES-70 reports it
         RuleVerdict.of(rule, export.param("ex", "wait_for_leasetime_on_stop", "true").operation("ex", "stop", "0s", "timeout", "120s"))
                 .findsNothing();
     }

@@ -29,7 +29,8 @@ class ReasonsTest {
                 new FateReason.QuorumLost(QuorumLoss.SUICIDE), new FateReason.NodeReset("node1"), new FateReason.StopFails("node1"),
                 new FateReason.NobodyMayFence("node1"),
                 new FateReason.MayStillRun("node1", false), new FateReason.StartsWait(NODES), new FateReason.Failed(),
-                new FateReason.StartedInVain("node1"), new FateReason.NotRejoined("node1", "it is registered"),
+                new FateReason.StartedInVain("node1"), new FateReason.TimedOut("start", "needs 30s but times out after 20s"),
+                new FateReason.NotRejoined("node1", "it is registered"),
                 new FateReason.Recovered(), new FateReason.Unnoticed(Optional.empty()),
                 new FateReason.LeftBlocked(), new FateReason.LossIgnored("remote1", "block"), new FateReason.MachineDead(),
                 new FateReason.MachineUnreachable(), new FateReason.MachineRestarted("guest1"), new FateReason.NeededStartsAnew("dlm"),
@@ -42,7 +43,7 @@ class ReasonsTest {
         assertThat(all).extracting(Object::getClass).as("all reasons").isEqualTo(List.of(FateReason.class.getPermittedSubclasses()));
         assertThat(all).extracting(FateReason::word).containsExactly("banned", "no-path", "nowhere-left", "no-cluster-node", "no-quorum",
                 "node-reset", "stop-fails", "nobody-may-fence", "may-still-run", "starts-wait", "failed",
-                "started-in-vain", "not-rejoined", "recovered", "unnoticed", "left-blocked", "loss-ignored", "machine-dead",
+                "started-in-vain", "timed-out", "not-rejoined", "recovered", "unnoticed", "left-blocked", "loss-ignored", "machine-dead",
                 "machine-unreachable", "machine-restarted", "needed-starts-anew", "taken-along",
                 "stopped-by-holder", "node-gone", "clone-runs-on", "takes-over", "promoted-elsewhere");
         assertThat(all).extracting(FateReason::text).doesNotHaveDuplicates()

@@ -13,6 +13,7 @@ import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.PredictionCaveats;
 import org.quorate.simulate.whatif.event.Prose;
 import org.quorate.simulate.whatif.impact.ServiceResult.State;
+import org.quorate.simulate.whatif.placement.RequestedMoves;
 import org.quorate.simulate.whatif.reach.Unavailable;
 import org.quorate.simulate.whatif.state.Baseline;
 import org.quorate.simulate.whatif.state.Warning;
@@ -111,11 +112,16 @@ public final class ServiceImpact {
     ///
     /// @param past the outcomes of the earlier steps; their events are named as a condition, and their downtime is not included
     public String verdict(List<Outcome> past) {
-        List<String> events = outcome.events().stream().map(baseline.words()::phrase).toList();
-        List<String> earlier = past.stream().flatMap(step -> step.events().stream()).map(baseline.words()::phrase).toList();
+        List<String> events = phrases(outcome).toList();
+        List<String> earlier = past.stream().flatMap(this::phrases).toList();
         String condition = earlier.isEmpty() ? ""
                 : " after " + (earlier.size() > NAMED ? Count.of(earlier.size(), "earlier event") : Names.listed(earlier));
         return "If %s%s, %s.".formatted(events.isEmpty() ? "nothing fails" : Names.listed(events, Prose.MOST), condition, result());
+    }
+
+    private Stream<String> phrases(Outcome step) {
+        RequestedMoves moves = new RequestedMoves(step.decision(), step.fates());
+        return step.events().stream().map(event -> moves.phrase(event, baseline.words()));
     }
 
     /// Returns the second half of the verdict, without a full stop.
@@ -131,6 +137,7 @@ public final class ServiceImpact {
                     .ifPresent(clauses::add);
             clauses.add("no service is interrupted");
         }
+        clauses.addAll(0, new RequestedMoves(outcome.decision(), outcome.fates()).refusals(outcome.events()));
         return Names.listed(clauses);
     }
 

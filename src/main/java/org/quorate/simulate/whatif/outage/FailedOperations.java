@@ -120,7 +120,7 @@ public final class FailedOperations {
     }
 
     /// The instances that stay as they are until somebody cleans their failure up.
-    public static List<String> blocked(ClusterCondition before, List<Event> events) {
+    static List<String> blocked(ClusterCondition before, List<Event> events) {
         return events.stream()
                 .flatMap(event -> event instanceof Event.StopFails stop ? blocked(before.placement(), before.running(), stop).stream()
                         : Stream.empty())

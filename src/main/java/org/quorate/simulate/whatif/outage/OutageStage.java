@@ -39,6 +39,11 @@ public final class OutageStage {
         return new Failures(changed, outage, left, crashed, FailedOperations.stopped(before, events), unstoppable);
     }
 
+    /// Adds the consequences of operations that time out during the recovery.
+    public Failures withTimeouts(Failures failures, List<TimedOut> timeouts) {
+        return timeouts.isEmpty() ? failures : TimeoutEffects.added(failures, timeouts, upkeep);
+    }
+
     private Set<String> crashed(ClusterCondition before, List<Event> events) {
         Set<String> crashed = new HashSet<>(before.paths().failedMonitors().keySet());
         for (Event event : events) {

@@ -47,7 +47,7 @@ public final class Upkeep {
             return Set.of();
         }
         Set<String> dead = banned(before, outage);
-        dead.addAll(changes.crashed());
+        changes.crashed().stream().filter(instance -> !changes.isForcedToStop(instance)).forEach(dead::add);
         return unwatched.silent(before, dead, node -> !changes.left().contains(node.name()) && !before.standby().contains(node.name())
                 && (node.kind() == Node.Kind.REMOTE ? answers(before, node, outage) : outage.works(node)));
     }

@@ -67,6 +67,13 @@ public sealed interface FateReason {
     record StartedInVain(String node) implements FateReason {
     }
 
+    /// An operation outlasts its timeout.
+    ///
+    /// @param operation  as a noun
+    /// @param comparison of its duration with the timeout
+    record TimedOut(String operation, String comparison) implements FateReason {
+    }
+
     /// It was the primary on a node, where its agent does not start it again.
     ///
     /// @param until what has to happen first
@@ -162,6 +169,7 @@ public sealed interface FateReason {
             case StartsWait _ -> "starts-wait";
             case Failed _ -> "failed";
             case StartedInVain _ -> "started-in-vain";
+            case TimedOut _ -> "timed-out";
             case NotRejoined _ -> "not-rejoined";
             case Recovered _ -> "recovered";
             case Unnoticed _ -> "unnoticed";
@@ -207,6 +215,7 @@ public sealed interface FateReason {
             case Failed _ -> Phrase.of("the resource has failed permanently");
             case StartedInVain(String node) ->
                     Phrase.of("the start on %s fails and is retried indefinitely (start-failure-is-fatal=false)", node);
+            case TimedOut(String operation, String comparison) -> Phrase.of("the %s %s", operation, comparison);
             case NotRejoined(String node, String until) -> Phrase.of("the former primary on %s does not start until %s", node, until);
             case Recovered _ -> Phrase.of("Pacemaker restarts the failed resource");
             case LeftBlocked _ -> Phrase.of("the stop has failed, which blocks recovery until a cleanup");

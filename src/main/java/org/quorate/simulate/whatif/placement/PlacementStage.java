@@ -17,6 +17,7 @@ import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
 import org.quorate.simulate.whatif.membership.QuorumLoss;
+import org.quorate.simulate.whatif.outage.Failures;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.simulate.whatif.state.FormerPrimary;
 import org.quorate.simulate.whatif.state.PathEffects;
@@ -45,7 +46,11 @@ public final class PlacementStage {
 
     /// Runs the scheduler again while a transition changes its input, for example because started agents set promotion scores.
     public Decision decide(ClusterCondition before, Situation situation) {
-        ClusterState state = input(before, situation);
+        return decide(before, situation, FailedAttempts.NONE);
+    }
+
+    private Decision decide(ClusterCondition before, Situation situation, FailedAttempts attempts) {
+        ClusterState state = attempts.in(input(before, situation));
         Assignment plan = engine.assign(state, situation);
         if (!situation.stuck().isEmpty()) {
             return new Decision(state, plan);
@@ -53,7 +58,7 @@ public final class PlacementStage {
         plan = GuestFencingLoop.executedPart(state, plan).orElse(plan);
         Decision decision = new Decision(state, plan);
         for (int count = 1; count < MOST_TRANSITIONS && needsAnotherPlan(state, plan, situation); count++) {
-            state = next(state, plan, before, situation);
+            state = attempts.in(next(state, plan, before, situation));
             plan = engine.assign(state, situation);
             decision = decision.followedBy(state, plan);
         }
@@ -61,17 +66,19 @@ public final class PlacementStage {
     }
 
     /// The same with the moves among some events. The last transitions are planned without their constraints.
-    public Decision decide(ClusterCondition before, Situation situation, List<Event> events) {
+    public Decision decide(Failures failures, Situation situation, List<Event> events) {
+        ClusterCondition before = failures.condition();
+        FailedAttempts attempts = FailedAttempts.of(failures, events);
         List<Event.Move> moves = events.stream().filter(Event.Move.class::isInstance).map(Event.Move.class::cast).toList();
         if (moves.isEmpty() || !situation.stuck().isEmpty()) {
-            return decide(before, situation);
+            return decide(before, situation, attempts);
         }
-        ClusterState state = input(before, situation);
+        ClusterState state = attempts.in(input(before, situation));
         PathLimits limits = state.limits();
         for (Event.Move move : moves) {
             Resource resource = facts.resources().outermost(facts.resources().find(move.resource()).orElseThrow());
             MovableResource movable = new MovableResource(before, resource);
-            ClusterState moved = movable.movedTo(move.node(), state);
+            ClusterState moved = attempts.in(movable.movedTo(move.node(), state));
             if (movable.keepsRunning(engine.assign(moved, situation))) {
                 state = moved;
             }
@@ -79,7 +86,7 @@ public final class PlacementStage {
         Assignment plan = engine.assign(state, situation);
         Decision decision = new Decision(state, plan);
         for (int count = 1; count == 1 || (count < MOST_TRANSITIONS && needsAnotherPlan(state, plan, situation)); count++) {
-            state = next(state, plan, before, situation).limitedBy(limits);
+            state = attempts.in(next(state, plan, before, situation).limitedBy(limits));
             plan = engine.assign(state, situation);
             decision = decision.followedBy(state, plan);
         }
@@ -110,7 +117,8 @@ public final class PlacementStage {
         Fates turns = new Fates(facts, problem, before.placement(), before::isBlocked, plan, decision.assignment(), QuorumLoss.of(facts));
         Promotions promotions = new Promotions(problem, before.running(), plan, decision.assignment(), turns.places());
         List<Fate> fates = withLostReplicas(promotions.in(turns.all()).stream().map(fate -> withRefusal(before.former(), fate))
-                .map(fate -> withCutPath(before.paths(), fate)).toList());
+                .map(fate -> withCutPath(before.paths(), fate))
+                .map(fate -> FailedAttempts.explained(fate, plan.failures().timedOut())).toList());
         return new Course(events, plan, fenced, decision, fates, fates.stream().filter(fate -> !fate.isUnnoticed()).toList());
     }
 

@@ -42,7 +42,8 @@ public final class StableCondition {
 
     private ClusterCondition create() {
         Situation situation = plan.situation();
-        ClusterState stable = situation.after(situation.in(disturbed), carriedOut(course.decision().assignment()));
+        ClusterState stable = FailedAttempts.of(plan.failures(), course.events())
+                .countedIn(situation.after(situation.in(disturbed), carriedOut(course.decision().assignment())));
         Replication replication = disturbed.replication().after(stable, situation);
         Set<String> down = nodesDown();
         // fenced nodes leave the votes at the next event

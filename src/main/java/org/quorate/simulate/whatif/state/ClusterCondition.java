@@ -69,6 +69,12 @@ public record ClusterCondition(Set<Part> failed, Set<String> down, Set<String> s
                 running.limitedBy(effects.limits()), placement, silent, owed, former, linked, unreachable, effects);
     }
 
+    /// Replaces the scheduler's state and the nodes in standby.
+    public ClusterCondition with(ClusterState state, Set<String> inStandby) {
+        return new ClusterCondition(failed, down, inStandby, maintenance, tickets, split, stuck, up, votes, state, placement, silent, owed,
+                former, replication, unreachable, paths);
+    }
+
     public Outage outage(Facts facts) {
         return facts.faultTree().outage(failed, unreachable);
     }

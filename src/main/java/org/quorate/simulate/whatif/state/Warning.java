@@ -259,8 +259,8 @@ public sealed interface Warning {
                     "DLM grants no locks until the fencing of %s succeeds. Access to %s hangs on the remaining nodes."
                             .formatted(Names.listed(nodes, Prose.MOST), Names.listed(resources, Prose.MOST));
             case StartCircle(List<String> names) ->
-                "%s cannot start: the cluster provides the VM or storage for that only after this start."
-                        .formatted(Names.listed(names, Prose.MOST));
+                    "%s cannot start: the cluster provides the VM or storage for that only after this start."
+                            .formatted(Names.listed(names, Prose.MOST));
             case StorageWaits(List<String> resources) ->
                     "DLM grants no locks without quorum. Access to %s hangs until quorum returns."
                             .formatted(Names.listed(resources, Prose.MOST));

@@ -27,10 +27,12 @@ final class Downtimes {
     private final Facts facts;
     private final RecoveryOrder order;
     private final Course course;
+    private final TimeoutSteps timeouts;
     /// The instances that lose their storage or clients with the events.
     private final Set<String> cutOff;
 
-    private Downtimes(Facts facts, RecoveryOrder order, Course course, Set<String> cutOff) {
+    private Downtimes(Facts facts, RecoveryOrder order, Course course, TimeoutSteps timeouts, Set<String> cutOff) {
+        this.timeouts = timeouts;
         this.facts = facts;
         this.cutOff = cutOff;
         this.order = order;
@@ -38,11 +40,12 @@ final class Downtimes {
     }
 
     /// @return by instance; an instance that was stopped before, or that migrates live, has no entry
-    static Map<String, Downtime> of(Facts facts, List<RecoveryAction> actions, RecoveryOrder order, Course course) {
+    static Map<String, Downtime> of(Facts facts, RecoveryOrder order, Course course, TimeoutSteps timeouts) {
+        List<RecoveryAction> actions = order.actions();
         if (actions.isEmpty()) {
             return Map.of();
         }
-        Downtimes times = new Downtimes(facts, order, course,
+        Downtimes times = new Downtimes(facts, order, course, timeouts,
                 Availability.after(facts, course.before()).stream().map(Unavailable::instance).collect(Collectors.toSet()));
         Map<String, Downtime> all = new HashMap<>();
         for (List<RecoveryAction> ofResource : actions.stream().collect(Collectors.groupingBy(each -> each.fate().resource())).values()) {
@@ -72,7 +75,7 @@ final class Downtimes {
         String instance = stop.fate().instance();
         boolean hasFailed = stop.isImplied() || cutOff.contains(instance) || situation.failing().contains(instance)
                 || stop.fate().turn() == Turn.LOST && situation.banned().contains(instance);
-        return hasFailed ? 0 : order.begin(stop).typical();
+        return hasFailed ? timeouts.failsAt(stop.fate()) : order.begin(stop).typical();
     }
 
     private Downtime between(long since, RecoveryAction end) {

@@ -22,6 +22,7 @@ import org.quorate.simulate.whatif.event.Prose;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
 import org.quorate.simulate.whatif.membership.PartitionOutcome;
 import org.quorate.simulate.whatif.outage.FailedOperations;
+import org.quorate.simulate.whatif.outage.TimedOut;
 import org.quorate.simulate.whatif.placement.Course;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.simulate.whatif.state.Situation;
@@ -119,6 +120,10 @@ final class NoticingSteps {
         boolean crashed = course.events().stream().anyMatch(Event.Crash.class::isInstance);
         Set<String> told = new HashSet<>(crashed ? Set.of() : FailedOperations.stopped(course.before(), course.events()));
         told.addAll(fencedGuests(course));
+        for (TimedOut each : course.plan().failures().timedOut()) {
+            Stream.of(each.instance()).filter(_ -> each.forcesStop()).forEach(told::add);
+            course.decision().problem().container(each.node()).filter(_ -> !crashed).ifPresent(told::add);
+        }
         List<Primitive> failed = Stream.concat(situation.failing().stream(), situation.banned().stream()).distinct().filter(instance -> !told.contains(instance)).filter(course.before().placement()::containsKey).sorted()
                 .flatMap(instance -> facts.resources().find(Assignment.resource(instance)).stream()).filter(Primitive.class::isInstance).map(Primitive.class::cast)
                 .filter(primitive -> !primitive.isFenceDevice() && !primitive.isRemoteConnection()).distinct().toList();

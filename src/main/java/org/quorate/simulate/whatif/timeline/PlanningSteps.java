@@ -104,19 +104,23 @@ final class PlanningSteps {
         List<String> parts = new ArrayList<>();
         plan("fence %s", course.fenced().stream().map(FencingOutcome::node).filter(node -> !late.has(node)), parts);
         plan("connect to %s from another node", late.reconnected().stream(), parts);
-        plan("start %s", resources(course).filter(fate -> !late.isAbout(fate)).filter(fate -> fate.to().isPresent() && fate.turn() != Turn.PROMOTED && fate.turn() != Turn.DEMOTED
+        plan("start %s", resources(course).filter(fate -> !late.isAbout(fate)).filter(fate -> (fate.to().isPresent() || isTried(fate)) && fate.turn() != Turn.PROMOTED && fate.turn() != Turn.DEMOTED
                         && fate.turn() != Turn.MIGRATED).map(Fate::instance), parts);
         plan("migrate %s", course.fates().stream().filter(fate -> fate.turn() == Turn.MIGRATED).map(Fate::instance), parts);
         plan("demote %s", course.fates().stream().filter(fate -> fate.turn() == Turn.DEMOTED).map(Fate::instance), parts);
         plan("promote %s", course.fates().stream().filter(fate -> !late.isAbout(fate)).filter(Fate::isPromotedAnew)
                 .map(Fate::instance), parts);
         List<Fate> ending = resources(course).filter(Fate::isListed).filter(fate -> !late.isAbout(fate)).filter(fate -> fate.to().isEmpty())
-                .filter(fate -> !isHeld(fate)).toList();
+                .filter(fate -> !isHeld(fate) && !isTried(fate)).toList();
         plan("move or stop %s (blocked)", course.fates().stream().filter(PlanningSteps::isHeld).map(Fate::instance), parts);
         Stream<Fate> endedInstances = course.fates().stream().filter(fate -> fate.turn() == Turn.ENDED && fate.isListed() && !late.isAbout(fate));
         plan("stop %s", Stream.concat(ending.stream(), endedInstances).filter(fate -> LossSteps.isStopped(fate, course)).map(Fate::label), parts);
         plan("leave %s stopped", ending.stream().filter(fate -> !LossSteps.isStopped(fate, course)).map(Fate::label), parts);
         return "The DC schedules these actions: %s.".formatted(parts.isEmpty() ? "move fence devices" : String.join("; ", parts));
+    }
+
+    private static boolean isTried(Fate fate) {
+        return fate.reason().filter(FateReason.TimedOut.class::isInstance).isPresent();
     }
 
     private static boolean isHeld(Fate fate) {

@@ -98,7 +98,8 @@ final class RecoveryOrder {
 
     private boolean isUnmeasuredDatabase(RecoveryAction action) {
         boolean lacksTime = switch (action.deed()) {
-            case START -> action.primitive().times().start().isEmpty();
+            case START -> action.primitive().times().start().isEmpty()
+                    && RecoverySteps.startBeforeTakeover(facts, action.primitive(), action.fate()).isEmpty();
             case PROMOTE -> action.primitive().times().promote().isEmpty();
             case DEMOTE, STOP, MIGRATE, BOOT -> false;
         };

@@ -98,7 +98,7 @@ final class RecoverySteps {
         }
         List<RecoveryAction> actions = new ArrayList<>();
         if (fate.role().before() && (!fate.role().after() || fate.turn() != Turn.KEPT) && fate.from().isPresent()) {
-            actions.add(course.isAlive(fate.from().get())
+            actions.add(course.isAlive(fate.from().get()) && !course.plan().failures().isForcedToStop(fate.instance())
                     ? new RecoveryAction(Deed.DEMOTE, primitive, fate, Awaits.PLAN, OperationTimes.of(facts, primitive, "demote"), limit(primitive, "demote"))
                     : new RecoveryAction(Deed.DEMOTE, primitive, fate, impliedAwaits(fate, course), 0, 0));
         }
@@ -113,7 +113,8 @@ final class RecoverySteps {
             if (fate.turn() != Turn.STARTED && fate.from().isPresent()) {
                 actions.add(stop(primitive, fate, course));
             }
-            actions.add(new RecoveryAction(Deed.START, primitive, fate, startAwaits(fate, course, fenced), OperationTimes.of(facts, primitive, "start"),
+            actions.add(new RecoveryAction(Deed.START, primitive, fate, startAwaits(fate, course, fenced),
+                    startBeforeTakeover(facts, primitive, fate).orElseGet(() -> OperationTimes.of(facts, primitive, "start")),
                     limit(primitive, "start")));
             if (subject(primitive) == Subject.GUESTS) {
                 actions.add(new RecoveryAction(Deed.BOOT, primitive, fate, Awaits.NOTHING, OperationTimes.of(facts, primitive, "boot"),
@@ -124,6 +125,12 @@ final class RecoverySteps {
             actions.add(new RecoveryAction(Deed.PROMOTE, primitive, fate, awaits(fate, course), OperationTimes.of(facts, primitive, "promote"), limit(primitive, "promote")));
         }
         return actions.stream();
+    }
+
+    /// Returns the time of a start that returns without starting a former primary; empty for a normal start.
+    static Optional<Long> startBeforeTakeover(Facts facts, Primitive primitive, Fate fate) {
+        boolean isFormerPrimary = fate.turn() == Turn.RESTARTED && fate.role().before() && !fate.role().after();
+        return isFormerPrimary ? AgentTime.of(facts.agent(primitive), "start-before-takeover").map(AgentTime::millis) : Optional.empty();
     }
 
     private static Awaits awaits(Fate fate, Course course) {
@@ -212,7 +219,7 @@ final class RecoverySteps {
     }
 
     private static boolean isFailed(String instance, Course course) {
-        return course.plan().situation().failing().contains(instance);
+        return course.plan().situation().failing().contains(instance) && !course.plan().failures().isForcedToStop(instance);
     }
 
     private static long limit(List<RecoveryAction> all) {

@@ -17,8 +17,8 @@ import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.EventWords;
 import org.quorate.simulate.whatif.event.Prose;
 import org.quorate.simulate.whatif.fencing.FencingOrder;
-import org.quorate.simulate.whatif.outage.FailedOperations;
 import org.quorate.simulate.whatif.placement.Course;
+import org.quorate.simulate.whatif.placement.RequestedMoves;
 import org.quorate.simulate.whatif.timeline.TimelineStep.Ending;
 import org.quorate.simulate.whatif.timeline.TimelineStep.Kind;
 import org.quorate.text.Count;
@@ -48,22 +48,23 @@ public final class Timeline {
     public static Result of(Facts facts, FencingOrder order, EventWords words, Course course, boolean isUnchanged, boolean isStorageUnknown) {
         Phase noticing = new NoticingSteps(facts).after(When.EVENTS, course);
         LateRemotes late = LateRemotes.of(facts, course);
-        Phase planning = new PlanningSteps(facts).after(noticing.end(), course, late);
+        TimeoutSteps timeouts = new TimeoutSteps(facts, course, noticing.end());
+        Phase planning = new PlanningSteps(facts).after(timeouts.ready(), course, late);
         RecoverySteps recovery = new RecoverySteps(facts);
         RecoveryOrder actions = recovery.actions(course);
         Transitions.Result transitions = new Transitions(facts, course, new FencingSteps(facts, order), actions, late).run(planning.end());
-        List<TimelineStep> following = Stream.of(noticing.steps(), planning.steps(), transitions.steps(), recovery.steps(actions, course),
-                        ClientSteps.after(facts, actions)).flatMap(List::stream)
+        List<TimelineStep> following = Stream.of(noticing.steps(), timeouts.steps(), planning.steps(), transitions.steps(), recovery.steps(actions, course),
+                        ClientSteps.after(facts, actions)).flatMap(List::stream).map(timeouts::afterAttempts)
                 .sorted(Comparator.comparingLong(TimelineStep::typical)).toList();
         String end = course.events().isEmpty() ? "No event has occurred yet." : end(course, following.isEmpty(),
                 isUnchanged, isStorageUnknown);
-        return new Result(Stream.concat(Stream.of(new Timeline(facts, words).event(course.events(), end)), following.stream()).toList(),
-                Downtimes.of(facts, actions.actions(), actions, course), actions.actions().stream().anyMatch(actions::awaitsUnmeasuredDatabase),
+        return new Result(Stream.concat(Stream.of(new Timeline(facts, words).event(course, end)), following.stream()).toList(),
+                Downtimes.of(facts, actions, course, timeouts), actions.actions().stream().anyMatch(actions::awaitsUnmeasuredDatabase),
                 transitions.postponed(), PredictedActions.of(course, actions, transitions.fencingWaits()));
     }
 
     private static String end(Course course, boolean isAll, boolean isUnchanged, boolean isStorageUnknown) {
-        List<String> blocked = FailedOperations.blocked(course.before(), course.events());
+        List<String> blocked = course.plan().failures().blocked(course.events());
         if (!blocked.isEmpty()) {
             return ". %s %s blocked until the failure is cleaned up (pcs resource cleanup %s).".formatted(
                     Names.listed(blocked, Prose.MOST), Count.form(blocked.size(), "is", "are"),
@@ -73,7 +74,9 @@ public final class Timeline {
                 : isStorageUnknown ? ": the impact is unknown because some resources have no linked volume." : ": the cluster continues unchanged.";
     }
 
-    private TimelineStep event(List<Event> events, String end) {
+    private TimelineStep event(Course course, String end) {
+        List<Event> events = course.events();
+        RequestedMoves moves = new RequestedMoves(course.decision(), course.allFates());
         List<ElementId> elements = events.stream().flatMap(event -> switch (event) {
             case Event.Fail(var part) -> Stream.of(part.element());
             case Event.Crash(var part, var _) -> Stream.of(part.element());
@@ -88,7 +91,7 @@ public final class Timeline {
             case Event.ColdStart(var without) -> without.map(Part::element).stream();
             case Event.Ticket _, Event.Split _, Event.Join _, Event.Reachability _ -> Stream.empty();
         }).toList();
-        String what = events.stream().map(words::phrase).collect(Collectors.joining(", "));
+        String what = events.stream().map(event -> moves.phrase(event, words)).collect(Collectors.joining(", "));
         return new TimelineStep(Kind.EVENT, Lane.EVENTS, Ending.DONE, 0, 0, 0, what, what + end, elements, "");
     }
 

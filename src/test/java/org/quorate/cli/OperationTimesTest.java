@@ -1,0 +1,115 @@
+package org.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// The times of operations decide goal verdicts.
+class OperationTimesTest {
+
+    private static String design(String goal, String resources) {
+        return """
+                quorate: 5
+                goals: [%s]
+                topology:
+                  networks: [{name: ring, purpose: cluster, subnet: 10.0.1.0/24}, {name: mgmt, purpose: management, subnet: 10.0.9.0/24}]
+                  hosts:
+                    - {name: n1, controller: {address: 10.0.9.11}, ports: [{network: ring, address: 10.0.1.11}]}
+                    - {name: n2, controller: {address: 10.0.9.12}, ports: [{network: ring, address: 10.0.1.12}]}
+                    - {name: n3, controller: {address: 10.0.9.13}, ports: [{network: ring, address: 10.0.1.13}]}
+                cluster:
+                  name: c
+                  corosync: {links: [{number: 0, network: ring}]}
+                  nodes: [{node: n1, nodeId: 1}, {node: n2, nodeId: 2}, {node: n3, nodeId: 3}]
+                  resourceDefaults: {resource-stickiness: 100}
+                  resources: [%s]
+                  fencing: {by: [controller], secret: bmc}
+                """.formatted(goal, resources);
+    }
+
+    /// A crash costs 5 s to detect, 0.5 s to plan, 2 s to stop and the start.
+    private static String crashing(int within, String settings) {
+        return design("{survive: [crash], within: %d}".formatted(within),
+                "{primitive: app, agent: 'ocf:pacemaker:Dummy', %s}".formatted(settings));
+    }
+
+    private static JsonNode goal(String design) {
+        return CheckAnswer.typing(design).json().get("goals").get(0);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            times: {start: 400}                      | not-met | RES-70
+            times: {stop: 400}                       | met     | RES-70
+            operations: [{name: start, timeout: 1s}, {name: monitor, interval: 10s}] | unknown | RES-71
+            """)
+    void aStatedTimeFailsAndAnEstimateIsInDoubt(String settings, String verdict, String rule) {
+        CheckAnswer answer = CheckAnswer.typing(crashing(600, settings));
+        assertThat(answer.json().get("goals").get(0).get("verdict").asText()).isEqualTo(verdict);
+        assertThat(answer.rules()).contains(rule);
+    }
+
+    @Test
+    void aMarginBelowATenthIsReported() {
+        assertThat(goal(crashing(20, "times: {start: 11}")).get("tightMargin").asInt(-1)).isEqualTo(1);
+        assertThat(goal(crashing(20, "times: {start: 10}")).get("tightMargin").isNull()).isTrue();
+        assertThat(goal(crashing(20, "times: {start: 15}")).get("tightMargin").isNull()).as("not met").isTrue();
+    }
+
+    @Test
+    void theTightestOfTwoGoalsCounts() {
+        String goals = "{services: [app], survive: [crash], within: 600}, {services: [app], survive: [crash], within: 10}";
+        assertThat(goal(design(goals, "{primitive: app, agent: 'ocf:pacemaker:Dummy'}")).get("tightMargin").asInt(-1)).isZero();
+    }
+
+    @Test
+    @Tag("wording")
+    void everyOutputNamesTheMargin() {
+        String design = crashing(20, "times: {start: 11}");
+        assertThat(Answer.typing(design, "check", "-").out()).contains("app has only 1 s to spare");
+        assertThat(Answer.typing(design, "sweep", "-").out()).contains("met, 1 s to spare");
+        assertThat(Answer.typing(design, "export", "-", "--format", "report").out()).containsPattern("<small>1.s to spare");
+    }
+
+    @Test
+    void anUntimedPromotionInABundleIsACondition() {
+        JsonNode goal = goal(design("{survive: [host], within: 600}", """
+                {primitive: db, agent: 'ocf:heartbeat:redis', times: {start: 5}},
+                    {bundle: db-bundle, of: db, container: {engine: podman, options: {image: db, replicas: 3, promoted-max: 1}},
+                     network: {options: {control-port: 3124}}}"""));
+        assertThat(goal.get("verdict").asText()).isEqualTo("unknown");
+        assertThat(goal.get("conditions")).map(each -> each.get("object").asText()).containsExactly("db");
+    }
+
+    @Test
+    void aFormerHanaPrimaryDoesNotDelayTheTakeover() throws Exception {
+        String design = CloudZonesTest.inZones().replace("- primitive: hana\n", "- primitive: hana\n      times: {start: 600}\n")
+                .replaceAll("AUTOMATED_REGISTER: .*", "AUTOMATED_REGISTER: 'true'");
+        SimulateAnswer answer = SimulateAnswer.typing(design, "--do", "crash:hana@hana1");
+        assertThat(answer.resources("restarted")).anyMatch(each -> each.startsWith("hana"));
+        assertThat(answer.seconds("services", "typical")).allMatch(seconds -> seconds < 600);
+    }
+
+    @Test
+    void anUnhealthyNodeIsTheCause() {
+        String listing = """
+                node 1: n1 attributes "#health-disk"=red
+                node 2: n2
+                primitive app Dummy
+                property node-health-strategy=migrate-on-red
+                """;
+        assertThat(Answer.typing(listing, "simulate", "-", "--why", "app").out().replace('\n', ' ')).contains("#health-disk=red");
+    }
+
+    @Test
+    void theContainersOfABundleHaveTheDefaultTimeout() {
+        String design = design("", "{bundle: proxy, container: {engine: podman, options: {image: proxy}}}");
+        CheckAnswer.typing(design).only("RES-23").states("proxy", "20s", "90s");
+        assertThat(CheckAnswer.typing(design.replace("  resources:", "  operationDefaults: {timeout: 90s}\n  resources:")).rules())
+                .doesNotContain("RES-23");
+    }
+}
