@@ -69,6 +69,9 @@ public final class StandingsReading {
         Set<String> disturbed = new LinkedHashSet<>();
         past.stream().flatMap(outcome -> outcome.fates().stream()).filter(fate -> fate.turn() != Turn.KEPT && fate.turn() != Turn.IDLE)
                 .forEach(fate -> disturbed.add(fate.instance()));
+        if (Stream.concat(past.stream(), Stream.of(now)).anyMatch(outcome -> Event.ColdStart.isAmong(outcome.events()))) {
+            now.fates().forEach(fate -> disturbed.add(fate.instance()));
+        }
         // machines before what runs in them
         snapshot.runs().stream().sorted(Comparator.comparing(run -> !reading.isMachine(run.fate()))).forEach(run -> reading.instance(snapshot, run, disturbed.contains(run.fate().instance())));
         now.fates().stream().filter(fate -> fate.turn() == Turn.IDLE && disturbed.contains(fate.instance()))
@@ -147,6 +150,7 @@ public final class StandingsReading {
                     .forEach(each -> node(each.node(), fenced(each, "")));
         }
         now.after().down().stream().filter(name -> !away.contains(name) && now.fenced().stream().noneMatch(each -> each.node().equals(name)))
+                .filter(name -> snapshot.isAlive(name) || !Event.ColdStart.isAmong(now.events()))
                 .forEach(name -> node(name, new Standing(State.RESTING, "shut down")));
         if (!snapshot.isPlanned() && now.events().stream().anyMatch(Event.Split.class::isInstance)) {
             cut(now.partitions());

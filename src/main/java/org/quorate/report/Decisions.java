@@ -4,11 +4,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.quorate.analysis.Part;
+import org.quorate.model.FailureKind;
 import org.quorate.simulate.goal.AlikeConditions;
 import org.quorate.simulate.goal.Assumption;
+import org.quorate.simulate.goal.CauseChain;
 import org.quorate.simulate.goal.GoalCause;
 import org.quorate.simulate.goal.GoalCell;
+import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.goal.GoalGap;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalTrial;
@@ -56,9 +58,9 @@ final class Decisions {
 
     /// A failure with several causes is listed under the first one.
     private void addMissedGoals() {
-        Set<List<Part>> listed = new HashSet<>();
+        Set<GoalFailure.Key> listed = new HashSet<>();
         for (GoalCause cause : GoalCause.of(review.fresh().facts(), review.goals().misses().stream().filter(GoalMiss::isOpen).toList())) {
-            List<FailureResult> group = cause.failures().stream().filter(each -> listed.add(each.parts())).map(results::of).toList();
+            List<FailureResult> group = cause.failures().stream().filter(each -> listed.add(each.key())).map(results::of).toList();
             if (!group.isEmpty()) {
                 List<String> goals = results.misses(group.getFirst()).stream().filter(GoalMiss::isOpen)
                         .map(miss -> miss.requirement().text(miss.kind())).distinct().toList();
@@ -101,8 +103,13 @@ final class Decisions {
 
     private void add(Sign sign, List<FailureResult> group, String goal) {
         Optional<GoalTrial> example = group.getFirst().trials().stream().findFirst().filter(_ -> count < MOST_ROWS);
-        add(sign, words.named(group), words.wholeImpact(group),
-                goal + example.map(trial -> " " + new RiskAdvice(review).of(trial, advised++)).orElse(""));
+        // The trial alone does not tell whether the data, the failover or the failback misses the goal.
+        Optional<GoalMiss> ambiguous = results.misses(group.getFirst()).stream().filter(GoalMiss::isOpen)
+                .filter(miss -> example.filter(trial -> !trial.effect().isDown()).isPresent())
+                .filter(miss -> miss.kind() == FailureKind.RETURN || miss.requirement().isDataLost(miss.trial().effect())).findFirst();
+        Optional<String> advice = ambiguous.map(miss -> CauseChain.of(review.fresh(), miss).summary())
+                .or(() -> example.map(trial -> new RiskAdvice(review).of(trial, advised++)));
+        add(sign, words.named(group), words.wholeImpact(group), goal + advice.map(" "::concat).orElse(""));
     }
 
     private void add(Sign sign, String failure, String impact, String detail) {

@@ -161,6 +161,7 @@ record Promises(Review review) {
         if (hasColdStart) {
             phrases.add("a cold start");
         }
-        return String.join(", and ", phrases);
+        return phrases.size() < 2 ? String.join("", phrases)
+                : String.join(", ", phrases.subList(0, phrases.size() - 1)) + ", and " + phrases.getLast();
     }
 }

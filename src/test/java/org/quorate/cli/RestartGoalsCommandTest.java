@@ -49,6 +49,23 @@ class RestartGoalsCommandTest {
     }
 
     @Test
+    void aMissedColdStartIsNoSingleFailure() throws IOException {
+        String waiting = RestartGoalsTest.failingBack("{survive: [cold-start]}") + "  corosync: {quorum: {wait_for_all: 1}}\n";
+
+        assertThat(Answer.to("sweep", file("a.yaml", waiting)).out()).contains("NOT MET").doesNotContain("if resources run on other");
+    }
+
+    @Test
+    void theReportNamesTheCauseOfEachMiss() throws IOException {
+        String slow = file("a.yaml", RestartGoalsTest.failingBack("{survive: [host, return], within: 1}"));
+        String lossy = file("b.yaml", RestartGoalsTest.replicatingText("asynchronous"));
+
+        assertThat(Answer.to("export", slow, "--format", "report").out()).contains("survive the failure and return of any host within 1");
+        assertThat(Answer.to("export", lossy, "--format", "report").out())
+                .containsPattern("without data loss\\. drbd may lose its last commits").doesNotContain("The longest step");
+    }
+
+    @Test
     void theReportPromisesAndTestsThem() throws IOException {
         String design = file("a.yaml", RestartGoalsTest.failingBack("{survive: [return, cold-start], within: 300, loseData: false}"));
 

@@ -97,6 +97,15 @@ class StandingsTest {
     }
 
     @Test
+    void aColdStartShowsWhatStaysDown() throws UnclearEventException {
+        List<String> events = List.of("cold-start-without:host:node3", "host:node2");
+        Standings standings = at(ScenarioRun.play(whatIf, List.of(events)), 1_000_000);
+
+        assertThat(says(standings, "host:node3")).isEqualTo("DEAD failed");
+        assertThat(says(standings, "backup-2")).isEqualTo("LOST stopped");
+    }
+
+    @Test
     void timesCountFromTheFirstEvents() throws UnclearEventException {
         List<Outcome> outcomes = play("host:remote1", "host:node3");
         long fenced = time(outcomes.getLast(), TimelineStep.Kind.FENCING);

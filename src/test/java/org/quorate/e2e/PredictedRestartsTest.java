@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -91,13 +90,10 @@ class PredictedRestartsTest {
             assertThat(predicted.fenced()).extracting(FencingOutcome::node).containsExactly("yew1");
             List.of("yew1", "yew2", "yew3").forEach(cluster::kill);
             int before = cluster.events().size();
-            long begin = System.nanoTime();
             List.of("yew2", "yew3").forEach(cluster::power);
 
             await(cluster, "yew2", predicted.after());
 
-            System.out.printf("Cold start without yew1: %d s, predicted %d s%n", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begin),
-                    predicted.downtimes().get("web").seconds());
             assertThat(fencing(cluster, before)).isNotEmpty().allMatch(event -> event.contains("\"yew1\""));
             assertThat(ClusterStatus.online(status(cluster, "yew2"))).containsExactlyInAnyOrder("yew2", "yew3");
         }

@@ -55,7 +55,7 @@ final class GoalsPage extends BorderPane {
         this.details = details;
         header = new GoalsHeader(editing, task);
         footer = new GoalsFooter(details, this::askForMissingData);
-        CheckBox restarts = GoalControls.box("goals-restarts", "Show return and cold start", task.includesRestarts());
+        CheckBox restarts = GoalControls.box("goals-restarts", "Always show return and cold start", task.includesRestarts());
         restarts.setMinWidth(USE_PREF_SIZE);
         restarts.setOnAction(_ -> task.setIncludesRestarts(restarts.isSelected()));
         Label note = Labels.wrapped(GoalTable.NOTE + "; press Space to require or release one.", "muted");

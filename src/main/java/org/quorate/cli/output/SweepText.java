@@ -121,7 +121,7 @@ final class SweepText {
     /// Returns the failures that stop a service in the matrix, but none in the start state.
     private List<String> harmfulElsewhere() {
         Set<List<Part>> counted = singles.stream().filter(this::stopsServices).map(Failure::failed).collect(Collectors.toSet());
-        return goals.cells().stream().flatMap(cell -> cell.trials().stream())
+        return goals.failovers()
                 .filter(trial -> trial.effect().isDown() && trial.effect().state() != ServiceEffect.State.TWO_WRITERS
                         && trial.effect().state() != ServiceEffect.State.OVERLOADED)
                 .map(GoalTrial::failure).filter(failure -> failure.events().size() == 1 && !counted.contains(failure.parts()))

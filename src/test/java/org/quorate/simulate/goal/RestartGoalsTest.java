@@ -232,8 +232,13 @@ public class RestartGoalsTest {
     }
 
     private static Design replicating(String mode) {
+        return GoalCases.parsed(replicatingText(mode));
+    }
+
+    /// Returns a design whose service `web` has its data on DRBD, and must not lose any.
+    public static String replicatingText(String mode) {
         String replicas = ", replicas: [{node: n1, mode: %1$s}, {node: n2, mode: %1$s}, {node: n3, mode: %1$s}]".formatted(mode);
-        return design("{survive: [host, cold-start], loseData: false}", 3, DRBD.formatted(mode.isEmpty() ? "" : replicas));
+        return text("{survive: [host, cold-start], loseData: false}", 3, "", DRBD.formatted(mode.isEmpty() ? "" : replicas));
     }
 
     @ParameterizedTest
