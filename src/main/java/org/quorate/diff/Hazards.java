@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Set;
 import org.quorate.agents.RuntimeWriters;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Reconnection;
 import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.pcs.ChangeScript;
@@ -36,6 +38,7 @@ public final class Hazards {
     static List<Hazard> of(Design before, Design after, List<ObjectChange> changes, Facts old, Facts now) {
         Hazards hazards = new Hazards(before, after);
         hazards.fencing(old, now);
+        hazards.disabledRemotes(old, now);
         hazards.leaving();
         hazards.replicationState();
         hazards.stops(changes);
@@ -53,6 +56,15 @@ public final class Hazards {
         if (!lost.isEmpty()) {
             found.add(new Hazard("%s can no longer be fenced.".formatted(Names.first(lost, 6)),
                     "Configure working fencing first.", lost, false));
+        }
+    }
+
+    private void disabledRemotes(Facts old, Facts now) {
+        List<String> fenced = now.nodes().of(Node.Kind.REMOTE).map(Node::name).filter(name -> old.nodes().find(name).isEmpty())
+                .filter(name -> Reconnection.of(now, name).filter(each -> each.isFencedAtStartup(now)).isPresent()).toList();
+        if (!fenced.isEmpty()) {
+            found.add(new Hazard("Pacemaker fences %s, because a new remote node with a disabled connection is in an unknown state."
+                    .formatted(Names.first(fenced, 6)), "Enable the connection, and use standby instead.", fenced, false));
         }
     }
 

@@ -58,6 +58,10 @@ record ClusterStatus(boolean isIdle, XmlElement xml) {
                 .map(each -> new FenceEvent(text(each, "target"), text(each, "status"), time(text(each, "completed"))));
     }
 
+    Stream<String> starting() {
+        return section("resources", "resource").filter(each -> text(each, "role").equals("Starting")).map(each -> text(each, "id"));
+    }
+
     Stream<LabState.Pending> pending() {
         return Stream.concat(
                 fencing().filter(each -> each.completed().isEmpty()).map(each -> new LabState.Pending("fencing", each.target())),

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
+import org.quorate.analysis.Reconnection;
 import org.quorate.model.Bundle;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
@@ -98,6 +99,7 @@ record EventEffects(Facts facts, Hardware hardware, ResourceStandIns resources) 
     }
 
     /// Makes a change, and clears the failures of the resources that can run on more nodes after it, as the administrator would.
+    /// A remote connection that needs this cleanup gets it only if the event names it.
     private void repair(Runnable change, Stream<Primitive> named, List<NodeCommand> commands) {
         List<LabMachine> nodes = hardware.machines().stream().filter(each -> each.role() != LabMachine.Role.QNETD)
                 .filter(hardware::canRun).toList();
@@ -106,7 +108,8 @@ record EventEffects(Facts facts, Hardware hardware, ResourceStandIns resources) 
                 .forEach(each -> refused.put(each, nodes.stream().filter(node -> !canRun(each, node)).toList()));
         change.run();
         Stream<Primitive> repaired = refused.entrySet().stream()
-                .filter(each -> each.getValue().stream().anyMatch(node -> canRun(each.getKey(), node))).map(Map.Entry::getKey);
+                .filter(each -> each.getValue().stream().anyMatch(node -> canRun(each.getKey(), node))).map(Map.Entry::getKey)
+                .filter(each -> Reconnection.of(facts, each.name()).map(Reconnection::returnsByItself).orElse(true));
         Stream.concat(named, repaired).map(Primitive::name).distinct().forEach(name -> {
             resources.repair(name);
             commands.add(anywhere("crm_resource", "--cleanup", "--resource=" + name));

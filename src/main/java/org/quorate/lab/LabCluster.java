@@ -137,7 +137,8 @@ final class LabCluster {
 
     synchronized void record(List<ClusterStatus> statuses) {
         reports.recordStatuses(statuses);
-        state = snapshot(stability.check(isBusy()) && (!isStarting || reports.isIdle()));
+        List<String> starting = statuses.stream().flatMap(ClusterStatus::starting).toList();
+        state = snapshot(stability.check(isBusy(), starting) && (!isStarting || reports.isIdle()));
     }
 
     /// Runs the watchdogs, also while the cluster's tools do not respond.

@@ -1,8 +1,11 @@
 package org.quorate.lab;
 
+import java.util.List;
+import java.util.Optional;
 import org.quorate.analysis.Actions;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Reconnection;
 import org.quorate.model.Primitive;
 
 /// Decides from observations alone when the cluster has finished reacting.
@@ -10,12 +13,15 @@ final class Stability {
 
     private static final long MARGIN = 30_000;
 
+    private final Facts facts;
     private final Journal journal;
     private final long quiet;
     private final long patience;
     private long lastBusy;
+    private long longestStart;
 
     Stability(Facts facts, Journal journal) {
+        this.facts = facts;
         this.journal = journal;
         quiet = 5_000 + facts.topology().cluster().property("transition-delay").flatMap(Durations::millis).orElse(0L);
         patience = MARGIN + quiet + facts.topology().all(Primitive.class).filter(each -> !each.isFenceDevice())
@@ -32,13 +38,26 @@ final class Stability {
                 facts.actions().timeout(primitive, "start").orElse(2 * MARGIN));
     }
 
+    /// Returns how long a start can stay pending. Attempts to reconnect that never end do not count.
+    private long untilStartEnds(String resource) {
+        Optional<Reconnection> reconnection = Reconnection.of(facts, resource);
+        if (reconnection.isPresent()) {
+            return reconnection.filter(each -> !each.returnsByItself()).map(each -> each.round(each.holders().size())).orElse(0L);
+        }
+        return facts.resources().find(resource).orElse(null) instanceof Primitive primitive && !primitive.isFenceDevice()
+                ? facts.actions().timeout(primitive, "start").orElse(MARGIN) : 0;
+    }
+
     /// A cluster that stays busy without any new result is stable too: it retries forever, or never notices a failure.
     ///
     /// @param isBusy whether a transition runs, or the cluster's view differs from the real state
-    boolean check(boolean isBusy) {
+    /// @param starting the resources whose start is pending
+    boolean check(boolean isBusy, List<String> starting) {
         if (isBusy) {
             lastBusy = journal.now();
         }
-        return journal.quietMillis() >= patience || (journal.quietMillis() >= quiet && journal.now() - lastBusy >= quiet);
+        // Another start may follow at once, so the time also counts between two starts.
+        longestStart = isBusy ? starting.stream().mapToLong(this::untilStartEnds).reduce(longestStart, Math::max) : 0;
+        return journal.quietMillis() >= patience + longestStart || (journal.quietMillis() >= quiet && journal.now() - lastBusy >= quiet);
     }
 }

@@ -164,7 +164,7 @@ public final class Objection {
             case PLAN -> "The DC must plan an action before the cluster performs it.";
             case FENCING -> "If the failed node is still running, its services would then run twice.";
             case MACHINES, CONNECTION -> "The cluster cannot start resources in a VM until it is connected to that VM.";
-            case SERVICES, STOP, LOSS, CLIENTS -> "That step must wait for the services that it depends on.";
+            case SERVICES, STOP, LOSS, CLIENTS, RECONNECTION -> "That step must wait for the services that it depends on.";
         };
     }
 }

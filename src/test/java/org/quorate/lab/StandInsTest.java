@@ -2,11 +2,13 @@ package org.quorate.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.Designs;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.OperationTimes;
 import org.quorate.model.Primitive;
@@ -113,14 +115,24 @@ class StandInsTest {
     }
 
     @Test
+    void aPendingStartDelaysTheVerdict() {
+        Facts withoutInterval = Facts.of(Designs.cluster().hosts(3).remote("edge").fenceEach().design().topology());
+        Stability stability = new Stability(withoutInterval, journal);
+        now = 200_000;
+        assertThat(stability.check(true, List.of("edge"))).isFalse();
+        now = 400_000;
+        assertThat(stability.check(true, List.of("edge"))).isTrue();
+    }
+
+    @Test
     void endlessRetriesBecomeStable() {
         Stability stability = new Stability(facts, journal);
         journal.add(Observation.Kind.FENCING_FAILED, "node1");
         now = 90_000;
-        assertThat(stability.check(true)).isFalse();
+        assertThat(stability.check(true, List.of())).isFalse();
         now = 200_000;
         journal.add(Observation.Kind.FENCING_FAILED, "node1");
-        assertThat(stability.check(true)).isTrue();
+        assertThat(stability.check(true, List.of())).isTrue();
     }
 
     @Test

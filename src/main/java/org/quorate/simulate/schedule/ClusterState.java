@@ -276,6 +276,26 @@ public final class ClusterState {
         }).orElse(this);
     }
 
+    /// Remote connections have failed to start so often that they are banned.
+    ///
+    /// @param byNode the connections of each cluster node
+    public ClusterState failingToConnect(Map<String, List<String>> byNode) {
+        Map<String, UnaryOperator<NodeState>> changes = new HashMap<>();
+        byNode.forEach((name, connections) -> {
+            Map<String, String> attributes = new HashMap<>(node(name).attributes());
+            connections.forEach(connection -> attributes.put("fail-count-" + connection + "#start_0", "INFINITY"));
+            changes.put(name, now -> now.with(attributes));
+        });
+        return changes.isEmpty() ? this : with(changes);
+    }
+
+    /// Whether an online node has a fail count for the start of a primitive.
+    public boolean hasFailedToStart(String primitive) {
+        String attribute = "fail-count-" + primitive + "#start_0";
+        return nodesWithFailures().stream().map(node -> node(node.index()))
+                .anyMatch(node -> node.online() && node.attributes().containsKey(attribute));
+    }
+
     /// A monitor of an instance has failed on a node once more.
     ///
     /// @param interval of the monitor, in ms
@@ -299,8 +319,8 @@ public final class ClusterState {
                 continue;
             }
             problem.items.stream().filter(item -> item.isPrimitive() && attributes.containsKey("fail-count-" + (item.unique ? item.id : item.base) + "#start_0"))
-                    .map(item -> item.base).distinct().forEach(base -> problem.items.stream()
-                            .filter(item -> item.isPrimitive() && item.base.equals(base) && !found.contains(item.id) && problem.isKeptAfterStartFails(item.id))
+                    .map(item -> item.base).distinct().forEach(base -> problem.instances(base).stream().flatMap(id -> problem.item(id).stream())
+                            .filter(item -> !found.contains(item.id) && problem.isKeptAfterStartFails(item.id))
                             .filter(item -> name.equals(places.getOrDefault(item.id, name)))
                             .min(Comparator.comparing(item -> !places.containsKey(item.id))).ifPresent(item -> found.add(item.id)));
         }

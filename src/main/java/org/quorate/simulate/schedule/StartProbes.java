@@ -53,7 +53,8 @@ public record StartProbes(Map<String, Integer> byNode) {
     /// Whether Pacemaker probes a primitive on a remote node as soon as that node is online.
     public static boolean includes(SchedulingProblem problem, String primitive, String remoteNode) {
         return !areDisabled(problem) && problem.node(remoteNode).filter(node -> !isDiscoveryDisabled(problem, node)).stream()
-                .anyMatch(node -> problem.items.stream().anyMatch(item -> item.base.equals(primitive) && isProbed(item, node)));
+                .anyMatch(node -> problem.instances(primitive).stream().flatMap(id -> problem.item(id).stream())
+                        .anyMatch(item -> isProbed(item, node)));
     }
 
     private static boolean areDisabled(SchedulingProblem problem) {

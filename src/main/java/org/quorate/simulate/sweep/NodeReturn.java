@@ -2,6 +2,7 @@ package org.quorate.simulate.sweep;
 
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
@@ -29,10 +30,12 @@ public record NodeReturn(String node, List<String> interrupted) {
         return facts.nodes().all().stream().filter(node -> node.kind() != Node.Kind.GUEST).map(node -> of(facts, whatIf, node)).toList();
     }
 
-    /// Fails a node, lets the cluster recover, and brings the node back.
+    /// Fails a node, lets the cluster recover, and brings the node back. The connection of a remote node is cleaned up.
     public static NodeReturn of(Facts facts, WhatIf whatIf, Node node) {
         Part part = Part.of(node.machine().orElse(node.element()));
-        Outcome back = whatIf.play(List.of(List.of(new Event.Fail(part)), List.of(new Event.Return(part)))).getLast();
+        List<Event> repair = Stream.of(part, node.isClusterNode() ? part : Part.of(node.element())).distinct().<Event>map(Event.Return::new)
+                .toList();
+        Outcome back = whatIf.play(List.of(List.of(new Event.Fail(part)), repair)).getLast();
         return new NodeReturn(node.name(),
                 back.fates().stream().filter(fate -> fate.from().isPresent() && INTERRUPTING.contains(fate.turn()))
                         .filter(fate -> facts.topology().named(Primitive.class, fate.resource()).filter(Primitive::isFenceDevice).isEmpty())

@@ -3,6 +3,7 @@ package org.quorate.simulate.whatif;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.placement.Turn;
@@ -16,8 +17,9 @@ final class InducedFailures {
     }
 
     /// For operations that time out, see [InducedTimeouts].
-    static List<Event> in(ClusterCondition before, Outcome planned) {
-        return siteFailures(before.replication(), planned).filter(failure -> !planned.events().contains(failure)).toList();
+    static List<Event> in(Facts facts, ClusterCondition before, Outcome planned) {
+        return Stream.concat(siteFailures(before.replication(), planned), RemoteConsequences.induced(facts, before, planned))
+                .filter(failure -> !planned.events().contains(failure)).toList();
     }
 
     /// Returns the crashes that follow from an outcome: a primary fails together with any worker of its site.

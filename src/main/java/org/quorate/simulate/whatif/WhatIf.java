@@ -317,7 +317,7 @@ public final class WhatIf implements Baseline {
         Outcome real = follow(before, events, List.of());
         while (true) {
             List<TimedOut> late = InducedTimeouts.in(facts, real, timeouts);
-            List<Event> induced = late.isEmpty() ? InducedFailures.in(before, real) : List.of();
+            List<Event> induced = late.isEmpty() ? InducedFailures.in(facts, before, real) : List.of();
             if (late.isEmpty() && induced.isEmpty()) {
                 break;
             }
@@ -345,6 +345,7 @@ public final class WhatIf implements Baseline {
         Failures failures = outageStage.after(before.withPaths(PathEffects.NONE), events);
         Membership membership = membershipStage.after(failures);
         ReachStage reach = new ReachStage(facts, before.paths(), failures, membership);
+        reach.expect(events);
         FencingPlan required;
         Decision decision;
         do {
@@ -354,7 +355,8 @@ public final class WhatIf implements Baseline {
             required = fencingStage.after(all, membership);
             decision = placementStage.decide(all, required.situation(), events);
         } while (reach.rejects(decision.assignment()));
-        FencingPlan plan = fencingStage.withStranded(required, decision.assignment().fenced());
+        FencingPlan plan = fencingStage.withStranded(required, decision.assignment().fenced(),
+                RemoteConsequences.fencedAtStartup(facts, required, events));
         Course course = placementStage.course(events, plan, plan.duties().stream().map(fencingStage::result).toList(), decision);
         Timeline.Result timeline = timeline(before, course);
         return placementStage.afterAbort(course, timeline.postponed()).filter(second -> !reach.rejects(second.decision().assignment()))
@@ -382,6 +384,7 @@ public final class WhatIf implements Baseline {
         ColdStartCaveats.warning(facts, course).ifPresent(warnings::add);
         ClusterCondition after = StableCondition.after(facts, course);
         warnings.addAll(ReplicaCaveats.warnings(running, course, after));
+        warnings.addAll(RemoteConsequences.warnings(facts, course, after));
         Assignment assignment = course.decision().assignment();
         return new Outcome(course.events(), Death.in(plan.failures().outage()), plan.partitions(), course.fenced(), course.allFates(), warnings, timeline.steps(),
                 timeline.downtimes(), timeline.isPartial(), assignment.engine(), assignment.loopsEstimated(), after, course.decision(),

@@ -94,12 +94,14 @@ class ReasonsTest {
                 new Warning.NotReset(NODES, Warning.NotReset.Cause.SLOW_QUORUM_DEVICE),
                 new Warning.Pretended(NODES, true), new Warning.StorageWaits(NODES),
                 new Warning.LocksAwaitFencing(NODES, NODES), new Warning.FailuresExpired(NODES),
-                new Warning.StopBlocked(NODES, false), new Warning.Replicas(ReplicaRisk.NO_FAILOVER, "db", NODES),
+                new Warning.StopBlocked(NODES, false), new Warning.NotReconnected(NODES), new Warning.DisabledFenced(NODES),
+                new Warning.ConnectionStuck("remote1", "node1"), new Warning.Replicas(ReplicaRisk.NO_FAILOVER, "db", NODES),
                 new Warning.AddressKept(NODES, NODES));
 
         assertThat(all).extracting(Object::getClass).as("all warnings").isEqualTo(List.of(Warning.class.getPermittedSubclasses()));
         assertThat(all).extracting(Warning::word).containsExactly("unstable-membership", "members-disagree", "fencing-disabled",
                 "nobody-can-fence", "only-one-can-fence", "one-fences-first", "fencing-race", "random-race", "not-reset", "pretended",
-                "storage-waits", "locks-await-fencing", "failures-expired", "stop-blocked", "no-failover", "address-kept");
+                "storage-waits", "locks-await-fencing", "failures-expired", "stop-blocked", "not-reconnected", "disabled-fenced",
+                "connection-stuck", "no-failover", "address-kept");
     }
 }

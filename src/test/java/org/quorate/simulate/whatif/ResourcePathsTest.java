@@ -218,7 +218,7 @@ class ResourcePathsTest {
         assertThat(failedMonitor.fenced()).extracting(FencingOutcome::node).containsExactly("filer");
         Outcome lostHolder = Play.on(design).then("host:n1", "n2/port3");
         assertThat(lostHolder.after().placement()).containsEntry("filer", "n3");
-        assertThat(lostHolder.fenced()).extracting(FencingOutcome::node).containsExactly("n1");
+        assertThat(lostHolder.fenced()).as("n2 tries first").extracting(FencingOutcome::node).containsExactlyInAnyOrder("n1", "filer");
         assertThat(Play.on(design).then("host:filer/port1").after().placement()).doesNotContainKey("filer");
     }
 

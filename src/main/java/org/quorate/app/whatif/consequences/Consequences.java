@@ -64,6 +64,7 @@ record Consequences(Snapshot snapshot, Optional<ImpactSummary> summary, Optional
             case UNPROTECTED -> new Verdict(Sign.WARNING, "Replication is degraded", List.of(warning.text()));
             case NO_PRIMARY -> new Verdict(Sign.ERROR, "No replica can be promoted", List.of(warning.text()));
             case CHANCE -> new Verdict(Sign.WARNING, "The outcome is unpredictable", List.of(warning.text()));
+            case DISCONNECTED -> new Verdict(Sign.WARNING, "A remote node stays disconnected", List.of(warning.text()));
             case HANG -> new Verdict(Sign.WARNING, "Services hang", List.of(warning.text()));
             case LUCK -> new Verdict(Sign.WARNING, "Recovery depends on favourable conditions", List.of(warning.text()));
             case RACE -> new Verdict(Sign.WARNING, "Several partitions stay active", List.of(warning.text()));

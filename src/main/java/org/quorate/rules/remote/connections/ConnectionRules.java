@@ -19,6 +19,7 @@ public final class ConnectionRules {
                 new Rem27RemotesAreNear(),
                 new Rem29NotARemoteInsideAVm(),
                 new Rem31ConnectionNotPinned(),
-                new Rem33ReconnectAfterRecovery());
+                new Rem33ReconnectAfterRecovery(),
+                new Rem34DisabledRemoteIsFenced());
     }
 }

@@ -9,8 +9,10 @@ import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FencingTimes;
 import org.quorate.analysis.Node;
-import org.quorate.analysis.Remote;
+import org.quorate.analysis.Reconnection;
+import org.quorate.finding.Trait;
 import org.quorate.model.Design;
+import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
@@ -20,12 +22,14 @@ import org.quorate.simulate.Placement;
 import org.quorate.text.Ranges;
 
 final class Rem33ReconnectAfterRecovery implements Rule {
-    private static final String INTERVAL = "reconnect_interval";
+    private static final String INTERVAL = Reconnection.INTERVAL;
+    private static final String NONE = "none";
     private static final long ADVISED = 300_000;
 
     /// @param interval in ms
     /// @param fencing in ms
-    private record EarlyAttempt(Primitive connection, long interval, long fencing) {
+    /// @param givesUp whether the node needs a cleanup after its attempts have failed
+    private record EarlyAttempt(Primitive connection, long interval, long fencing, boolean givesUp) {
     }
 
     @Override
@@ -38,21 +42,29 @@ final class Rem33ReconnectAfterRecovery implements Rule {
         return true;
     }
 
+    /// Without an interval, the predicted recovery is the usual one.
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return problem.caseId().filter(NONE::equals).isPresent() ? Set.of(Trait.NO_GOAL) : Set.of();
+    }
+
     @Override
     public Stream<Problem> check(Facts facts) {
-        List<EarlyAttempt> early = facts.remotes().stream().filter(remote -> remote.node().kind() == Node.Kind.REMOTE)
-                .flatMap(remote -> earlyAttempt(facts, remote).stream()).toList();
+        List<EarlyAttempt> early = facts.nodes().of(Node.Kind.REMOTE).flatMap(node -> earlyAttempt(facts, node).stream()).toList();
         if (early.isEmpty() || !facts.fencing().isEnabled()) {
             return Stream.empty();
         }
         Set<String> nodes = nodesWithMovableResources(facts);
-        return Problem.byCause(early.stream().filter(each -> nodes.contains(each.connection().name())).toList(),
-                each -> List.of(each.interval(), each.fencing()), Rem33ReconnectAfterRecovery::problem);
+        List<EarlyAttempt> harmful = early.stream().filter(each -> each.givesUp() || nodes.contains(each.connection().name())).toList();
+        return Problem.byCause(harmful, each -> each.interval() == 0 ? List.of(each.givesUp(), advised(each))
+                : List.of(each.interval(), each.fencing()), Rem33ReconnectAfterRecovery::problem);
     }
 
-    private static Optional<EarlyAttempt> earlyAttempt(Facts facts, Remote remote) {
-        return remote.resource().parameter(INTERVAL).flatMap(Durations::millis).filter(interval -> interval > 0)
-                .map(interval -> new EarlyAttempt(remote.resource(), interval, new FencingTimes(facts).untilLastResort(remote.node())))
+    private static Optional<EarlyAttempt> earlyAttempt(Facts facts, Node remote) {
+        // An interval has no effect on a monitor with on-fail.
+        return Reconnection.of(facts, remote.name()).filter(each -> each.isWanted() && each.onLoss() == Reconnection.Response.DEFAULT)
+                .map(each -> new EarlyAttempt(each.connection(), each.interval(), new FencingTimes(facts).untilLastResort(remote),
+                        each.interval() == 0 && !each.returnsByItself()))
                 .filter(each -> each.interval() <= each.fencing());
     }
 
@@ -67,12 +79,23 @@ final class Rem33ReconnectAfterRecovery implements Rule {
         EarlyAttempt first = alike.getFirst();
         List<Primitive> connections = alike.stream().map(EarlyAttempt::connection).toList();
         String names = Ranges.ifMany(connections.stream().map(Primitive::name).toList());
-        String advised = Durations.seconds(Math.max(ADVISED, 3 * first.fencing()));
+        String advised = advised(first);
+        Edit fix = Edit.of("Set %s=%s on %s".formatted(INTERVAL, advised, names), design -> withInterval(design, connections, advised));
+        List<ElementId> subjects = connections.stream().map(Primitive::id).toList();
+        if (first.interval() == 0) {
+            Problem problem = Problem.of("%s of %s is not set, so Pacemaker reconnects right after fencing.".formatted(INTERVAL, names), subjects)
+                    .withCase(NONE).at(INTERVAL).because("Resources can then wait for the attempts, instead of starting on another node.");
+            return (first.givesUp() ? problem.because("A host that boots slowly stays out of the cluster until a cleanup.") : problem).fix(fix);
+        }
         String text = "%s of %s is %s, but fencing can take %s."
                 .formatted(INTERVAL, names, Durations.seconds(first.interval()), Durations.seconds(first.fencing()));
-        return Problem.of(text, connections.stream().map(Primitive::id).toList()).at(INTERVAL)
+        return Problem.of(text, subjects).at(INTERVAL)
                 .because("Resources can then wait for the lost node to reconnect, instead of starting on another node.")
-                .fix(Edit.of("Set %s=%s on %s".formatted(INTERVAL, advised, names), design -> withInterval(design, connections, advised)));
+                .fix(fix);
+    }
+
+    private static String advised(EarlyAttempt attempt) {
+        return Durations.seconds(Math.max(ADVISED, 3 * attempt.fencing()));
     }
 
     private static Design withInterval(Design design, List<Primitive> connections, String interval) {

@@ -14,12 +14,14 @@ import org.quorate.analysis.Fencing;
 import org.quorate.analysis.Members;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
+import org.quorate.analysis.Reconnection;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.whatif.fencing.FencingPlan.Cause;
 import org.quorate.simulate.whatif.fencing.FencingPlan.Duty;
 import org.quorate.simulate.whatif.membership.QuorumLoss;
 import org.quorate.simulate.whatif.outage.Upkeep;
 import org.quorate.simulate.whatif.state.ClusterCondition;
+import org.quorate.simulate.whatif.state.FailedConnect;
 
 /// Who has to be fenced: first what the partition that goes on has lost, then what a partition sees and fences all the same.
 ///
@@ -53,6 +55,10 @@ final class Duties {
                   Set<String> unstoppable) {
         List<Duty> duties = new ArrayList<>();
         winner.ifPresent(survivor -> lost(before, outage, partitions.get(survivor), up, wereUp, duties));
+        Set<String> holders = fencedHolders(before, duties);
+        if (!holders.isEmpty()) {
+            seen(before, holders, Cause.OPERATION, outage, partitions, winner, duties);
+        }
         Set<String> ticketless = upkeep.ticketless(before);
         if (!ticketless.isEmpty()) {
             seen(before, ticketless, Cause.TICKET, outage, partitions, winner, duties);
@@ -103,7 +109,24 @@ final class Duties {
         lost.stream().forEach(number -> duties.add(new Duty(members.node(number), outlook(members.node(number), executors, outage, before.placement()),
                 up.get(number) ? Cause.APART : before.down().contains(members.node(number).name()) ? Cause.UNSEEN : Cause.GONE)));
         upkeep.lostRemotes(before, outage).forEach(remote -> duties.add(new Duty(remote, outlook(remote, executors, outage, before.placement()),
-                outage.works(remote) ? Cause.APART : Cause.GONE)));
+                lossOf(remote, before, outage))));
+    }
+
+    private static Cause lossOf(Node remote, ClusterCondition before, Outage outage) {
+        FailedConnect failure = before.paths().failedConnects().get(remote.name());
+        return failure != null && failure.losesNode() ? Cause.CONNECTION : outage.works(remote) ? Cause.APART : Cause.GONE;
+    }
+
+    /// Returns the holders of the lost connections whose monitor has `on-fail=fence`.
+    private Set<String> fencedHolders(ClusterCondition before, List<Duty> duties) {
+        Set<String> holders = new HashSet<>();
+        for (Duty duty : duties) {
+            String name = duty.target().name();
+            if (duty.isLost() && Reconnection.of(facts, name).filter(each -> each.onLoss() == Reconnection.Response.FENCE).isPresent()) {
+                Optional.ofNullable(before.placement().get(name)).ifPresent(holders::add);
+            }
+        }
+        return holders;
     }
 
     /// Nodes that live and are fenced for what they run: cluster nodes by their partition, remote nodes by the one that goes on.

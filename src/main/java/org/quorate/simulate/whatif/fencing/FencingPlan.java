@@ -69,6 +69,8 @@ public record FencingPlan(Failures failures, Membership membership, List<Integer
         OPERATION("an operation with on-fail=fence has failed on the node"),
         TICKET("a resource on the node has lost a ticket with loss-policy=fence"),
         STRANDED("no cluster node can take over the connection to the node"),
+        CONNECTION("the connection to the node has failed to move to another cluster node"),
+        DISABLED("the connection is disabled, so Pacemaker has not seen the node since the cluster started (startup-fencing)"),
         NO_QUORUM("the node has no quorum, and no-quorum-policy requires fencing"),
         STORAGE("the node cannot stop its cluster storage without quorum"),
         /// the others: sbd resets the node on which it runs

@@ -36,14 +36,14 @@ public sealed interface FencingReason {
             case Due(Cause cause) -> switch (cause) {
                 case GONE -> "gone";
                 case APART, STRANDED -> "out-of-sight";
-                case OPERATION -> "operation-failed";
+                case OPERATION, CONNECTION -> "operation-failed";
                 case TICKET -> "ticket";
                 case NO_QUORUM -> "no-quorum";
                 case STORAGE -> "storage-hangs";
                 case SBD_QUORUM -> "sbd-quorum";
                 case SBD_ALONE -> "sbd-alone";
                 case SBD_DISKS -> "sbd-disks";
-                case UNSEEN -> "unseen";
+                case UNSEEN, DISABLED -> "unseen";
             };
             case Behind _ -> "waits-for-fencing";
             case NoDevice _ -> "no-device";

@@ -109,12 +109,14 @@ public final class FencingStage {
         return new FencingPlan(failures, membership, acting, winner, duties, unfenced, situation, warnings);
     }
 
-    /// Adds the remote nodes that the scheduler fences because their connection can run nowhere.
-    public FencingPlan withStranded(FencingPlan plan, List<String> scheduled) {
+    /// Adds the remote nodes that the scheduler fences because their connection can run nowhere, or is disabled.
+    public FencingPlan withStranded(FencingPlan plan, List<String> scheduled, List<Node> disabled) {
         List<BitSet> partitions = plan.membership().partitions();
         List<Duty> all = new ArrayList<>(plan.duties());
         if (!partitions.isEmpty() && (plan.isQuorate() || all.isEmpty())) {
             BitSet partition = partitions.get(plan.winner().orElse(0));
+            disabled.forEach(remote -> duties.add(plan.failures().condition(), remote, partition, FencingPlan.Cause.DISABLED,
+                    plan.failures().outage(), all));
             scheduled.stream().flatMap(name -> facts.nodes().find(name).stream()).filter(node -> node.kind() == Node.Kind.REMOTE)
                     .forEach(remote -> duties.add(plan.failures().condition(), remote, partition, FencingPlan.Cause.STRANDED,
                             plan.failures().outage(), all));

@@ -12,6 +12,7 @@ import org.quorate.analysis.Actions;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
+import org.quorate.analysis.Reconnection;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.simulate.schedule.Assignment;
@@ -58,7 +59,8 @@ public final class FailedOperations {
             boolean there = here.isPresent();
             switch (running.problem().response(instance, "start")) {
                 case RECOVERED -> {
-                    if (there || !running.problem().isTriedForEver(instance)) {
+                    // The attempt of a remote connection has effects of its own, so its fail count is added after the recovery.
+                    if (there || !(running.problem().isTriedForEver(instance) || Reconnection.of(facts, instance).isPresent())) {
                         running = running.failingToStart(instance, start.node());
                     }
                 }

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Actions;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.Reconnection;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.Cluster;
@@ -25,7 +26,7 @@ import org.quorate.simulate.whatif.state.ClusterCondition;
 ///
 /// The export removes the monitor that pcs adds by default. A guest node's connection always has one. A remote connection
 /// is assumed to have one unless it comes from a CIB; RES-24 reports its absence as an error, which puts the prediction in doubt.
-/// A connection whose monitor has `on-fail=block` or `ignore` has the same result: crm_simulate 2.1.5 plans no action.
+/// A connection whose monitor has `on-fail=block` has the same result, and so has `ignore` if no monitored resource runs on the node.
 ///
 /// Source: seen on a cluster with Pacemaker 2.1.5; daemons/controld/controld_remote_ra.c; lib/pengine/remote.c (`pe_create_remote_xml`)
 final class Unwatched {
@@ -70,7 +71,7 @@ final class Unwatched {
             return silent;
         }
         before.placement().forEach((instance, holder) -> {
-            boolean died = dead.contains(instance) && (before.isBlocked(instance)
+            boolean died = dead.contains(instance) && !isNoticedByResources(before, instance) && (before.isBlocked(instance)
                     || (before.running().isPromoted(instance, holder) ? whenPromoted : names).contains(Assignment.resource(instance)))
                     || before.silent().contains(instance) && !isConnection(instance);
             // a replica of a bundle is no node of the design, and stays with the one that holds it
@@ -89,6 +90,13 @@ final class Unwatched {
             }
         });
         return silent;
+    }
+
+    /// With `on-fail=ignore`, the monitors of the resources on a lost remote node still fail. So do their stops, and the node is fenced.
+    private boolean isNoticedByResources(ClusterCondition before, String connection) {
+        return Reconnection.of(facts, connection).filter(each -> each.onLoss() == Reconnection.Response.IGNORE).isPresent()
+                && before.placement().entrySet().stream()
+                        .anyMatch(each -> each.getValue().equals(connection) && !names.contains(Assignment.resource(each.getKey())));
     }
 
     private boolean mayGoUnnoticed(ClusterCondition before, String instance) {

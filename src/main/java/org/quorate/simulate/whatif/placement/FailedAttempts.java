@@ -41,6 +41,7 @@ final class FailedAttempts {
         for (Event event : events) {
             if (event instanceof Event.StartFails(String resource, String node) && !state.node(node).online()) {
                 state.problem().instancesWithin(resource).stream().limit(1)
+                        .filter(instance -> !state.problem().isConnection(instance))
                         .filter(instance -> COUNTED.contains(state.problem().response(instance, "start")))
                         .forEach(instance -> attempts.count(instance, node));
             }

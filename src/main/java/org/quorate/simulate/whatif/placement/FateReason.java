@@ -124,7 +124,7 @@ public sealed interface FateReason {
 
     /// Why a node runs nothing any more.
     enum Absence {
-        GONE("down"), STANDBY("in standby"),
+        GONE("down"), STANDBY("in standby"), UNMOVABLE("fenced because its connection cannot move"),
         /// it lives in another partition, unless it is fenced
         APART("unreachable");
 

@@ -24,6 +24,7 @@ import org.quorate.simulate.whatif.fencing.FencingPlan;
 import org.quorate.simulate.whatif.fencing.SharedLocks;
 import org.quorate.simulate.whatif.membership.PartitionOutcome;
 import org.quorate.simulate.whatif.membership.QuorumLoss;
+import org.quorate.simulate.whatif.state.FailedConnect;
 
 /// What becomes of each resource instance, and why.
 final class Fates {
@@ -149,6 +150,10 @@ final class Fates {
     }
 
     private FateReason.Absence absence(String node) {
+        FailedConnect failure = plan.failures().condition().paths().failedConnects().get(node);
+        if (failure != null && failure.losesNode()) {
+            return FateReason.Absence.UNMOVABLE;
+        }
         boolean lives = plan.membership().votes().stream().anyMatch(partition -> partition.nodes().contains(node))
                 && plan.lost().stream().anyMatch(each -> each.name().equals(node));
         return lives ? FateReason.Absence.APART : FateReason.Absence.GONE;

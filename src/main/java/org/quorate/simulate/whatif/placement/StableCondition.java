@@ -42,8 +42,9 @@ public final class StableCondition {
 
     private ClusterCondition create() {
         Situation situation = plan.situation();
-        ClusterState stable = FailedAttempts.of(plan.failures(), course.events())
+        ClusterState counted = FailedAttempts.of(plan.failures(), course.events())
                 .countedIn(situation.after(situation.in(disturbed), carriedOut(course.decision().assignment())));
+        ClusterState stable = ConnectionFailCounts.addTo(counted, facts, course);
         Replication replication = disturbed.replication().after(stable, situation);
         Set<String> down = nodesDown();
         // fenced nodes leave the votes at the next event

@@ -272,7 +272,7 @@ public final class Snapshot {
         Optional<ElementId> resource = facts.resources().find(fate.resource()).map(Resource::id);
         return now.timeline().stream().filter(step -> switch (step.kind()) {
             case MACHINES, CONNECTION, SERVICES, STOP, LOSS -> resource.filter(step.elements()::contains).isPresent();
-            case EVENT, DETECTION, QUORUM, PLAN, FENCING, CLIENTS -> false;
+            case EVENT, RECONNECTION, DETECTION, QUORUM, PLAN, FENCING, CLIENTS -> false;
         }).toList();
     }
 

@@ -16,6 +16,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Flow.Purpose;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
+import org.quorate.analysis.Reconnection;
 import org.quorate.analysis.Route;
 import org.quorate.model.ElementId;
 import org.quorate.model.Operation;
@@ -24,6 +25,7 @@ import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.PathLimits;
 import org.quorate.simulate.schedule.Placed;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.membership.Membership;
 import org.quorate.simulate.whatif.outage.Failures;
 import org.quorate.simulate.whatif.reach.Reach.User;
@@ -43,6 +45,7 @@ public final class ReachStage {
     private final Outage outage;
     private final Set<String> survivors;
     private final ConnectivityTests tests;
+    private final ConnectionMoves connections;
     private final Set<Replication.Link> cutLinks;
     private final Map<String, Set<String>> refused = new HashMap<>();
     private final Set<String> stranded = new HashSet<>();
@@ -66,6 +69,7 @@ public final class ReachStage {
         survivors = survivors(membership);
         survivors.addAll(failures.left());
         tests = new ConnectivityTests(facts, outage, earlier.limits());
+        connections = new ConnectionMoves(before, earlier, survivors::contains);
         users.forEach(this::checkRunning);
         cutLinks = new ReplicationLinks(facts, outage, before.placement()).cut(before.replication(), this::isUp, earlier.cutLinks());
     }
@@ -77,11 +81,16 @@ public final class ReachStage {
                 .flatMap(partition -> partition.nodes().stream()).collect(Collectors.toCollection(HashSet::new));
     }
 
+    /// Makes the remote connections fail that some events name, if a plan puts them on that node.
+    public void expect(List<Event> events) {
+        connections.expect(events);
+    }
+
     public PathEffects effects() {
         Map<String, Supplier<String>> allCauses = tests.causes(before.placement());
         allCauses.putAll(causes);
         return new PathEffects(new PathLimits(refused, tests.attributes(), restarted), stranded, lostRemotes, failedMonitors,
-                tests.changes(), cutLinks, allCauses);
+                tests.changes(), cutLinks, allCauses, connections.failed());
     }
 
     /// Checks the paths of a plan, and returns whether the scheduler must plan again with the new effects.
@@ -150,6 +159,7 @@ public final class ReachStage {
 
     private void checkPlanned(String instance, Placed placed, Node node) {
         boolean moves = !placed.before().contains(node.name());
+        Reconnection.of(facts, instance).ifPresent(reconnection -> checkConnection(reconnection, placed, node));
         reach.user(instance).ifPresent(user -> check(user, node, placed.starts() || moves));
         if (moves && !placed.starts() && facts.resources().find(instance).orElse(null) instanceof Primitive migrating
                 && !refused.getOrDefault(instance, Set.of()).contains(node.name())) {
@@ -160,6 +170,29 @@ public final class ReachStage {
                         explain(migrating, cut);
                     });
         }
+    }
+
+    private void checkConnection(Reconnection reconnection, Placed placed, Node node) {
+        String name = reconnection.name();
+        User user = reach.user(name).orElse(null);
+        if (user == null || (!placed.starts() && placed.before().contains(node.name()))) {
+            return;
+        }
+        if (connections.failsByEvent(name, node.name())) {
+            Set<String> nodes = new HashSet<>(refused.getOrDefault(name, Set.of()));
+            nodes.add(node.name());
+            refused.put(name, Set.copyOf(nodes));
+        } else if (obstacle(user, node).isEmpty()) {
+            return;
+        }
+        connections.fail(name, placed, node.name(), lostRemotes.contains(name)).ifPresent(failure -> {
+            if (failure.losesNode()) {
+                lostRemotes.add(name);
+            }
+            if (ConnectionMoves.staysStopped(reconnection, failure)) {
+                stranded.add(name);
+            }
+        });
     }
 
     private void check(User user, Node node, boolean starts) {
@@ -202,6 +235,9 @@ public final class ReachStage {
         }
         if (primitive.isRemoteConnection()) {
             lostRemotes.add(user.name());
+            if (Reconnection.of(facts, user.name()).filter(each -> each.firstWait().isEmpty()).isPresent()) {
+                stranded.add(user.name());
+            }
             return true;
         }
         Optional<Operation> monitor = PathMonitors.of(facts, primitive, cut.flow().purpose());

@@ -17,8 +17,10 @@ import org.quorate.simulate.schedule.PathLimits;
 /// @param changedTests   the connectivity tests whose result the last events have changed
 /// @param cutLinks       the replication links that have no path
 /// @param causes         by primitive, the cut routes that decide where it runs
+/// @param failedConnects by remote node, the first attempt to connect that fails
 public record PathEffects(PathLimits limits, Set<String> stranded, Set<String> lostRemotes, Map<String, Operation> failedMonitors,
-        List<TestChange> changedTests, Set<Replication.Link> cutLinks, Map<String, Supplier<String>> causes) {
+        List<TestChange> changedTests, Set<Replication.Link> cutLinks, Map<String, Supplier<String>> causes,
+        Map<String, FailedConnect> failedConnects) {
 
     public static final PathEffects NONE = of(PathLimits.NONE);
 
@@ -34,10 +36,11 @@ public record PathEffects(PathLimits limits, Set<String> stranded, Set<String> l
         changedTests = List.copyOf(changedTests);
         cutLinks = Set.copyOf(cutLinks);
         causes = Map.copyOf(causes);
+        failedConnects = Map.copyOf(failedConnects);
     }
 
     public static PathEffects of(PathLimits limits) {
-        return new PathEffects(limits, Set.of(), Set.of(), Map.of(), List.of(), Set.of(), Map.of());
+        return new PathEffects(limits, Set.of(), Set.of(), Map.of(), List.of(), Set.of(), Map.of(), Map.of());
     }
 
     /// Returns the chain from a primitive to the part that cuts its path. A sweep never needs the text.

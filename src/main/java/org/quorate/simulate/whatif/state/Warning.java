@@ -124,6 +124,26 @@ public sealed interface Warning {
         }
     }
 
+    /// Remote nodes run, but failed attempts have banned their connections from all cluster nodes.
+    record NotReconnected(List<String> remotes) implements Warning {
+
+        public NotReconnected {
+            remotes = List.copyOf(remotes);
+        }
+    }
+
+    /// A starting cluster fences remote nodes whose connections are disabled.
+    record DisabledFenced(List<String> remotes) implements Warning {
+
+        public DisabledFenced {
+            remotes = List.copyOf(remotes);
+        }
+    }
+
+    /// A remote node runs, but after a failed migration only the target of that migration tries to connect.
+    record ConnectionStuck(String remote, String node) implements Warning {
+    }
+
     /// A replicated resource loses data, its protection or its primary.
     record Replicas(ReplicaRisk risk, String resource, List<String> nodes) implements Warning {
 
@@ -163,6 +183,8 @@ public sealed interface Warning {
         UNPROTECTED,
         /// an agent promotes none of its replicas
         NO_PRIMARY,
+        /// a node stays out of the cluster until an administrator acts
+        DISCONNECTED,
         /// it does no harm this time
         LUCK,
         /// services do nothing, and count as running
@@ -176,6 +198,7 @@ public sealed interface Warning {
             case FencingDisabled _, NobodyCanFence _, NotReset _ -> Danger.TWICE;
             case StorageWaits _, LocksAwaitFencing _, StopBlocked _ -> Danger.HANG;
             case FailuresExpired _ -> Danger.LUCK;
+            case NotReconnected _, ConnectionStuck _, DisabledFenced _ -> Danger.DISCONNECTED;
             case StartCircle _ -> Danger.HANG;
             case UnstableMembership _, Disagreement _, FencingRace _, AddressKept _ -> Danger.CHANCE;
             case OnlyOneCanFence _, OneFencesFirst _, RandomRace _ -> Danger.RACE;
@@ -200,6 +223,9 @@ public sealed interface Warning {
             case LocksAwaitFencing _ -> "locks-await-fencing";
             case StopBlocked _ -> "stop-blocked";
             case Pretended _ -> "pretended";
+            case NotReconnected _ -> "not-reconnected";
+            case ConnectionStuck _ -> "connection-stuck";
+            case DisabledFenced _ -> "disabled-fenced";
             case StartCircle _ -> "start-circle";
             case FailuresExpired _ -> "failures-expired";
         };
@@ -261,6 +287,16 @@ public sealed interface Warning {
             case StartCircle(List<String> names) ->
                     "%s cannot start: the cluster provides the VM or storage for that only after this start."
                             .formatted(Names.listed(names, Prose.MOST));
+            case NotReconnected(List<String> remotes) ->
+                    ("Pacemaker has given up connecting to %s. Run pcs resource cleanup %s. "
+                            + "With reconnect_interval, a remote node returns by itself.")
+                            .formatted(Names.listed(remotes, Prose.MOST), remotes.getFirst());
+            case DisabledFenced(List<String> remotes) ->
+                    "When the cluster starts, Pacemaker fences %s, because a remote node with a disabled connection is in an unknown state."
+                            .formatted(Names.listed(remotes, Prose.MOST));
+            case ConnectionStuck(String remote, String node) ->
+                    ("%1$s stays disconnected: after the failed migration, only %2$s tries to connect. "
+                            + "Restore the path from %2$s, or ban the connection there.").formatted(remote, node);
             case StorageWaits(List<String> resources) ->
                     "DLM grants no locks without quorum. Access to %s hangs until quorum returns."
                             .formatted(Names.listed(resources, Prose.MOST));

@@ -38,6 +38,11 @@ public record Downtime(long typical, long worst, boolean isPartial) {
         return new Downtime(typical + other.typical, worst + other.worst, isPartial || other.isPartial);
     }
 
+    /// Returns the same without a time in ms during which the instance serves.
+    Downtime minus(long millis) {
+        return new Downtime(Math.max(0, typical - millis), Math.max(0, worst - millis), isPartial);
+    }
+
     public Downtime max(Downtime other) {
         return new Downtime(Math.max(typical, other.typical), Math.max(worst, other.worst), isPartial || other.isPartial);
     }

@@ -6,47 +6,71 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.Reconnection;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.whatif.fencing.FencingPlan.Duty;
+import org.quorate.simulate.whatif.fencing.FencingPlan;
 import org.quorate.simulate.whatif.placement.Course;
 import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.state.FailedConnect;
 import org.quorate.simulate.whatif.timeline.TimelineStep.Ending;
 import org.quorate.simulate.whatif.timeline.TimelineStep.Kind;
 
 /// Remote nodes that are lost together with cluster nodes: corosync does not know of them, so they are noticed later. Where the node that held the
-/// connection is lost, another one tries to connect, and gives up when that has timed out; else the connection's monitor fails.
+/// connection is lost, another one tries to connect, and gives up when that has timed out; else the connection's monitor fails. A healthy remote node is lost in the same way
+/// if its connection moves to a cluster node that cannot reach it.
 ///
 /// Source: Pacemaker Remote, "Remote connection resource"; daemons/controld/controld_remote_ra.c
 ///
 record LateRemotes(Course course, List<Late> remotes, Set<String> names) {
 
-    private static final long SECOND = Timeline.SECOND;
+    
 
     LateRemotes(Course course, List<Late> remotes) {
         this(course, List.copyOf(remotes), remotes.stream().map(Late::name).collect(Collectors.toSet()));
     }
 
     /// One of them, with the resource that connects to it.
-    record Late(String name, Primitive connection, Monitor monitor) {
+    record Late(String name, Primitive connection, Monitor monitor, Reconnection reconnection) {
     }
 
     static LateRemotes of(Facts facts, Course course) {
         List<Late> remotes = new ArrayList<>();
-        for (Node lost : course.plan().lost()) {
-            Optional<Primitive> connection = facts.topology().find(lost.element(), Primitive.class);
-            if (course.isMembershipChanged() && lost.kind() == Node.Kind.REMOTE && connection.isPresent()) {
-                remotes.add(new Late(lost.name(), connection.get(), Monitor.of(facts.actions(), connection)));
-            }
+        Stream<Node> unmovable =
+                course.plan().duties().stream().filter(duty -> duty.cause() == FencingPlan.Cause.CONNECTION).map(Duty::target);
+        for (Node lost : Stream.concat(course.plan().lost().stream().filter(_ -> course.isMembershipChanged()), unmovable).toList()) {
+            Reconnection.of(facts, lost.name()).ifPresent(each -> remotes
+                    .add(new Late(lost.name(), each.connection(), Monitor.of(facts.actions(), Optional.of(each.connection())), each)));
         }
         return new LateRemotes(course, remotes);
     }
 
     /// @param connecting when a connection can be tried from another node
     TimelineStep detection(Late late, When planned, When connecting) {
+        FailedConnect failure = course.before().paths().failedConnects().get(late.name());
+        if (failure != null && failure.losesNode()) {
+            return failedMove(late, failure, failure.isOfMigration() ? planned : connecting);
+        }
         return isHeldByTheLost(late.name(), course) ? timeout(late, connecting) : monitor(late, planned);
+    }
+
+    /// Whether an action of the DC finds the loss, and no monitor.
+    boolean isFoundByAttempt(String remote) {
+        FailedConnect failure = course.before().paths().failedConnects().get(remote);
+        return isHeldByTheLost(remote, course) || (failure != null && failure.losesNode());
+    }
+
+    private static TimelineStep failedMove(Late late, FailedConnect failure, When begin) {
+        long timeout = failure.isOfMigration() ? late.reconnection().migrationTimeout() : late.reconnection().startTimeout();
+        String text = "The connection to %s fails to %s %s".formatted(late.name(), failure.isOfMigration() ? "migrate to" : "start on",
+                failure.node());
+        String origin = "%s timeout %s of the connection resource".formatted(failure.isOfMigration() ? "migrate_from" : "start",
+                Durations.seconds(timeout));
+        return step(late, begin, begin.plus(timeout, timeout), "no connection", text + ".", origin).asMilestone(text);
     }
 
     LateRemotes only(Predicate<Late> which) {
@@ -55,7 +79,7 @@ record LateRemotes(Course course, List<Late> remotes, Set<String> names) {
 
     /// The names of those to which another node has to connect.
     List<String> reconnected() {
-        return remotes.stream().map(Late::name).filter(name -> isHeldByTheLost(name, course)).toList();
+        return remotes.stream().map(Late::name).filter(this::isFoundByAttempt).toList();
     }
 
     static boolean isHeldByTheLost(String remote, Course course) {
@@ -64,7 +88,7 @@ record LateRemotes(Course course, List<Late> remotes, Set<String> names) {
     }
 
     private static TimelineStep timeout(Late late, When planned) {
-        long timeout = Operations.timeout(late.connection(), "start", 60 * SECOND);
+        long timeout = late.reconnection().startTimeout();
         return step(late, planned, planned.plus(timeout, timeout), "no connection", "The attempt to reconnect to %s times out.".formatted(late.name()),
                 "start timeout %s of the connection resource".formatted(Durations.seconds(timeout)));
     }

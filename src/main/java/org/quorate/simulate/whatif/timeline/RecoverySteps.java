@@ -90,7 +90,7 @@ final class RecoverySteps {
     /// what happens to an instance, in its order
     private Stream<RecoveryAction> actions(Primitive primitive, Fate fate, Course course, List<String> fenced) {
         boolean starts = fate.turn() == Turn.MOVED || fate.turn() == Turn.RESTARTED || fate.turn() == Turn.STARTED;
-        if (primitive.isRemoteConnection() && fate.turn() == Turn.RESTARTED && course.plan().situation().gone().contains(fate.instance())) {
+        if (primitive.isRemoteConnection() && starts && fate.from().isPresent() && course.plan().situation().gone().contains(fate.instance())) {
             return Stream.of(new RecoveryAction(Deed.BOOT, primitive, fate, Awaits.FENCING, OperationTimes.of(facts, primitive, "boot"), 60 * SECOND));
         }
         if (primitive.isRemoteConnection()) {

@@ -52,14 +52,17 @@ public final class Timeline {
         Phase planning = new PlanningSteps(facts).after(timeouts.ready(), course, late);
         RecoverySteps recovery = new RecoverySteps(facts);
         RecoveryOrder actions = recovery.actions(course);
-        Transitions.Result transitions = new Transitions(facts, course, new FencingSteps(facts, order), actions, late).run(planning.end());
+        ReconnectionWaits waits = new ReconnectionWaits(facts, course);
+        Transitions.Result transitions =
+                new Transitions(facts, course, new FencingSteps(facts, order), actions, late, waits).run(planning.end());
         List<TimelineStep> following = Stream.of(noticing.steps(), timeouts.steps(), planning.steps(), transitions.steps(), recovery.steps(actions, course),
                         ClientSteps.after(facts, actions)).flatMap(List::stream).map(timeouts::afterAttempts)
                 .sorted(Comparator.comparingLong(TimelineStep::typical)).toList();
         String end = course.events().isEmpty() ? "No event has occurred yet." : end(course, following.isEmpty(),
                 isUnchanged, isStorageUnknown);
         return new Result(Stream.concat(Stream.of(new Timeline(facts, words).event(course, end)), following.stream()).toList(),
-                Downtimes.of(facts, actions, course, timeouts), actions.actions().stream().anyMatch(actions::awaitsUnmeasuredDatabase),
+                waits.withoutServingTime(Downtimes.of(facts, actions, course, timeouts)),
+                actions.actions().stream().anyMatch(actions::awaitsUnmeasuredDatabase),
                 transitions.postponed(), PredictedActions.of(course, actions, transitions.fencingWaits()));
     }
 

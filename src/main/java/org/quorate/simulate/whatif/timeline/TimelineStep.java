@@ -35,7 +35,7 @@ public record TimelineStep(Kind kind, Lane lane, Ending ending, long begin, long
     }
 
     /// What kind of step it is. Only clients notice a step of the kind `CLIENTS`; the cluster can be stable before it ends.
-    public enum Kind { EVENT, DETECTION, QUORUM, PLAN, FENCING, MACHINES, CONNECTION, SERVICES, STOP, LOSS, CLIENTS }
+    public enum Kind { EVENT, DETECTION, QUORUM, PLAN, FENCING, MACHINES, CONNECTION, SERVICES, STOP, LOSS, CLIENTS, RECONNECTION }
 
     /// How a step comes out.
     public enum Ending {

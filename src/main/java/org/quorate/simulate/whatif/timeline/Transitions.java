@@ -39,6 +39,8 @@ public final class Transitions {
     private final List<TimelineStep> steps = new ArrayList<>();
     private final Set<String> postponed = new HashSet<>();
     private final Set<Awaits> fencingWaits = EnumSet.noneOf(Awaits.class);
+    private final ReconnectionAttempts attempts;
+    private final ReconnectionWaits waits;
     private LateRemotes unnoticed;
     private FailingStarts devices;
 
@@ -55,13 +57,15 @@ public final class Transitions {
     record Result(List<TimelineStep> steps, Set<String> postponed, Set<Awaits> fencingWaits) {
     }
 
-    Transitions(Facts facts, Course course, FencingSteps fencing, RecoveryOrder order, LateRemotes late) {
+    Transitions(Facts facts, Course course, FencingSteps fencing, RecoveryOrder order, LateRemotes late, ReconnectionWaits waits) {
         this.facts = facts;
         this.course = course;
         this.fencing = fencing;
         this.order = order;
         pending = new ArrayList<>(order.actions());
         unnoticed = late;
+        attempts = new ReconnectionAttempts(facts, course);
+        this.waits = waits;
         devices = FailingStarts.of(facts, course);
     }
 
@@ -80,6 +84,8 @@ public final class Transitions {
         for (Optional<Abort> abort = abort(current); abort.isPresent(); abort = abort(current)) {
             current = next(current, abort.get());
         }
+        steps.addAll(attempts.steps());
+        steps.addAll(waits.steps());
         return new Result(steps, postponed, fencingWaits);
     }
 
@@ -94,13 +100,20 @@ public final class Transitions {
         if (!duties.isEmpty()) {
             fencingWaits.addAll(delaysConnections(duties) ? Set.of(Awaits.FENCING, Awaits.REMOTE_FENCING) : Set.of(Awaits.FENCING));
         }
-        order.schedule(pending, action -> unnoticed.isAbout(action.fate()) ? UNSCHEDULED : switch (action.awaits()) {
+        attempts.afterFencing(duties.stream().filter(Duty::isPossible).map(duty -> duty.target().name()).toList(), planned, fenced.end());
+        waits.fenced(duties, planned);
+        order.schedule(pending, action -> unnoticed.isAbout(action.fate()) ? UNSCHEDULED : earliest(action, transition));
+        return transition;
+    }
+
+    private When earliest(RecoveryAction action, Transition transition) {
+        When scheduled = switch (action.awaits()) {
             case NOTHING -> When.EVENTS;
             case PLAN -> transition.planned();
             case REMOTE_FENCING -> transition.connecting();
             case FENCING -> transition.fenced();
-        });
-        return transition;
+        };
+        return waits.earliest(action, attempts.earliest(action, scheduled));
     }
 
     /// A connection is never probed on remote and guest nodes, so its start waits for their fencing. A guest is fenced with its host.
@@ -116,7 +129,16 @@ public final class Transitions {
         return Stream.of(pending.stream().flatMap(action -> cause(action).map(cause -> new Abort(order.end(action), cause)).stream()),
                 unnoticed.remotes().stream()
                         .map(late -> new Abort(detection(late, transition).end(), "the connection to " + late.name() + " failed")),
-                failedStarts(transition)).flatMap(aborts -> aborts).min(Comparator.comparingLong(abort -> abort.time().typical()));
+                failedStarts(transition), failedAttempt(transition).stream()).flatMap(aborts -> aborts)
+                .min(Comparator.comparingLong(abort -> abort.time().typical()));
+    }
+
+    /// Only the first failed attempt to reconnect counts, and only if an action has not begun by then.
+    private Optional<Abort> failedAttempt(Transition transition) {
+        return attempts.firstFailure(transition.planned())
+                .filter(time -> pending.stream().filter(action -> !unnoticed.isAbout(action.fate()))
+                        .anyMatch(action -> order.begin(action).typical() >= time.typical()))
+                .map(time -> new Abort(time, "an attempt to reconnect to a remote node failed"));
     }
 
     /// Fence devices start at the same time as connections.
@@ -140,12 +162,13 @@ public final class Transitions {
 
     private Transition next(Transition aborted, Abort abort) {
         Predicate<RecoveryAction> hasBegun = action -> order.begin(action).typical() < abort.time().typical();
-        Predicate<Late> isConnecting = late -> LateRemotes.isHeldByTheLost(late.name(), course)
+        Predicate<Late> isConnecting = late -> unnoticed.isFoundByAttempt(late.name())
                 && aborted.connecting().typical() < abort.time().typical();
         When actionsEnd = Stream.concat(pending.stream().filter(hasBegun).map(order::end),
                 unnoticed.remotes().stream().filter(isConnecting).map(late -> detection(late, aborted).end()))
                 .reduce(When.later(abort.time(), aborted.fenced()), When::later);
-        When idle = aborted.connecting().typical() <= abort.time().typical() ? awaitDevices(aborted, actionsEnd) : actionsEnd;
+        When devicesEnd = aborted.connecting().typical() <= abort.time().typical() ? awaitDevices(aborted, actionsEnd) : actionsEnd;
+        When idle = attempts.awaitRunning(abort.time(), devicesEnd);
         When finished = idle.plus(delay(facts), delay(facts));
         pending.removeIf(hasBegun);
         notePostponed();

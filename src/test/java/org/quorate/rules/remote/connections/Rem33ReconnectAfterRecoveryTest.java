@@ -4,6 +4,7 @@ import static org.quorate.analysis.CabledDesigns.design;
 import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
+import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
 
 class Rem33ReconnectAfterRecoveryTest {
@@ -21,9 +22,20 @@ class Rem33ReconnectAfterRecoveryTest {
     }
 
     @Test
-    void aLongIntervalOrNoneIsFine() {
+    void aLongIntervalIsFine() {
         verdict("300s", PREFERENCE).findsNothing();
-        verdict("0", PREFERENCE).findsNothing();
+    }
+
+    @Test
+    void noIntervalIsTheShortest() {
+        verdict("0", PREFERENCE).finds(on("resource.r1").ofCase("none").at("reconnect_interval")).everyFixRemoves();
+    }
+
+    @Test
+    void aNodeWithoutFailoverMustOnlyReturn() {
+        Designs designs = Designs.cluster().hosts(3).remote("r1").fenceEach().resource("app").confine("app", "r1");
+        RuleVerdict.of("REM-33", designs.design()).finds(on("r1").ofCase("none").at("reconnect_interval"));
+        RuleVerdict.of("REM-33", designs.meta("r1", "failure-timeout", "600s").design()).findsNothing();
     }
 
     @Test

@@ -1,0 +1,142 @@
+package org.quorate.simulate.whatif.timeline;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.quorate.analysis.Durations;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Part;
+import org.quorate.analysis.Reconnection;
+import org.quorate.simulate.schedule.Placed;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.event.Prose;
+import org.quorate.simulate.whatif.fencing.FencingPlan;
+import org.quorate.simulate.whatif.placement.Course;
+import org.quorate.simulate.whatif.placement.Fate;
+import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.state.FailedConnect;
+import org.quorate.simulate.whatif.timeline.RecoveryAction.Deed;
+import org.quorate.text.Names;
+
+/// Delays the connection to a remote node that answers again: until its failure expires, or until another cluster node has given up.
+final class ReconnectionWaits {
+
+    /// @param text a sentence with a placeholder for the names
+    private record Wait(When begin, When end, String text, String origin) {
+    }
+
+    private final Facts facts;
+    private final Course course;
+    private final Map<String, Wait> waits = new LinkedHashMap<>();
+    /// By remote node, when the cluster has found it lost.
+    private final Map<String, When> lost = new HashMap<>();
+    private final Map<String, FencingPlan.Cause> causes = new HashMap<>();
+    /// By remote node, how much later it is connected because of its wait.
+    private final Map<String, Long> delays = new HashMap<>();
+
+    ReconnectionWaits(Facts facts, Course course) {
+        this.facts = facts;
+        this.course = course;
+    }
+
+    void fenced(List<FencingPlan.Duty> duties, When planned) {
+        for (FencingPlan.Duty duty : duties) {
+            lost.put(duty.target().name(), planned);
+            causes.put(duty.target().name(), duty.cause());
+        }
+    }
+
+    /// Returns when an action can begin that would otherwise begin at a time.
+    When earliest(RecoveryAction action, When otherwise) {
+        Reconnection reconnection = action.primitive().isRemoteConnection() ? Reconnection.of(facts, action.name()).orElse(null) : null;
+        if (reconnection == null) {
+            return otherwise;
+        }
+        Wait wait = waits.get(action.name());
+        if (wait == null) {
+            wait = afterLoss(reconnection).or(() -> afterFailedStart(reconnection, otherwise))
+                    .or(() -> afterReturn(reconnection, action.fate(), otherwise)).orElse(null);
+        }
+        // A host boots during the wait.
+        long overlap = action.deed() == Deed.BOOT ? action.typical() : 0;
+        if (wait == null || wait.end.typical() - overlap <= otherwise.typical()) {
+            return otherwise;
+        }
+        When begin = When.later(otherwise, new When(wait.end.typical() - overlap, wait.end.bound() - overlap));
+        waits.put(action.name(), wait);
+        delays.putIfAbsent(action.name(), begin.typical() - otherwise.typical());
+        return begin;
+    }
+
+    private Optional<Wait> afterLoss(Reconnection reconnection) {
+        When noticed = lost.get(reconnection.name());
+        if (noticed == null || causes.get(reconnection.name()) != FencingPlan.Cause.APART
+                || LateRemotes.isHeldByTheLost(reconnection.name(), course)) {
+            return Optional.empty();
+        }
+        return reconnection.firstWait().filter(millis -> millis > 0).map(millis -> new Wait(noticed, noticed.plus(millis, millis),
+                "The failure of the connection to %s expires.", expiry(reconnection)));
+    }
+
+    /// After a failed migration, Pacemaker first starts the connection on the same target.
+    private Optional<Wait> afterFailedStart(Reconnection reconnection, When begin) {
+        FailedConnect failure = course.before().paths().failedConnects().get(reconnection.name());
+        if (failure == null || failure.kind() == FailedConnect.Kind.TAKEOVER) {
+            return Optional.empty();
+        }
+        long timeout = reconnection.startTimeout();
+        return Optional.of(new Wait(begin, begin.plus(timeout, timeout),
+                "The attempt to connect to %s from " + failure.node().replace("%", "%%") + " times out.",
+                "start timeout %s of the connection resource".formatted(Durations.seconds(timeout))));
+    }
+
+    /// A node that returns is found by the next round of attempts. A cleanup, or a cluster node that joins, causes an attempt at once.
+    private Optional<Wait> afterReturn(Reconnection reconnection, Fate fate, When begin) {
+        boolean isRepaired =
+                course.events().stream().anyMatch(event -> event instanceof Event.Return || event instanceof Event.Reachability);
+        boolean isCleanedUp = course.events().contains(new Event.Return(Part.of(reconnection.connection().id())));
+        if (fate.turn() != Turn.STARTED || !isRepaired || isCleanedUp || !course.hadQuorum() || !course.joined().isEmpty()) {
+            return Optional.empty();
+        }
+        long pause = reconnection.pause((int) reconnection.holders().stream().filter(course.before().up()::contains).count());
+        return Optional.of(new Wait(begin, begin.plus(pause / 2, pause), "Pacemaker tries again to connect to %s.",
+                "half of the %s pause between attempts; %s".formatted(Durations.seconds(pause), expiry(reconnection))));
+    }
+
+    private static String expiry(Reconnection reconnection) {
+        return (reconnection.interval() > 0 ? Reconnection.INTERVAL : "failure-timeout") + " " + Durations.seconds(reconnection.expiry());
+    }
+
+    List<TimelineStep> steps() {
+        Map<Wait, List<String>> alike =
+                waits.keySet().stream().collect(Collectors.groupingBy(waits::get, LinkedHashMap::new, Collectors.toList()));
+        return alike.entrySet().stream().map(entry -> step(entry.getKey(), entry.getValue())).toList();
+    }
+
+    private static TimelineStep step(Wait wait, List<String> names) {
+        return new TimelineStep(TimelineStep.Kind.RECONNECTION, Lane.of(Lane.Subject.NODES, names), TimelineStep.Ending.DONE,
+                wait.begin.typical(), wait.end.typical(), wait.end.bound(), "wait to reconnect",
+                wait.text.formatted(Names.listed(names, Prose.MOST)), List.of(), wait.origin);
+    }
+
+    /// Removes the time in which an instance still serves: on its remote node until that is fenced for a connection that cannot move,
+    /// and on another node until it moves back.
+    Map<String, Downtime> withoutServingTime(Map<String, Downtime> downtimes) {
+        if (delays.isEmpty() && !causes.containsValue(FencingPlan.Cause.CONNECTION)) {
+            return downtimes;
+        }
+        Map<String, Downtime> shorter = new HashMap<>(downtimes);
+        for (Fate fate : course.fates()) {
+            String remote = fate.from().orElse("");
+            When running = causes.get(remote) == FencingPlan.Cause.CONNECTION ? lost.getOrDefault(remote, When.EVENTS) : When.EVENTS;
+            Placed first = course.decision().first().place(fate.instance());
+            boolean movesBack = fate.from().equals(fate.to()) && first != null && first.runs() && !first.runsOn().equals(fate.to());
+            long serving = running.typical() + (movesBack ? delays.getOrDefault(remote, 0L) : 0);
+            shorter.computeIfPresent(fate.instance(), (_, downtime) -> downtime.minus(serving));
+        }
+        return shorter;
+    }
+}
