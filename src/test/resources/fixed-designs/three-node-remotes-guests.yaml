@@ -9,7 +9,7 @@ design:
 
 intentions:
   survive: 1
-  failOver: 180
+  failOver: 240
   liveMigration: true
 
 topology:

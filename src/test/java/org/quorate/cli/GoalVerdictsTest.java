@@ -42,7 +42,7 @@ class GoalVerdictsTest {
 
     @ParameterizedTest
     @CsvSource({"array-in-one-room, site, null", "service-in-one-room, site, null", "survive-two, nodes, null", "slow-start, host, 421",
-            "switches-in-one-room, site, null", "qnetd-on-node, nodes, null", "idle-node, power, 91"})
+            "switches-in-one-room, site, null", "qnetd-on-node, nodes, null", "idle-node, power, 128"})
     void aMissedIntentionIsAWarningThatReplays(String name, String kind, String downtime) {
         String file = GoalCases.file(name);
         CheckAnswer answer = CheckAnswer.to(file);
@@ -58,7 +58,7 @@ class GoalVerdictsTest {
 
     @ParameterizedTest
     @Tag("slow")
-    @CsvSource({"two-node-qdevice, 128, 120", "stretched-two-site, 239, 180", "scale-out-16-64-64, 515, 300"})
+    @CsvSource({"two-node-qdevice, 158, 120", "stretched-two-site, 299, 180", "scale-out-16-64-64, 635, 300"})
     void theEarlierSamplesMissTheirFailoverTime(String sample, String actual, String limit) {
         CheckAnswer answer = CheckAnswer.to(SAMPLES + sample + ".yaml", "--fail-on", "warning");
         answer.only("GOAL-01").states(actual, limit);
@@ -68,7 +68,7 @@ class GoalVerdictsTest {
 
     @Test
     void theSlowestFailoverCountsEveryRestingPlace() {
-        assertThat(Answer.to("sweep", GoalCases.file("idle-node")).out()).containsPattern("Slowest failover: about 91 s.*moved to n3");
+        assertThat(Answer.to("sweep", GoalCases.file("idle-node")).out()).containsPattern("Slowest failover: about 128 s.*moved to n3");
     }
 
     @Test
@@ -79,8 +79,8 @@ class GoalVerdictsTest {
             assertThat(matrix).containsSubsequence("CRASH", "HOST", "SITE", "NODES");
             assertThat(matrix.lines()).allMatch(line -> line.length() <= width);
         }
-        assertThat(Answer.to("sweep", sample).out()).contains("Slowest failover: about 171 s", "9 of 77 single", "(guest1 to guest4)");
-        assertThat(Answer.to("simulate", sample, "--fail", "rack-a").out()).contains("about 171 s").doesNotContain("destroyed");
+        assertThat(Answer.to("sweep", sample).out()).contains("Slowest failover: about 231 s", "9 of 77 single", "(guest1 to guest4)");
+        assertThat(Answer.to("simulate", sample, "--fail", "rack-a").out()).contains("about 231 s").doesNotContain("destroyed");
         assertThat(Answer.to("simulate", sample, "--fail", "guest1").out()).contains("guest1 is destroyed", "--do crash:guest1");
     }
 

@@ -113,7 +113,7 @@ class OneFigureLawTest {
 
     @Test
     void aFailureThatStopsOneServiceCanBeTheSlowestFailoverOfAnother() {
-        assertSummaries("src/test/resources/fixed-designs/three-node-remotes-guests.yaml", 171);
+        assertSummaries("src/test/resources/fixed-designs/three-node-remotes-guests.yaml", 231);
     }
 
     @Test

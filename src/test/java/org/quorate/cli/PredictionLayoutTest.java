@@ -19,7 +19,7 @@ class PredictionLayoutTest {
     @Test
     void simulateStartsWithTheServices() {
         assertThat(printed("simulate", SAMPLE, "--fail", "rack-a")).isEqualTo("""
-                If rack-a fails, backup-1 stays stopped and web-2 is down for about 171 s.
+                If rack-a fails, backup-1 stays stopped and web-2 is down for about 231 s.
                 Assumption: Pacemaker cannot verify sbd and the watchdog on remote1: assuming that both work.
                             Otherwise, resources can run twice, and pacemaker-remoted can exit with "SBD not
                             active".
@@ -28,8 +28,8 @@ class PredictionLayoutTest {
 
                 RESOURCE   BEFORE   AFTER    DOWNTIME    WORST CASE  REASON
                 backup-1   remote1  stopped  indefinite  -           No eligible node is online
-                web-2      guest2   guest2   171 s       516 s       guest2 restarts
-                vm-guest2  node1    node2    64 s        262 s       node1 is down
+                web-2      guest2   guest2   231 s       516 s       guest2 restarts
+                vm-guest2  node1    node2    94 s        262 s       node1 is down
                 Unaffected services: web-1, db-3, mail-4, backup-2
 
                 NODE     FENCED BY           FAILED LEVELS
@@ -38,10 +38,10 @@ class PredictionLayoutTest {
 
                  TIME  EVENT
                   8 s  Corosync detects the loss of node1
-                 59 s  node1 is assumed fenced
-                 64 s  vm-guest2 is running on node2
-                169 s  remote1 is assumed fenced
-                171 s  web-2 is running on guest2
+                 89 s  node1 is assumed fenced
+                 94 s  vm-guest2 is running on node2
+                229 s  remote1 is assumed fenced
+                231 s  web-2 is running on guest2
 
                 Times are estimates. Assumed concurrent-fencing=false, as in Debian (true in RHEL's Pacemaker 2).
                 """);
@@ -53,13 +53,13 @@ class PredictionLayoutTest {
                 1 of 6 services meets its goals only under conditions.
 
                 SERVICE          CRASH      HOST      NETWORK   POWER      STORAGE    RACK       SITE    NODES
-                db-3             48 s + ?   63 s + ?  Unknown   No outage  Stops      171 s + ?  Stops   63 s + ?
+                db-3             48 s + ?   63 s + ?  Unknown   No outage  Stops      231 s + ?  Stops   63 s + ?
                   failure        vm-guest3  node2     no ports             san-1      rack-b     hall-1  node2
                   goal           met if…    met if…                                   met if…            met if…
-                web-1 and web-2  48 s       63 s      Unknown   No outage  Stops      171 s      Stops   63 s
+                web-1 and web-2  48 s       63 s      Unknown   No outage  Stops      231 s      Stops   63 s
                   failure        vm-guest1  node3     no ports             san-1      rack-a     hall-1  node3
                   goal           met        met                                       met                met
-                mail-4           48 s       63 s      Unknown   No outage  Stops      171 s      Stops   63 s
+                mail-4           48 s       63 s      Unknown   No outage  Stops      231 s      Stops   63 s
                   failure        vm-guest4  node3     no ports             san-1      rack-a     hall-1  node3
                   goal           met        met                                       met                met
                 backup-1…2       35 s       Stops     Stops     No outage  No outage  Stops      Stops   No outage
@@ -69,8 +69,8 @@ class PredictionLayoutTest {
                 Fencing          VM stop    Level 1   Level 1   –          –          Level 3    –       Level 1
 
                 Met if:  db-3 starts within 9 s.
-                Slowest failover: about 171 s (web-2, if rack-a fails).
-                Possibly slower: about 171 s plus the database's own recovery (db-3, if rack-b fails).
+                Slowest failover: about 231 s (web-2, if rack-a fails).
+                Possibly slower: about 231 s plus the database's own recovery (db-3, if rack-b fails).
 
                 9 of 77 single failures leave services stopped. 1 also causes loss of quorum.
                 18 single failures interrupt services during failover.

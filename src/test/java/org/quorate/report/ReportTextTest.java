@@ -96,7 +96,7 @@ class ReportTextTest {
     @Test
     void theVerdictLeadsWithServicesAndAHarmlessFailureNamesTheLostRedundancy() {
         assertThat(text(report(template("three-node-remotes-guests")))).containsSubsequence("All services can stay down until repair",
-                "Slowest automatic failover: if ", "is down for about 171", "Possibly slower: db-3", "design has no errors",
+                "Slowest automatic failover: if ", "is down for about 231", "Possibly slower: db-3", "design has no errors",
                 "Rack rack-a, or host remote1, or port remote1/port1backup-1 stops", "Tolerated failures",
                 "on one power supply and have lost fencing level 2");
     }

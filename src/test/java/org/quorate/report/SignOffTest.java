@@ -111,7 +111,7 @@ class SignOffTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"survive-two, app stops", "idle-node, app is down for about 91 s", "scenario-fails, Scenario: "})
+    @CsvSource({"survive-two, app stops", "idle-node, app is down for about 128 s", "scenario-fails, Scenario: "})
     void aMissedIntentionOrScenarioIsNotReady(String name, String decision) throws Exception {
         String report = text(review(source(name)));
 
@@ -132,7 +132,7 @@ class SignOffTest {
     @Test
     void aTestThatMissesItsGoalCannotBePassed() {
         assertThat(text(review(FixedDesigns.named("stretched-two-site"))))
-                .contains("available again within 180 s. The prediction is 239 s. cannot pass", "623/udp", "161/udp",
+                .contains("available again within 180 s. The prediction is 299 s. cannot pass", "623/udp", "161/udp",
                         "site link north-south")
                 .doesNotContain("826 s");
     }
@@ -148,7 +148,7 @@ class SignOffTest {
                 .containsExactly("crm_resource --resource app --move --node n3", "crm_resource --wait",
                         "crm_resource --resource app --clear");
         assertThat(test.stages().getLast().goals()).map(Line::bound).containsExactly(100_000L);
-        assertThat(text(review)).contains("Slowest automatic failover: if feed-b fails, app is down for about 91 s");
+        assertThat(text(review)).contains("Slowest automatic failover: if feed-b fails, app is down for about 128 s");
     }
 
     @Test

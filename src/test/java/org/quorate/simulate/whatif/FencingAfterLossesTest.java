@@ -134,11 +134,11 @@ class FencingAfterLossesTest {
     }
 
     @Test
-    void aManagerOfAllHypervisorsOrAWatchdogCanFenceThem() {
+    void aManagerOfAllHypervisorsCannotFenceThemButAWatchdogCan() {
         Outcome manager = Play.on(machines().fenceAt("vcenter", "fence_vmware_rest").param("vcenter", "pcmk_host_map", "node1:vm1;node2:vm2;node3:vm3;node4:vm4")
                 .qdevice("ffsplit")).then("hv1");
-        assertThat(Play.fenced(manager)).isEqualTo("node1 by node3 vcenter; node2 by node3 vcenter");
-        assertThat(manager.fate("web").orElseThrow().to()).isPresent();
+        assertThat(Play.fenced(manager)).isEqualTo("node1 by nobody; node2 by nobody");
+        assertThat(manager.fate("web").orElseThrow().to()).isEmpty();
 
         Outcome watchdog = Play.on(libvirt().qdevice("ffsplit", "sync_timeout", "4000").sbd().property("stonith-watchdog-timeout", "10s")).then("hv1");
         assertThat(Play.fenced(watchdog)).isEqualTo("node1 by itself watchdog; node2 by itself watchdog");

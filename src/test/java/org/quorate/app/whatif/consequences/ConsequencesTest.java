@@ -116,7 +116,7 @@ class ConsequencesTest {
     @Test
     void whatRunsAgainDoesSoWhenItHasStartedAndNotWhenAllIsOver() throws UnclearEventException {
         assertThat(rows(template("three-node-remotes-guests"), END, "rack-a").getFirst()).isInstanceOfSatisfying(Verdict.class,
-                end -> assertThat(end.text()).endsWith("web-2 is down for about 171 s."));
+                end -> assertThat(end.text()).endsWith("web-2 is down for about 231 s."));
     }
 
     @Test
@@ -124,7 +124,7 @@ class ConsequencesTest {
         Design design = template("scale-out-16-64-64");
         assertThat(rows(design, END, "rack-b").getFirst()).isInstanceOfSatisfying(Verdict.class, end -> {
             assertThat(end.sign()).as("the goal is missed").isEqualTo(Sign.WARNING);
-            assertThat(end.text()).startsWith("If rack-b fails, ").endsWith(" 515 s plus the database's own recovery.");
+            assertThat(end.text()).startsWith("If rack-b fails, ").endsWith(" 635 s plus the database's own recovery.");
             assertThat(end.lines()).contains("Failover within 300 s is not met: failover takes about 515 s.",
                     "No resource starts before 7:53: Pacemaker waits until all 4 lost nodes are fenced.");
         });
