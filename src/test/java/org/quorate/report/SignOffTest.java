@@ -139,7 +139,7 @@ class SignOffTest {
 
     @Test
     void theSlowestFailoverIsTestedAfterAMove() throws Exception {
-        Review review = withGoals("idle-node", "goals: [{survive: [power], within: 100}]\n");
+        Review review = withGoals("idle-node", "goals: [{survive: [power], within: 150}]\n");
         AcceptanceTest test =
                 AcceptanceTests.of(review).stream().filter(each -> each.title().equals("The slowest required failover")).findFirst()
                         .orElseThrow();
@@ -147,7 +147,7 @@ class SignOffTest {
         assertThat(test.stages().getFirst().deeds()).map(Deed::text)
                 .containsExactly("crm_resource --resource app --move --node n3", "crm_resource --wait",
                         "crm_resource --resource app --clear");
-        assertThat(test.stages().getLast().goals()).map(Line::bound).containsExactly(100_000L);
+        assertThat(test.stages().getLast().goals()).map(Line::bound).containsExactly(150_000L);
         assertThat(text(review)).contains("Slowest automatic failover: if feed-b fails, app is down for about 128 s");
     }
 

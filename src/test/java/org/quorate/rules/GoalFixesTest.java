@@ -51,13 +51,21 @@ class GoalFixesTest {
             san-one-switch    | shop | STORAGE | Mirror array to a second array                   | [1 array, 1 port]
             qnetd-behind-room | app  | SITE    | Add a direct site link between room-b and room-c | [1 site link]
             qnetd-by-address  | app  | HOST    | Move arbiter to a separate host                  | [1 host, 2 ports, 2 power connections]
-            vm-same-name      | app  | HOST    | Move v1 to esx2                                  | []
             """)
     void oneChangeMeetsTheGoal(String file, String service, FailureKind kind, String change, String hardware) {
         GoalAdvice.Found found = found(requiring(read(file), kind), service, kind);
 
         assertThat(found.changes()).containsExactly(change);
         assertThat(found.hardware()).hasToString(hardware);
+    }
+
+    @Test
+    void vmsOnOneHostNeedAnotherHostAndFencingThatWorksWithoutIt() {
+        GoalAdvice.Found found = found(requiring(read("vm-same-name"), FailureKind.HOST), "app", FailureKind.HOST);
+
+        assertThat(found.changes()).containsExactly("Move v1 to esx2",
+                "Enable watchdog fencing for all cluster nodes (diskless SBD, stonith-watchdog-timeout)");
+        assertThat(found.hardware()).isEmpty();
     }
 
     @Test
