@@ -125,7 +125,7 @@ public record Outcome(List<Event> events, List<Death> dead, List<PartitionOutcom
         return fates.stream().filter(fate -> fate.instance().equals(instance)).findFirst();
     }
 
-    /// Returns the downtime of an instance that runs again. The timeline has no step for a container that Pacemaker creates, so its
+    /// Returns the downtime of an instance that runs again. The timeline has no step for the address or connection of a bundle, so their
     /// downtime lasts until the cluster is stable.
     public Optional<Downtime> downtime(Fate fate) {
         Optional<Downtime> timed = Optional.ofNullable(downtimes.get(fate.instance()));

@@ -60,6 +60,17 @@ class ClientDowntimeTest {
     }
 
     @Test
+    void theServiceOfABundleWaitsForItsContainer() throws UnusableFileException {
+        Outcome outcome = Play.on(design(4, """
+                {primitive: web, agent: 'ocf:heartbeat:apache'},
+                    {bundle: it, of: web, container: {engine: podman, options: {image: web}}, network: {options: {control-port: 3124}}}"""))
+                .then("standby:n1");
+        assertThat(outcome.timeline()).filteredOn(step -> step.begin() > 0).map(step -> step.typical() + " " + step.text())
+                .containsExactly("2500 web:0 stops on it-0.", "4500 it-podman-0 stops on n1.", "6500 it-podman-0 is running on n2.",
+                        "8500 web:0 is running on it-0.");
+    }
+
+    @Test
     void aGuestNodeBootsOnce() {
         Design design = Designs.cluster().nodes(3).fenceEach().guest("vm", "guest").location("vm", "node1", "100").resource("web")
                 .confine("web", "guest").design();

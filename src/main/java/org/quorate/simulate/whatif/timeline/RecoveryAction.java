@@ -62,6 +62,11 @@ record RecoveryAction(Deed deed, Primitive primitive, Fate fate, Awaits awaits, 
         };
     }
 
+    /// Whether it is about a container of a bundle. The primitive then has the name of the bundle.
+    boolean isOfContainer() {
+        return !primitive.name().equals(fate.resource());
+    }
+
     /// Whether nothing has to be done for it.
     boolean isImplied() {
         return typical == 0;

@@ -14,12 +14,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
+import org.quorate.model.Bundle;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Clone;
 import org.quorate.model.Group;
 import org.quorate.model.NvSet;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.Resource;
+import org.quorate.simulate.schedule.BundleReplica;
+import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.whatif.timeline.RecoveryAction.Deed;
 
 /// When each action of a recovery begins: once all is over that comes before it. What is independent goes on at the same time.
@@ -35,16 +38,27 @@ final class RecoveryOrder {
     private final IdentityHashMap<RecoveryAction, When> begins = new IdentityHashMap<>();
     private final IdentityHashMap<RecoveryAction, Boolean> unmeasured = new IdentityHashMap<>();
 
-    RecoveryOrder(Facts facts, List<RecoveryAction> actions) {
+    RecoveryOrder(Facts facts, SchedulingProblem problem, List<RecoveryAction> actions) {
         this.facts = facts;
         this.actions = actions;
-        byResource = actions.stream().collect(Collectors.groupingBy(action -> action.fate().resource()));
+        byResource = actions.stream().collect(Collectors.groupingBy(action -> action.primitive().name()));
         actions.forEach(action -> before.put(action, new ArrayList<>()));
-        actions.stream().collect(Collectors.groupingBy(action -> action.fate().instance())).values()
-                .forEach(own -> link(own, own, (first, then) -> first.deed().compareTo(then.deed()) < 0));
+        Map<String, List<RecoveryAction>> byInstance = actions.stream().collect(Collectors.groupingBy(action -> action.fate().instance()));
+        byInstance.values().forEach(own -> link(own, own, (first, then) -> first.deed().compareTo(then.deed()) < 0));
         facts.resources().all().forEach(this::addParts);
         facts.startOrder().orders().forEach(this::addOrder);
         addNodes();
+        actions.stream().filter(RecoveryAction::isOfContainer).forEach(container -> problem.replicaOf(container.fate().instance())
+                .flatMap(BundleReplica::service).map(byInstance::get).ifPresent(inside -> addInside(container, inside)));
+    }
+
+    /// The service of a bundle starts after its container, and stops before it.
+    private void addInside(RecoveryAction container, List<RecoveryAction> inside) {
+        if (container.deed().isEnd()) {
+            link(inside, List.of(container), (first, _) -> first.deed().isEnd());
+        } else {
+            link(List.of(container), inside, (_, then) -> !then.deed().isEnd());
+        }
     }
 
     List<RecoveryAction> actions() {
@@ -124,7 +138,8 @@ final class RecoveryOrder {
     }
 
     private List<RecoveryAction> of(Resource resource) {
-        return facts.resources().primitives(resource).flatMap(part -> byResource.getOrDefault(part.name(), List.of()).stream()).toList();
+        return Stream.<Resource>concat(Stream.of(resource).filter(Bundle.class::isInstance), facts.resources().primitives(resource))
+                .flatMap(part -> byResource.getOrDefault(part.name(), List.of()).stream()).toList();
     }
 
     /// Members start one after the other and stop the other way round. A group or clone stops before it starts, and starts before it is

@@ -12,6 +12,7 @@ import org.quorate.agents.AgentTime;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.OperationTimes;
+import org.quorate.model.Bundle;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.whatif.event.Prose;
@@ -49,8 +50,8 @@ final class RecoverySteps {
     /// Returns the actions with their order, before they are scheduled.
     RecoveryOrder actions(Course course) {
         List<String> fenced = course.decision().problem().nodeNames().stream().filter(node -> isFenced(node, course)).toList();
-        return new RecoveryOrder(facts, course.fates().stream().filter(RecoverySteps::needsActions)
-                .flatMap(fate -> primitive(fate).stream().flatMap(primitive -> actions(primitive, fate, course, fenced))).toList());
+        return new RecoveryOrder(facts, course.decision().problem(), course.fates().stream().filter(RecoverySteps::needsActions)
+                .flatMap(fate -> primitive(fate, course).stream().flatMap(primitive -> actions(primitive, fate, course, fenced))).toList());
     }
 
     private static boolean needsActions(Fate fate) {
@@ -226,8 +227,10 @@ final class RecoverySteps {
         return all.stream().mapToLong(RecoveryAction::limit).max().orElse(0);
     }
 
-    private Optional<Primitive> primitive(Fate fate) {
-        return facts.resources().find(fate.resource()).filter(Primitive.class::isInstance).map(Primitive.class::cast);
+    private Optional<Primitive> primitive(Fate fate, Course course) {
+        return facts.resources().find(fate.resource()).filter(Primitive.class::isInstance).map(Primitive.class::cast)
+                .or(() -> course.decision().problem().replicaOf(fate.instance()).filter(replica -> replica.container().equals(fate.instance()))
+                        .flatMap(replica -> facts.topology().named(Bundle.class, replica.bundle())).map(OperationTimes::container));
     }
 
     private static TimelineStep step(Kind kind, Lane lane, When begin, When end, String label, String text, List<RecoveryAction> about, String origin) {
