@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,8 +58,13 @@ class TypicalTimesTest {
     @Test
     void theTimelineUsesEachTime() throws IOException {
         SimulateAnswer answer = SimulateAnswer.typing(hana("start: 311, stop: 47, promote: 83"), "--do", "crash:hana@hana1");
-        assertThat(answer.json().get("timeline")).map(step -> step.get("typical").asInt() - step.get("begin").asInt())
-                .contains(311, 47, 83);
+        assertThat(durations(answer)).contains(47, 83);
+        assertThat(durations(SimulateAnswer.typing(hana("start: 311"), "--do", "crash:hana@hana2"))).contains(311);
+    }
+
+    private static List<Integer> durations(SimulateAnswer answer) {
+        return StreamSupport.stream(answer.json().get("timeline").spliterator(), false)
+                .map(step -> step.get("typical").asInt() - step.get("begin").asInt()).toList();
     }
 
     @Test
@@ -93,8 +99,8 @@ class TypicalTimesTest {
     @Test
     void impossibleTimesAreReported() throws IOException {
         assertThat(Answer.typing(hana("start: -1"), "check", "-").code()).isEqualTo(2);
-        assertThat(SimulateAnswer.typing(hana("promote: 4000"), "--fail", "zone1").assumed())
-                .containsKey("whether the promote of hana times out");
+        assertThat(SimulateAnswer.typing(hana("promote: 4000"), "--fail", "zone1").promoted()).isEmpty();
+        CheckAnswer.typing(hana("promote: 4000")).only("RES-70").states("hana", "4000s");
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.OperationTimes;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.SlowOperations;
@@ -142,11 +143,12 @@ record Conditions(Facts facts) {
     /// them, the assumption is about the service, so that a partial time never meets a limit without a condition.
     ///
     /// @param coupled the top-level resources that can affect the service
-    /// @param seconds the time that its limit leaves
-    List<Assumption> onTimes(Resource service, Set<String> coupled, long seconds, FailureKind kind) {
+    /// @param left    the seconds that its limit leaves
+    List<Assumption> onTimes(Resource service, Set<String> coupled, long left, FailureKind kind) {
         List<Primitive> untimed = facts.primitives(AgentTrait.DATABASE).filter(this::lacksTimes).toList();
         List<Primitive> near = untimed.stream().filter(each -> coupled.contains(facts.resources().outermost(each).name())).toList();
         List<Primitive> databases = near.isEmpty() ? untimed : near;
+        long seconds = databases.stream().mapToLong(this::longestInTime).reduce(left, Math::min);
         List<? extends Resource> subjects = databases.isEmpty() ? List.of(service) : databases;
         String condition = "%s %s within %d s".formatted(Names.listed(subjects.stream().map(Resource::name).toList(), NAMED),
                 databases.stream().anyMatch(this::isPromotable)
@@ -154,6 +156,15 @@ record Conditions(Facts facts) {
                         : Count.form(subjects.size(), "starts", "start"), seconds);
         return subjects.stream().map(each -> new Assumption(MissingFact.TIMES, Optional.of(Part.of(each.id())), each.name(), List.of(kind),
                 List.of(), condition, Optional.empty(), Optional.of(seconds))).toList();
+    }
+
+    /// Returns the most whole seconds that the operations without a typical time can take before one times out.
+    private long longestInTime(Primitive database) {
+        return Stream.of("start", "promote").filter(action -> action.equals("start") || isPromotable(database))
+                .filter(action -> database.times().of(action).isEmpty())
+                .flatMap(action -> OperationTimes.step(facts, database, action).stream()).mapToLong(step -> (step.timeout() - 1) / 1000)
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 
     private boolean lacksTimes(Primitive database) {

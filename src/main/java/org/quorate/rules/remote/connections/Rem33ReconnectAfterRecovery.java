@@ -83,9 +83,11 @@ final class Rem33ReconnectAfterRecovery implements Rule {
         Edit fix = Edit.of("Set %s=%s on %s".formatted(INTERVAL, advised, names), design -> withInterval(design, connections, advised));
         List<ElementId> subjects = connections.stream().map(Primitive::id).toList();
         if (first.interval() == 0) {
-            Problem problem = Problem.of("%s of %s is not set, so Pacemaker reconnects right after fencing.".formatted(INTERVAL, names), subjects)
+            Problem problem = Problem
+                    .of("%s of %s is not set, so Pacemaker reconnects right after fencing.".formatted(INTERVAL, names), subjects)
                     .withCase(NONE).at(INTERVAL).because("Resources can then wait for the attempts, instead of starting on another node.");
-            return (first.givesUp() ? problem.because("A host that boots slowly stays out of the cluster until a cleanup.") : problem).fix(fix);
+            return (first.givesUp() ? problem.because("A host that boots slowly stays out of the cluster until a cleanup.") : problem)
+                    .fix(fix);
         }
         String text = "%s of %s is %s, but fencing can take %s."
                 .formatted(INTERVAL, names, Durations.seconds(first.interval()), Durations.seconds(first.fencing()));

@@ -268,9 +268,9 @@ public sealed interface Warning {
             })
                     .formatted(String.join(", ", nodes)) + "The other nodes assume a reset anyway, so resources may run twice.";
             case AddressKept(List<String> nodes, List<String> addresses) ->
-                ("Storage fencing does not stop %s, so %s can be up on two nodes. Add power fencing, "
-                        + "or a watchdog script such as fence_scsi_check that reboots the node.")
-                        .formatted(Names.listed(nodes, Prose.MOST), Names.listed(addresses, Prose.MOST));
+                    ("Storage fencing does not stop %s, so %s can be up on two nodes. Add power fencing, "
+                            + "or a watchdog script such as fence_scsi_check that reboots the node.")
+                            .formatted(Names.listed(nodes, Prose.MOST), Names.listed(addresses, Prose.MOST));
             case Pretended(List<String> nodes, boolean up) ->
                     "Fencing of %s reports success without powering anything off%s".formatted(String.join(", ", nodes),
                             up ? ", so resources run twice." : ". This is harmless here, because no resources still run there.");

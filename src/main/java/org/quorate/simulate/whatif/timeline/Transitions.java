@@ -152,7 +152,8 @@ public final class Transitions {
             return Optional.of(action.name() + " connected");
         }
         boolean setsScore = action.deed() == Deed.PROMOTE
-                || (action.deed() == Deed.START && !action.isOfContainer() && course.before().running().problem().isPromotable(action.fate().instance()));
+                || (action.deed() == Deed.START && !action.isOfContainer()
+                        && course.before().running().problem().isPromotable(action.fate().instance()));
         return setsScore ? Optional.of(action.fate().resource() + " set a promotion score") : Optional.empty();
     }
 
