@@ -220,8 +220,9 @@ class EveryKeyInTheWindowTest {
 
     private static void editGoals(TestWindow window) {
         window.run(Command.VIEW_GOALS);
-        answerGoalDialog(window, "#goals-add", "Add", "2", "#goal-service-web-1", "#goal-maintenance");
-        answerGoalDialog(window, "#goals-edit", "Save", "3", "#goal-service-web-2", "#goal-maintenance", "#goal-kind-rack");
+        answerGoalDialog(window, "#goals-add", "Add", "2", "#goal-service-web-1", "#goal-maintenance", "#goal-keeps-data");
+        answerGoalDialog(window, "#goals-edit", "Save", "3", "#goal-service-web-2", "#goal-maintenance", "#goal-kind-rack",
+                "#goal-keeps-data");
         answerGoalDialog(window, "#goals-edit", "Save", "", "#goal-others");
         answerGoalDialog(window, "#goals-edit", "Remove goal", "");
     }

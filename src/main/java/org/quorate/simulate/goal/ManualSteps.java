@@ -1,21 +1,21 @@
 package org.quorate.simulate.goal;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
-import org.quorate.analysis.Outage;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.simulate.whatif.state.FormerPrimary;
+import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.text.Ranges;
 
 /// Lists the nodes, replicas and fail counts that need an administrator after a return or a cold start.
@@ -37,15 +37,14 @@ final class ManualSteps {
         facts = whatIf.facts();
         fenced.stream().filter(FencingOutcome::possible).forEach(this::addFenced);
         ClusterCondition after = outcome.after();
-        if (outcome.isQuorate()) {
-            addRemoteNodes(whatIf.running(), after);
-        }
+        List<String> missing = disconnected(whatIf.running(), outcome);
+        addRemoteNodes(missing, outcome);
         for (FormerPrimary former : after.former()) {
             if (after.running().node(former.node()).online()) {
                 add(former.resource(), "%s stays stopped on %s until %s.".formatted(former.resource(), former.node(), former.until()));
             }
         }
-        addFailCounts(after);
+        addFailCounts(after, missing);
     }
 
     /// Returns sentences.
@@ -71,19 +70,29 @@ final class ManualSteps {
                 .or(() -> device.primitive().parameter("pcmk_reboot_action").filter("off"::equals).map(_ -> "pcmk_reboot_action"));
     }
 
-    private void addRemoteNodes(ClusterCondition usual, ClusterCondition after) {
-        Outage outage = after.outage(facts);
-        List<String> missing = facts.nodes().of(Node.Kind.REMOTE).filter(outage::works).map(Node::name)
-                .filter(name -> usual.placement().containsKey(name) && !after.placement().containsKey(name)).toList();
-        if (!missing.isEmpty()) {
+    /// Returns the remote nodes whose hosts work, but that are not connected.
+    private List<String> disconnected(ClusterCondition usual, Outcome outcome) {
+        ClusterCondition after = outcome.after();
+        return facts.nodes().of(Node.Kind.REMOTE).filter(after.outage(facts)::works).map(Node::name)
+                .filter(name -> outcome.isQuorate() && usual.placement().containsKey(name) && !after.placement().containsKey(name))
+                .toList();
+    }
+
+    /// A warning also tells the remedy.
+    private void addRemoteNodes(List<String> missing, Outcome outcome) {
+        List<String> texts =
+                outcome.warnings().stream().filter(each -> each.danger() == Warning.Danger.DISCONNECTED).map(Warning::text).toList();
+        texts.forEach(text -> steps.add(new Step(Optional.empty(), text)));
+        if (texts.isEmpty() && !missing.isEmpty()) {
             steps.add(new Step(Optional.empty(), "Pacemaker does not connect to %s again.".formatted(Ranges.of(missing))));
         }
     }
 
-    /// A fail count with a `failure-timeout` expires by itself. That of a former primary has a sentence already.
-    private void addFailCounts(ClusterCondition after) {
-        Set<String> formerPrimaries = after.former().stream().map(FormerPrimary::resource).collect(Collectors.toSet());
-        after.running().later().failedResources().stream().filter(resource -> !formerPrimaries.contains(resource))
+    /// A fail count with a `failure-timeout` expires by itself. Former primaries and missing remote nodes have a sentence already.
+    private void addFailCounts(ClusterCondition after, List<String> missing) {
+        Set<String> named = new HashSet<>(missing);
+        after.former().forEach(former -> named.add(former.resource()));
+        after.running().later().failedResources().stream().filter(resource -> !named.contains(resource))
                 .forEach(resource -> add(resource, "The fail count of %1$s stays until pcs resource cleanup %1$s.".formatted(resource)));
     }
 

@@ -121,6 +121,7 @@ class GoalLawTest {
 
         compare(Designs.from(topology).survive(2).design().topology(), List.of(FailureKind.NODES), false);
         compare(topology, List.of(FailureKind.HOST), true);
+        compare(topology, List.of(FailureKind.COLD_START), true);
     }
 
     @Tag("full")

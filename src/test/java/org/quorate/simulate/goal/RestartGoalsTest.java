@@ -26,6 +26,7 @@ import org.quorate.rules.GoalFixes;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.prevention.GoalAdvice;
 import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.Play;
 
 /// Tests the goals `return`, `cold-start` and `loseData: false`.
 public class RestartGoalsTest {
@@ -158,6 +159,29 @@ public class RestartGoalsTest {
         assertThat(off.manualSteps()).singleElement().asString().contains("n1", "stonith-action");
         assertThat(cell(clean, "web", RETURN).manualSteps()).isNotEmpty().allMatch(step -> step.contains("SBD_STARTMODE"));
         assertThat(cell(design("{survive: [return]}", 3, WEB), "web", RETURN).manualSteps()).isEmpty();
+    }
+
+    @Test
+    void aRemoteNodeComesBackByItselfOnlyWithAnInterval() {
+        Designs designs = Designs.cluster().hosts(3).remote("remote1").fenceEach().resource("web").location("web", "remote1", "100");
+        Design without = designs.design().withGoals(goals(RETURN));
+        Design with = designs.param("remote1", "reconnect_interval", "300s").design().withGoals(goals(RETURN));
+
+        assertThat(cell(without, "web", RETURN).manualSteps()).singleElement().asString().contains("cleanup remote1");
+        assertThat(cell(with, "web", RETURN).manualSteps()).isEmpty();
+        assertThat(seconds(with, RETURN)).as("it fails back").isGreaterThan(seconds(without, RETURN));
+    }
+
+    @Test
+    void aFailCountThatStaysIsAManualStep() {
+        Design design = Designs.cluster().hosts(3).fenceEach().resource("web").operation("web", "monitor", "10s")
+                .location("web", "node1", "100").design();
+        Play play = Play.on(design);
+        play.then("crash:web");
+        List<Outcome> steps = List.of(play.then("host2"), play.then("return:host2"));
+
+        assertThat(new ManualSteps(Play.engine(design), List.of(), steps.getLast()).of("web")).singleElement().asString()
+                .contains("fail count of web");
     }
 
     private static List<ServiceGoal> goals(FailureKind kind) {
