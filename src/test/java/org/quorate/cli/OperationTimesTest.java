@@ -3,6 +3,9 @@ package org.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +57,27 @@ class OperationTimesTest {
     }
 
     @Test
+    void aStopThatTimesOutAlsoCountsForUnrelatedServices() {
+        String design = design("{services: [web], survive: [crash], within: 15}",
+                "{primitive: web, agent: 'ocf:pacemaker:Dummy'}, {primitive: app, agent: 'ocf:pacemaker:Dummy', times: {stop: %d}}");
+        assertThat(goal(design.formatted(2)).get("verdict").asText()).isEqualTo("met");
+        JsonNode missed = goal(design.formatted(400));
+        assertThat(missed.get("verdict").asText()).isEqualTo("not-met");
+        assertThat(missed.get("failure").asText()).contains("app");
+    }
+
+    @Test
+    void theRecoveryOfASweepEndsBeforeTheBoot() {
+        String design = design("", "{primitive: vm, agent: 'ocf:heartbeat:VirtualDomain', times: {boot: %d}}");
+        assertThat(recoveries(design.formatted(500))).isNotEmpty().isEqualTo(recoveries(design.formatted(0)));
+    }
+
+    private static List<String> recoveries(String design) {
+        return Pattern.compile("\"typical\" *: *[\\d.]+").matcher(Answer.typing(design, "sweep", "-", "--format", "json").out()).results()
+                .map(MatchResult::group).toList();
+    }
+
+    @Test
     void aMarginBelowATenthIsReported() {
         assertThat(goal(crashing(20, "times: {start: 11}")).get("tightMargin").asInt(-1)).isEqualTo(1);
         assertThat(goal(crashing(20, "times: {start: 10}")).get("tightMargin").isNull()).isTrue();
@@ -83,6 +107,14 @@ class OperationTimesTest {
                      network: {options: {control-port: 3124}}}"""));
         assertThat(goal.get("verdict").asText()).isEqualTo("unknown");
         assertThat(goal.get("conditions")).map(each -> each.get("object").asText()).containsExactly("db");
+    }
+
+    @Test
+    void aStartInABundleFails() {
+        assertThat(goal(design("{survive: [crash]}", """
+                {primitive: web, agent: 'ocf:heartbeat:apache', times: {start: 300}},
+                    {bundle: site, of: web, container: {engine: podman, options: {image: web}},
+                     network: {options: {control-port: 3124}}}""")).get("verdict").asText()).isEqualTo("not-met");
     }
 
     @Test

@@ -51,6 +51,19 @@ class LabComparisonTest {
         assertThat(step.agrees()).as("%s", step.resources()).isEqualTo(agrees);
     }
 
+    @Test
+    void thePredictedDowntimeOmitsTheWaitOfClients() throws Exception {
+        assertThat(predictedDowntime(DESIGN.replace("second, agent: \"ocf:pacemaker:Dummy", "second, agent: \"ocf:heartbeat:nfsserver")))
+                .isEqualTo(predictedDowntime(DESIGN));
+    }
+
+    private static long predictedDowntime(String design) throws Exception {
+        Facts facts = Facts.of(DesignText.parse("design", design).design().topology());
+        StepComparison step = new LabComparison(facts, state(facts, List.of("a", "b", "c", "d"), true, 0, "a", "a"), Optional.empty())
+                .next(List.of(WhatIf.of(facts).words().event("fail:a")), state(facts, List.of("b", "c", "d"), true, 1, "b", "b"));
+        return step.resources().getLast().predicted().downtime().orElseThrow();
+    }
+
     @ParameterizedTest
     @CsvSource({"b, TIE", ", DIFFERENT"})
     void aDependentDiffersWithItsPrimary(String node, Agreement expected) throws Exception {

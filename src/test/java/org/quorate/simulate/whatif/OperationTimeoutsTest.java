@@ -3,13 +3,17 @@ package org.quorate.simulate.whatif;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.Designs;
+import org.quorate.analysis.Facts;
 import org.quorate.model.Primitive;
+import org.quorate.model.Topology;
 import org.quorate.model.TypicalTimes;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.FateReason;
@@ -230,6 +234,15 @@ public class OperationTimeoutsTest {
         Designs designs = cluster(3).resource("db", agent).param("db", parameter, value).location("db", "node1", "100")
                 .operation("db", "stop", "0s", "timeout", "60s");
         assertThat(Play.on(designs).then("node1").after().placement().containsKey("db")).isEqualTo(starts);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"19000, false", "20000, true"})
+    void aProfileStatesAWaitAtEachStop(int millis, boolean fences) {
+        Topology plain = cluster(3).resource("db", "ocf:shop:ledger").location("db", "node1", "100").design().topology();
+        WhatIf whatIf = WhatIf.of(Facts.of(new Topology(plain.elements(), plain.cluster(), plain.intentions(),
+                Map.of("ocf:shop:ledger", "waits " + millis))));
+        assertThat(whatIf.next(whatIf.running(), List.of(new Event.Standby("node1", true))).fenced()).hasSize(fences ? 1 : 0);
     }
 
     @Test

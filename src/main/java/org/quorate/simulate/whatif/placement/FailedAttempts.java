@@ -30,6 +30,8 @@ final class FailedAttempts {
     private final List<Start> counted = new ArrayList<>();
     /// By primitive, the nodes where it does not run.
     private final Map<String, Set<String>> refused = new HashMap<>();
+    /// The service of a bundle replica has no other node.
+    private final Set<String> banned = new HashSet<>();
     private final Set<String> unpromoted = new HashSet<>();
 
     private FailedAttempts() {
@@ -63,6 +65,9 @@ final class FailedAttempts {
                 unpromoted.add(timeout.resource());
             }
             return;
+        }
+        if (failures.condition().running().problem().replicaOf(timeout.instance()).isPresent()) {
+            banned.add(timeout.instance());
         }
         Set<String> nodes = refused.computeIfAbsent(timeout.resource(), _ -> new HashSet<>());
         nodes.add(timeout.node());
@@ -98,7 +103,7 @@ final class FailedAttempts {
                 limited = limited.withAttributes(node, Map.of("master-" + resource, "-INFINITY"));
             }
         }
-        return limited;
+        return banned.isEmpty() ? limited : limited.banning(banned);
     }
 
     /// Adds the fail counts that later events find.
