@@ -254,7 +254,8 @@ public final class EventWords {
             case Event.Reachability(Unreachable destination, boolean isLost) -> (isLost ? "unreachable:" : "return:") + destination.words();
             case Event.Move(String resource, String node) -> "move:%s@%s".formatted(resource, node);
             case Event.ColdStart(var without) ->
-                    without.map(part -> "cold-start-without:" + of(part)).orElse(isNameOfObject("cold-start") ? "cold-start:" : "cold-start");
+                    without.map(part -> "cold-start-without:" + of(part))
+                            .orElse(isNameOfObject("cold-start") ? "cold-start:" : "cold-start");
             case Event.Join() -> "join";
         };
     }
