@@ -237,7 +237,7 @@ class ReportTextTest {
 
         assertThat(text(ReportText.html(review))).contains("fence-node01 to fence-node04", "Reviewed by ___",
                 "Goal: complete each failover within 300 s", "down for about 635 s",
-                "With concurrent-fencing=true, failover takes about 185 s", "Assumed concurrent-fencing=false");
+                "With concurrent-fencing=true, failover takes about 215 s", "Assumed concurrent-fencing=false");
         try (PDDocument pdf = Loader.loadPDF(ReportText.pdf(review))) {
             assertThat(pdf.getNumberOfPages()).isLessThanOrEqualTo(12);
         }

@@ -16,7 +16,8 @@ class PathRulesTest {
     @Test
     void fencingFailsWithASiteLinkOrTheHostOfItsServer() {
         RuleVerdict.of("DOM-02", design("fence-over-cut-link")).finds(on("annex", "node.n3"), on("fibre", "node.n3"));
-        RuleVerdict.of("DOM-02", design("vcenter-by-address")).finds(on("esx1", "node.v1"));
+        RuleVerdict.of("DOM-02", design("vcenter-by-address"))
+                .finds(on("esx1", "node.v1"), on("esx2", "node.v2"), on("esx3", "node.v3"));
         RuleVerdict.of("DOM-02", design("sbd-target-on-node")).finds(on("n1", "node.n1"));
         RuleVerdict.of("DOM-02", design("managed-server")).finds(on("n1", "node.n1"));
     }

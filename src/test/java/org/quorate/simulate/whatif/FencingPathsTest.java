@@ -88,7 +88,7 @@ class FencingPathsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"vcenter-by-address, NEEDS_TARGET_HOST, v1", "sbd-target-on-node, NEEDS_TARGET_HOST, n1",
+    @CsvSource({"vcenter-by-address, NEEDS_TARGET_HOST, v1 v2 v3", "sbd-target-on-node, NEEDS_TARGET_HOST, n1",
             "managed-server, NEEDS_RESOURCE, n1 n2 n3", "fence-over-cut-link, CLUSTER_NETWORK, n3"})
     void theMatrixStatesTheCondition(String name, Verdict.Cause cause, String nodes) {
         assertThat(Facts.of(design(name).topology()).fencingMatrix().byDevice().filter(row -> row.verdict().has(cause))
