@@ -32,7 +32,8 @@ public final class FenceDelays {
     /// The fixed wait of a device before it fences a node, in ms: Pacemaker's, then that of the agent itself.
     public long base(FenceDevice device, String node) {
         String written = device.primitive().parameter("pcmk_delay_base").orElse("0");
-        long base = Durations.millis(written).or(() -> version.supportsDelayPerNode() ? mapped(written, node) : Optional.empty()).orElse(0L);
+        long base = Durations.millis(written).or(() -> version.supportsDelayPerNode() ? mapped(written, node) : Optional.empty())
+                .orElse(0L);
         long ceiling = ceiling(device);
         return (ceiling > 0 ? Math.min(base, ceiling) : base) + ofAgent(device);
     }

@@ -51,7 +51,7 @@ public final class FenceTimeouts {
         return "pcmk_" + action(device) + "_timeout";
     }
 
-    /// Returns the action whose timeout and retries count. In a level with several devices, Pacemaker replaces `reboot` with `off` and `on`.
+    /// Returns the action whose timeout and retries count. In a level with several devices, `reboot` becomes `off` and `on`.
     String action(FenceDevice device) {
         boolean isOff = topology.cluster().property("stonith-action").filter(action -> !action.equalsIgnoreCase("reboot")).isPresent();
         return isOff || device.agent() == FenceAgent.KDUMP || neverAlone.get().contains(device.name()) ? "off" : "reboot";

@@ -84,7 +84,8 @@ class FencingMatrixTest {
     void theWatchdogIsTheLastWay() {
         Designs design = Designs.cluster().nodes(3).sbd().property("stonith-watchdog-timeout", "10s").remote("r1");
         assertThat(verdict(design, "node1").text()).isEqualTo("unknown: the watchdog of node1");
-        assertThat(verdict(design, "r1").text()).isEqualTo("only if: r1 is down or hangs, not just unreachable; sbd and a watchdog run on r1");
+        assertThat(verdict(design, "r1").text())
+                .isEqualTo("only if: r1 is down or hangs, not just unreachable; sbd and a watchdog run on r1");
     }
 
     private static Designs watched(String name) {

@@ -95,8 +95,8 @@ final class Fen63NotByAFloatingAddress implements Rule {
                         || (whatIf.refusal().isEmpty() && NodeReturn.of(facts, whatIf, node).interrupted().contains(address.name())))
                 .findFirst()
                 .map(node -> Problem
-                        .of("%s may be unable to rejoin: fence device %s, which can move when the node returns.".formatted(node.name(), lead),
-                                device.primitive().id(), address.id()).withCase("moves")
+                        .of("%s may be unable to rejoin: fence device %s, which can move when the node returns."
+                                .formatted(node.name(), lead), device.primitive().id(), address.id()).withCase("moves")
                         .because("The device must re-enable (unfence) the node. That fails while the address is stopped for the move."));
     }
 }

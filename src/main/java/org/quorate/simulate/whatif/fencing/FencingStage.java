@@ -101,7 +101,8 @@ public final class FencingStage {
         selfReset.sparedRemotes(duties, outage).ifPresent(warnings::add);
         pretended(duties, warnings);
         if (!duties.isEmpty()) {
-            new KeptAddresses(facts, before, outage).after(duties, acting.stream().map(perPartition::get).toList()).ifPresent(warnings::add);
+            List<PartitionVotes> continuing = acting.stream().map(perPartition::get).toList();
+            new KeptAddresses(facts, before, outage).after(duties, continuing).ifPresent(warnings::add);
         }
         waiting(before, perPartition, duties, warnings);
         Situation situation = situation(before, outage, failures, wereUp, winner.isPresent() ? membership.partitions().get(winner.getAsInt()) : up,
