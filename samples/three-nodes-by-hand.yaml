@@ -106,4 +106,5 @@ cluster:
       node: "guest{n}"
       score: INFINITY
       discovery: exclusive
+  # The watchdog level of the remote node is safe only if that node is down or hangs, not if it is only unreachable.
   fencing: {by: [controller, pdus, watchdog], secret: bmc-password}

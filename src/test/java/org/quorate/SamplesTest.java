@@ -68,6 +68,14 @@ class SamplesTest {
         assertThat(DesignText.format(sample)).isEqualTo(sample.comments().text()).startsWith("#" + FOR_EDITORS.head().getFirst());
     }
 
+    @ParameterizedTest
+    @MethodSource("org.quorate.template.ShippedGoalsTest#samples")
+    void aSampleStatesWhenTheWatchdogOfARemoteNodeFails(Path sample) throws IOException, UnusableFileException {
+        boolean reliesOnWatchdog = !RemoteWatchdogs.of(Facts.of(DesignFile.read(sample).design().topology())).isEmpty();
+
+        assertThat(Files.readString(sample).replaceAll("\\s+", " ").contains("is only unreachable")).isEqualTo(reliesOnWatchdog);
+    }
+
     @Test
     void theTenPlantedMistakesAreFound() throws IOException, UnusableFileException {
         Path folder = Path.of("samples", "review-me");

@@ -17,6 +17,8 @@ import org.quorate.model.Sbd;
 final class RemotesAndGuests implements Template {
 
     private static final Optional<Integer> DOWNTIME = Optional.of(180);
+    private static final String WATCHDOG_LIMIT = "Fencing level 3 of a remote node is safe only if the node is down or hangs. "
+            + "The watchdog does not reset one that is only unreachable.";
     private static final List<String> AGENTS = List.of("ocf:heartbeat:apache", "ocf:heartbeat:apache", "ocf:heartbeat:pgsql", "ocf:heartbeat:postfix");
     private static final List<String> NAMES = List.of("web", "web", "db", "mail");
 
@@ -85,8 +87,9 @@ final class RemotesAndGuests implements Template {
             draft.fenceConcurrently();
             goals(draft, counts.get("guests"), remotes.size());
         }
-        return draft.design("three-node", new Info("Three nodes with remote and guest nodes", "", "1",
-                "Services run on guest nodes, and backups on remote nodes. The cluster nodes run the VMs of the guest nodes.", Optional.empty(), Optional.empty()),
+        String notes = "Services run on guest nodes, and backups on remote nodes. The cluster nodes run the VMs of the guest nodes."
+                + (isCurrent && !remotes.isEmpty() ? " " + WATCHDOG_LIMIT : "");
+        return draft.design("three-node", new Info("Three nodes with remote and guest nodes", "", "1", notes, Optional.empty(), Optional.empty()),
                 new Intentions(Optional.of(nodes / 2), isCurrent ? Optional.empty() : DOWNTIME, true, false), sbd, networks.rings());
     }
 
