@@ -169,9 +169,8 @@ class RemoteAttemptsOnAClusterTest {
     }
 
     private List<String> banned(String remote) {
-        return NODES.stream()
-                .filter(node -> cluster.run(node, Map.of(), "attrd_updater", "--query", "--name", startFailures(remote)).output()
-                        .contains("INFINITY")).toList();
+        String counts = cluster.run("pine1", Map.of(), "attrd_updater", "--query", "--all", "--name", startFailures(remote)).output();
+        return NODES.stream().filter(node -> counts.contains("host=\"%s\" value=\"INFINITY\"".formatted(node))).toList();
     }
 
     private static String startFailures(String remote) {
