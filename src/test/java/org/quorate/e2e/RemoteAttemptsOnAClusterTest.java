@@ -178,8 +178,7 @@ class RemoteAttemptsOnAClusterTest {
     }
 
     private long fencings(String remote) {
-        return cluster.run("pine1", Map.of(), "stonith_admin", "--history", remote, "--output-as=xml").output().lines()
-                .filter(line -> line.contains("status=\"success\"")).count();
+        return cluster.events().stream().filter(event -> event.contains("fence_ipmilan") && event.contains("\"" + remote + "\"")).count();
     }
 
     private void run(String... command) {

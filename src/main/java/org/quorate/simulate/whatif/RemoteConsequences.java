@@ -7,7 +7,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Gap;
+import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.Outage;
 import org.quorate.analysis.Reconnection;
 import org.quorate.analysis.Reconnection.Response;
 import org.quorate.simulate.StartState;
@@ -44,7 +46,7 @@ final class RemoteConsequences {
         for (FencingOutcome fencing : planned.fenced()) {
             Reconnection reconnection = Reconnection.of(facts, fencing.node()).orElse(null);
             String holder = before.placement().get(fencing.node());
-            if (reconnection == null || holder == null || !isLost(facts, planned, fencing.node())) {
+            if (reconnection == null || holder == null || !hasEffectOnHolder(reconnection) || !isLost(facts, planned, fencing.node())) {
                 continue;
             }
             boolean isHolderUp = planned.after().up().contains(holder);
@@ -60,6 +62,10 @@ final class RemoteConsequences {
         return events.stream().distinct();
     }
 
+    private static boolean hasEffectOnHolder(Reconnection reconnection) {
+        return reconnection.onLoss() == Response.STANDBY || affectsHolder(reconnection.onStart());
+    }
+
     private static boolean hasFailedStart(Outcome outcome, String remote) {
         return outcome.events().stream().anyMatch(event -> event instanceof Event.StartFails start && start.resource().equals(remote));
     }
@@ -69,11 +75,11 @@ final class RemoteConsequences {
     }
 
     private static boolean isLost(Facts facts, Outcome outcome, String remote) {
-        return outcome.after().paths().lostRemotes().contains(remote) || !works(facts, outcome.after(), remote);
+        return outcome.after().paths().lostRemotes().contains(remote) || !works(facts, outcome.after().outage(facts), remote);
     }
 
-    private static boolean works(Facts facts, ClusterCondition condition, String remote) {
-        return facts.nodes().find(remote).filter(condition.outage(facts)::works).isPresent();
+    private static boolean works(Facts facts, Outage outage, String remote) {
+        return facts.nodes().find(remote).filter(outage::works).isPresent();
     }
 
     /// Warns of the remote nodes that run, and that Pacemaker does not connect to without an administrator.
@@ -94,7 +100,7 @@ final class RemoteConsequences {
             String remote = fate.instance();
             if (fate.to().isEmpty() && course.plan().isQuorate()
                     && Reconnection.of(facts, remote).filter(Reconnection::isWanted).isPresent()
-                    && facts.nodes().find(remote).filter(course.plan().failures().outage()::works).isPresent()
+                    && works(facts, course.plan().failures().outage(), remote)
                     && !after.paths().stranded().contains(remote) && after.running().hasFailedToStart(remote)) {
                 waiting.add(remote);
             }
@@ -108,6 +114,7 @@ final class RemoteConsequences {
     /// The texts name no node, so that a report on many failures has each caveat once.
     static Stream<Gap> gaps(Facts facts, Outcome outcome) {
         List<Fate> starting = outcome.fates().stream().filter(RemoteConsequences::starts).toList();
+        Lazy<Outage> outage = new Lazy<>(() -> outcome.after().outage(facts));
         List<Gap> gaps = new ArrayList<>();
         for (Fate fate : outcome.fates()) {
             Reconnection reconnection = fate.to().isEmpty() ? Reconnection.of(facts, fate.instance()).orElse(null) : null;
@@ -121,7 +128,7 @@ final class RemoteConsequences {
                                 + "While the remote node stays away, the other cluster nodes follow"));
             }
             boolean isRace = fate.from().isPresent() && reconnection.firstWait().equals(Optional.of(0L));
-            boolean isRetried = fate.from().isEmpty() && reconnection.returnsByItself() && !works(facts, outcome.after(), fate.instance());
+            boolean isRetried = fate.from().isEmpty() && reconnection.returnsByItself() && !works(facts, outage.get(), fate.instance());
             if ((isRace || isRetried) && starting.stream().anyMatch(each -> isProbed(outcome, each, fate.instance()))) {
                 int nodes = (int) reconnection.holders().stream().filter(outcome.after().up()::contains).count();
                 gaps.add(isRace ? race() : reconnection.pause(nodes) > 0 ? runningAttempt() : endlessAttempts());
