@@ -21,8 +21,8 @@ import org.quorate.simulate.whatif.timeline.TimelineStep.Ending;
 import org.quorate.simulate.whatif.timeline.TimelineStep.Kind;
 
 /// Remote nodes that are lost together with cluster nodes: corosync does not know of them, so they are noticed later. Where the node that held the
-/// connection is lost, another one tries to connect, and gives up when that has timed out; else the connection's monitor fails. A healthy remote node is lost in the same way
-/// if its connection moves to a cluster node that cannot reach it.
+/// connection is lost, another one tries to connect, and gives up when that has timed out; else the connection's monitor fails.
+/// A healthy remote node is lost in the same way if its connection moves to a cluster node that cannot reach it.
 ///
 /// Source: Pacemaker Remote, "Remote connection resource"; daemons/controld/controld_remote_ra.c
 ///
