@@ -10,6 +10,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.RemoteWatchdogs;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignSchema;
