@@ -73,7 +73,7 @@ cluster:
     - primitive: backup
       agent: ocf:pacemaker:remote
       machine: backup
-      parameters: {server: 10.0.0.14}
+      parameters: {server: 10.0.0.14, reconnect_interval: 300s}
     - primitive: vm-guest1..vm-guest2
       agent: ocf:heartbeat:VirtualDomain
       machine: guest{n}

@@ -52,9 +52,9 @@ final class Guests {
     }
 
     /// The connection to a remote node on a host of the same name.
-    void connection(String host, String address) {
+    void connection(String host, String address, String reconnectInterval) {
         draft.add(new Primitive(Draft.resource(host), host, CONNECTION, Optional.empty(),
-                Draft.set(Ordered.of("server", address, "reconnect_interval", "60s")), List.of(), List.of(),
+                Draft.set(Ordered.of("server", address, "reconnect_interval", reconnectInterval)), List.of(), List.of(),
                 AdvisedOperations.of(CONNECTION), Optional.of(ElementId.of(host)), Optional.empty(), Foreign.NONE));
     }
 }

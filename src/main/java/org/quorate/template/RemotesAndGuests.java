@@ -71,7 +71,7 @@ final class RemotesAndGuests implements Template {
         }
         Sbd sbd = draft.watchdogs(hall.hosts(), 5);
         for (int i = 0; i < remotes.size(); i++) {
-            guests.connection(remotes.get(i), networks.serviceAddress(61 + i));
+            guests.connection(remotes.get(i), networks.serviceAddress(61 + i), isCurrent ? "300s" : "60s");
         }
         addServices(draft, networks, guests, counts.get("guests"), remotes);
         hall.levels();
