@@ -88,7 +88,15 @@ public final class WatchdogWait {
         List<FencingLevel> levels = facts.fencing().levels(node.name());
         List<FencingLevel> earlier = levels.stream().takeWhile(level -> !isWatchdog(level.devices())).toList();
         return earlier.size() == levels.size() ? List.of()
-                : earlier.stream().map(level -> Attempt.failed(Optional.of(level), level.devices())).toList();
+                : earlier.stream().map(level -> failedAttempt(level, node)).toList();
+    }
+
+    /// A level that can never work keeps its cause, which decides how long it takes to fail.
+    private Attempt failedAttempt(FencingLevel level, Node node) {
+        Optional<String> first = level.devices().stream().findFirst().filter(device -> !times.isWatchdog(device));
+        Optional<FenceFailure> cause = first.flatMap(device -> FenceFailure.of(facts.fencePaths().verdict(device, node)));
+        return cause.map(always -> new Attempt(Optional.of(level), level.devices(), always))
+                .orElseGet(() -> Attempt.failed(Optional.of(level), level.devices()));
     }
 
     /// Why the watchdog level of a lost node cannot succeed; empty if it can.

@@ -79,8 +79,8 @@ class GoalCertaintyTest {
     void eachStartWaitsForItsStartDelay() {
         int usual = hostDowntime(SOUND);
         assertThat(hostDowntime(with("srv", "operations: [{name: start, meta: {start-delay: 300s}}]"))).isEqualTo(usual + 300);
-        // one promotion and three starts
-        assertThat(hostDowntime(SOUND + "  operationDefaults: {start-delay: 10s}\n")).isEqualTo(usual + 40);
+        // one promotion and two starts; the address starts during the grace period of NFS
+        assertThat(hostDowntime(SOUND + "  operationDefaults: {start-delay: 10s}\n")).isEqualTo(usual + 30);
     }
 
     @Test

@@ -81,7 +81,7 @@ class GoalFixPricesTest {
         Design design = read("hospital", ".*times: .*\n", "");
         GoalAdvice.Found found = found(design, "patientdb", FailureKind.SITE);
 
-        assertThat(found.result()).contains("within 300 s, but only if patientdb starts within 153 s, and if ");
+        assertThat(found.result()).contains("within 300 s, but only if patientdb starts within 116 s, and if ");
         assertThat(matrix(found.edit().apply(design)).cell("patientdb", FailureKind.SITE).orElseThrow().isConditional()).isTrue();
     }
 

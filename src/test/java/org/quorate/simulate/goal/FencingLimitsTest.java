@@ -25,7 +25,7 @@ import org.quorate.simulate.whatif.state.Warning;
 class FencingLimitsTest {
 
     private static String text(String name) throws IOException {
-        return Files.readString(Path.of("src/test/resources/cases/fencing", name + ".yaml"));
+        return Files.readString(Path.of("src/test/resources/cases/fencing-limits", name + ".yaml"));
     }
 
     private static GoalVerdict verdict(String text, String service, FailureKind kind) throws UnusableFileException {
