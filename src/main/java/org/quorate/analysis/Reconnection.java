@@ -28,6 +28,7 @@ public record Reconnection(Primitive connection, List<String> holders, long inte
     public static final String INTERVAL = "reconnect_interval";
     /// The timeout that pcs and the agent's metadata give each operation of a connection.
     private static final long USUAL_TIMEOUT = 60_000;
+    private static final long LEAST_ADVISED_INTERVAL = 300_000;
 
     /// The values of `on-fail`. `FENCE` and `STANDBY` affect the cluster node that holds the connection.
     public enum Response {
@@ -121,6 +122,19 @@ public record Reconnection(Primitive connection, List<String> holders, long inte
     /// before the last attempt has failed.
     public long pause(int nodes) {
         return tries == 0 && !stopsAfterOneAttempt() ? 0 : Math.max(0, expiry - (round(nodes) - round(1)));
+    }
+
+    /// Returns the `reconnect_interval` for a new connection in a cluster of some nodes.
+    public static String advisedInterval(long clusterNodes) {
+        return advisedInterval(clusterNodes * USUAL_TIMEOUT, 0);
+    }
+
+    /// Returns a `reconnect_interval` that outlasts the fencing, and leaves a [pause][#pause] of at least one start timeout.
+    ///
+    /// @param round   the time of the attempts of all cluster nodes
+    /// @param fencing the time of the slowest fencing
+    public static String advisedInterval(long round, long fencing) {
+        return Durations.seconds(Math.max(LEAST_ADVISED_INTERVAL, Math.max(round, 3 * fencing)));
     }
 
     /// Whether Pacemaker fences the node if it has not seen it since the cluster started.

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.MachineRole;
+import org.quorate.analysis.Reconnection;
 import org.quorate.model.AgentName;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Components;
@@ -122,13 +123,13 @@ final class NewMachine {
     /// Source: Pacemaker Remote, "Remote Nodes"; the times are what `pcs cluster node add-remote` writes
     Primitive connection(String name, ElementId machine) {
         List<String> row = draft.all(Primitive.class).filter(Primitive::isRemoteConnection).flatMap(p -> p.parameter("server").stream()).toList();
-        return connection(fresh.id(Primitive.class, name), name, machine, fresh.address(row));
+        return connection(fresh.id(Primitive.class, name), name, machine, fresh.address(row), draft.all(ClusterNode.class).count());
     }
 
-    static Primitive connection(ElementId id, String name, ElementId machine, Optional<String> server) {
+    static Primitive connection(ElementId id, String name, ElementId machine, Optional<String> server, long clusterNodes) {
         List<Nv> parameters = new ArrayList<>();
         server.ifPresent(address -> parameters.add(Nv.of("server", address)));
-        parameters.add(Nv.of("reconnect_interval", "300s"));
+        parameters.add(Nv.of(Reconnection.INTERVAL, Reconnection.advisedInterval(clusterNodes)));
         return new Primitive(id, name, AgentName.ocf("pacemaker", "remote"), Optional.empty(), List.of(NvSet.of(parameters)), List.of(), List.of(),
                 List.of(Operation.of("monitor", "30s", Map.of("timeout", "30s")), Operation.of("start", "0s", Map.of("timeout", "60s")),
                         Operation.of("stop", "0s", Map.of("timeout", "60s"))),

@@ -46,9 +46,9 @@ public final class NewRoles {
         return NewMachine.withCommonPlatform(node, draft.design().topology());
     }
 
-    public Primitive connection(String name, ElementId machine) {
+    public Primitive connection(String name, ElementId machine, long clusterNodes) {
         fresh.reserve(List.of(name));
-        return NewMachine.connection(fresh.id(Primitive.class, name), name, machine, Optional.empty());
+        return NewMachine.connection(fresh.id(Primitive.class, name), name, machine, Optional.empty(), clusterNodes);
     }
 
     public QuorumDevice quorumDevice(String name, Optional<ElementId> place, long clusterNodes) {

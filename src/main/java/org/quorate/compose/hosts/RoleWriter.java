@@ -93,7 +93,7 @@ final class RoleWriter {
                         entry.map(each -> node.withAttributes(each.attributes()).withUtilization(each.utilization())).orElse(node));
             }
             case REMOTE_NODE -> {
-                inventory.putMember(row.id(), inventory.fresh().connection(name, row.id()));
+                inventory.putMember(row.id(), inventory.fresh().connection(name, row.id(), inventory.all(ClusterNode.class).count()));
                 if (old.orElse(null) instanceof ClusterNode node && !(node.attributes().isEmpty() && node.utilization().isEmpty())) {
                     inventory.put(new RemoteNodeEntry(inventory.fresh().id(RemoteNodeEntry.class, name), name, node.attributes(),
                             node.utilization(), Foreign.NONE));

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
-import org.quorate.analysis.OperationTimes;
 import org.quorate.cib.XmlElement;
 import org.quorate.lab.Lab;
 import org.quorate.lab.LabPlan;
@@ -117,8 +116,8 @@ public final class LabComparison {
                         : fate.to().stream().map(node -> new LabState.Instance(resource, node, fate.role().after()))).toList();
         boolean isBlocked = fates.stream().anyMatch(fate -> fate.turn() == Turn.BLOCKED);
         StepComparison.Place predicted = place(expected, isBlocked ? unavailable : outcome.unavailable(),
-                fates.stream().flatMap(fate -> Stream.ofNullable(outcome.downtimes().get(fate.instance()))).map(Downtime::typical)
-                        .max(Long::compare).map(millis -> millis - OperationTimes.clientWait(facts, primitive)));
+                fates.stream().flatMap(fate -> Stream.ofNullable(outcome.downtimes().get(fate.instance()))).map(Downtime::untilRunning)
+                        .max(Long::compare));
         StepComparison.Place observed =
                 place(seen, unavailable, downtime(resource, state).filter(_ -> !seen.isEmpty() && !outcome.events().isEmpty()));
         return new StepComparison.ResourceRow(resource, predicted, observed, Agreement.of(predicted.isSameAs(observed)));

@@ -16,6 +16,7 @@ import org.quorate.model.Constraint;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.simulate.whatif.reach.ClientNeeds;
 
 /// Groups the top-level resources that can affect each other's placement or recovery: through constraints, because one uses what
 /// another provides, or because they compete for capacity.
@@ -35,6 +36,9 @@ final class Couplings {
         facts.topology().all(Primitive.class)
                 .forEach(each -> each.meta("container").ifPresent(container -> links.add(topLevel(Stream.of(each.name(), container)))));
 
+        ClientNeeds needs = ClientNeeds.of(facts);
+        facts.topology().all(Primitive.class).forEach(client -> needs.serversOf(client.name())
+                .forEach(server -> links.add(topLevel(Stream.of(client.name(), server)))));
         Set<String> names = resources.topLevel().map(Resource::name).collect(Collectors.toSet());
         UnionFind<String> sets = new UnionFind<>(names);
         for (List<String> linked : links) {

@@ -51,7 +51,7 @@ public record Requirement(Optional<Integer> entry, boolean mustSurvive, Optional
             case CRASH -> "any crash";
             case NODES -> "the loss of cluster nodes";
             case RETURN -> "the failure and return of any host";
-            case COLD_START -> "a cold start";
+            case COLD_START -> "a cold start (all cluster nodes, or all but one)";
             default -> "any %s failure".formatted(kind.word());
         };
         return (mustSurvive ? "survive " + failure : "complete each failover") + limit().map(" "::concat).orElse("")

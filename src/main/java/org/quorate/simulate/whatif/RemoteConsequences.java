@@ -131,7 +131,10 @@ final class RemoteConsequences {
             boolean isRetried = fate.from().isEmpty() && reconnection.returnsByItself() && !works(facts, outage.get(), fate.instance());
             if ((isRace || isRetried) && starting.stream().anyMatch(each -> isProbed(outcome, each, fate.instance()))) {
                 int nodes = (int) reconnection.holders().stream().filter(outcome.after().up()::contains).count();
-                gaps.add(isRace ? race() : reconnection.pause(nodes) > 0 ? runningAttempt() : endlessAttempts());
+                // The timeline of a cold start includes the first round of attempts.
+                if (reconnection.pause(nodes) == 0 || !Event.ColdStart.isAmong(outcome.events())) {
+                    gaps.add(isRace ? race() : reconnection.pause(nodes) > 0 ? runningAttempt() : endlessAttempts());
+                }
             }
         }
         return gaps.stream().distinct();

@@ -10,7 +10,9 @@ import org.quorate.Designs;
 import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
+import org.quorate.simulate.whatif.impact.ImpactStage;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
+import org.quorate.simulate.whatif.impact.ServiceResult;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
 
 class ClientDowntimeTest {
@@ -57,6 +59,59 @@ class ClientDowntimeTest {
         assertThat(beyondRecovery(design(4, """
                 {primitive: nfsd, agent: 'ocf:heartbeat:nfsserver'}, {primitive: export, agent: 'ocf:heartbeat:exportfs'},
                     {group: it, members: [nfsd, export]}"""))).isEqualTo(88);
+    }
+
+    private static Design withConstraints(String resources, String constraints) throws UnusableFileException {
+        return DesignText.parse("design", """
+                quorate: 5
+                cluster:
+                  name: c
+                  nodes: [{node: n1}, {node: n2}, {node: n3}]
+                  properties: {stonith-enabled: 'false'}
+                  resources: [%s]
+                  constraints: [%s]
+                """.formatted(resources, constraints)).design();
+    }
+
+    /// Returns the seconds by which the downtime of the service `app` outlasts the cluster's recovery.
+    private static long appBeyondRecovery(Design design, String event) {
+        Outcome outcome = Play.on(design).then(event);
+        ServiceResult app = ImpactStage.after(Play.engine(design), outcome).stream().filter(each -> each.unit().name().equals("app"))
+                .findFirst().orElseThrow();
+        return (app.downtime().orElseThrow().typical() - outcome.settled()) / 1000;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Mandatory, 96", "Optional, 0"})
+    void aServiceWaitsForTheBootOfAVmThatItNeeds(String kind, long seconds) throws UnusableFileException {
+        Design design = withConstraints("""
+                {primitive: vm, agent: 'ocf:heartbeat:VirtualDomain', times: {boot: 100}},
+                    {primitive: proxy, agent: 'systemd:proxy'}, {primitive: app, agent: 'systemd:app'}""",
+                "{order: a, first: vm, then: proxy, kind: %s}, {order: b, first: proxy, then: app}".formatted(kind));
+        assertThat(appBeyondRecovery(design, "cold-start")).isEqualTo(seconds);
+        assertThat(Play.on(design).then("cold-start").downtimes().get("app").clientWait()).isEqualTo(seconds * 1000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cold-start, 88", "n1, 0"})
+    void aServiceWaitsForTheGracePeriodOfACloneOnlyIfThatStarts(String event, long seconds) throws UnusableFileException {
+        Design design = withConstraints("""
+                {primitive: nfsd, agent: 'ocf:heartbeat:nfsserver'}, {clone: servers, of: nfsd}, {primitive: app, agent: 'systemd:app'}""",
+                "{order: a, first: servers, then: app}, {location: home, resource: app, node: n1, score: 100}");
+        assertThat(appBeyondRecovery(design, event)).isEqualTo(seconds);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'nfsd, vip', 88", "'vip, nfsd', 90"})
+    void aServiceThatKeepsRunningWaitsForTheGracePeriodOfItsStorage(String members, long seconds) throws UnusableFileException {
+        Design design = withConstraints("""
+                {primitive: nfsd, agent: 'ocf:heartbeat:nfsserver'}, {group: share, members: [%s]},
+                    {primitive: vip, agent: 'ocf:heartbeat:IPaddr2', parameters: {ip: 10.7.0.80}}, {primitive: app, agent: 'systemd:app'},
+                    {primitive: mnt, agent: 'ocf:heartbeat:Filesystem', parameters: {device: '10.7.0.80:/d', directory: /d, fstype: nfs}}
+                """.formatted(members).strip(), """
+                {order: a, first: mnt, then: app}, {location: l1, resource: share, node: n1, score: 100},
+                    {location: l2, resource: mnt, node: n2, score: 100}, {location: l3, resource: app, node: n2, score: 100}""");
+        assertThat(appBeyondRecovery(design, "n1")).isEqualTo(seconds);
     }
 
     @Test

@@ -61,6 +61,26 @@ class RemoteAttemptsTest {
         assertThat(banned(cleaned)).isEmpty();
     }
 
+    /// The order of the actions is that of crm_simulate.
+    @Test
+    void aColdStartWaitsForTheFirstAttemptAndTheFencing() {
+        Outcome outcome = Play.on(cluster()).then("cold-start-without:" + FAILS);
+        assertThat(fenced(outcome)).containsExactly("edge");
+        assertThat(downtime(outcome, "app")).isEqualTo(coldStartWithoutRemote() + 20_000 + 12_000);
+        assertThat(banned(outcome)).containsExactly("node1", "node2", "node3");
+    }
+
+    @Test
+    void withoutStartupFencingAColdStartWaitsForAllAttempts() {
+        Outcome outcome = Play.on(cluster().property("startup-fencing", "false")).then("cold-start-without:" + FAILS);
+        assertThat(fenced(outcome)).isEmpty();
+        assertThat(downtime(outcome, "app")).isEqualTo(coldStartWithoutRemote() + 3 * 20_000);
+    }
+
+    private static long coldStartWithoutRemote() {
+        return downtime(Play.on(Designs.cluster().hosts(3).fenceEach().resource("app")).then("cold-start"), "app");
+    }
+
     @Test
     void aRestartedClusterNodeHasNoFailCount() {
         Play play = Play.on(cluster());

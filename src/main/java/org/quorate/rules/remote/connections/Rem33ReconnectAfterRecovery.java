@@ -24,12 +24,11 @@ import org.quorate.text.Ranges;
 final class Rem33ReconnectAfterRecovery implements Rule {
     private static final String INTERVAL = Reconnection.INTERVAL;
     private static final String NONE = "none";
-    private static final long ADVISED = 300_000;
 
     /// @param interval in ms
     /// @param fencing in ms
     /// @param givesUp whether the node needs a cleanup after its attempts have failed
-    private record EarlyAttempt(Primitive connection, long interval, long fencing, boolean givesUp) {
+    private record EarlyAttempt(Primitive connection, long interval, long fencing, long round, boolean givesUp) {
     }
 
     @Override
@@ -57,14 +56,14 @@ final class Rem33ReconnectAfterRecovery implements Rule {
         Set<String> nodes = nodesWithMovableResources(facts);
         List<EarlyAttempt> harmful = early.stream().filter(each -> each.givesUp() || nodes.contains(each.connection().name())).toList();
         return Problem.byCause(harmful, each -> each.interval() == 0 ? List.of(each.givesUp(), advised(each))
-                : List.of(each.interval(), each.fencing()), Rem33ReconnectAfterRecovery::problem);
+                : List.of(each.interval(), each.fencing(), advised(each)), Rem33ReconnectAfterRecovery::problem);
     }
 
     private static Optional<EarlyAttempt> earlyAttempt(Facts facts, Node remote) {
         // An interval has no effect on a monitor with on-fail.
         return Reconnection.of(facts, remote.name()).filter(each -> each.isWanted() && each.onLoss() == Reconnection.Response.DEFAULT)
                 .map(each -> new EarlyAttempt(each.connection(), each.interval(), new FencingTimes(facts).untilLastResort(remote),
-                        each.interval() == 0 && !each.returnsByItself()))
+                        each.round(each.holders().size()), each.interval() == 0 && !each.returnsByItself()))
                 .filter(each -> each.interval() <= each.fencing());
     }
 
@@ -97,7 +96,7 @@ final class Rem33ReconnectAfterRecovery implements Rule {
     }
 
     private static String advised(EarlyAttempt attempt) {
-        return Durations.seconds(Math.max(ADVISED, 3 * attempt.fencing()));
+        return Reconnection.advisedInterval(attempt.round(), attempt.fencing());
     }
 
     private static Design withInterval(Design design, List<Primitive> connections, String interval) {

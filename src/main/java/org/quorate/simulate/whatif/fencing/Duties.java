@@ -113,6 +113,9 @@ final class Duties {
     }
 
     private static Cause lossOf(Node remote, ClusterCondition before, Outage outage) {
+        if (before.up().isEmpty()) {
+            return Cause.UNSEEN;
+        }
         FailedConnect failure = before.paths().failedConnects().get(remote.name());
         return failure != null && failure.losesNode() ? Cause.CONNECTION : outage.works(remote) ? Cause.APART : Cause.GONE;
     }

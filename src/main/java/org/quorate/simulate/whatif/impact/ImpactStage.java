@@ -17,7 +17,7 @@ import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.impact.ServiceResult.State;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
-import org.quorate.simulate.whatif.reach.Reach;
+import org.quorate.simulate.whatif.reach.ClientNeeds;
 import org.quorate.simulate.whatif.reach.Unavailable;
 import org.quorate.simulate.whatif.state.Baseline;
 import org.quorate.simulate.whatif.state.Warning;
@@ -29,7 +29,7 @@ public final class ImpactStage {
     private static final Set<Turn> UNINTERRUPTED = Set.of(Turn.KEPT, Turn.MIGRATED, Turn.PROMOTED, Turn.DEMOTED);
 
     private final Outcome outcome;
-    private final Reach reach;
+    private final ClientNeeds needs;
     private final ActiveMembers expected;
     private final ActiveMembers active;
     private final Map<String, List<Fate>> byMember;
@@ -39,7 +39,7 @@ public final class ImpactStage {
 
     private ImpactStage(Baseline baseline, Outcome outcome) {
         this.outcome = outcome;
-        reach = Reach.of(baseline.facts());
+        needs = ClientNeeds.of(baseline.facts());
         expected = ActiveMembers.in(baseline.running());
         active = new ActiveMembers(baseline.running().running().problem());
         serving = new ActiveMembers(baseline.running().running().problem());
@@ -82,7 +82,7 @@ public final class ImpactStage {
                     fates(cutOff.getFirst()).map(Fate::instance).filter(unavailable::containsKey).findFirst().map(unavailable::get));
         }
         Optional<Downtime> downtime = unit.members().stream().filter(active::runs)
-                .flatMap(member -> Stream.concat(Stream.of(member), reach.storageServers(member).stream()))
+                .flatMap(member -> Stream.concat(Stream.of(member), needs.serversOf(member).stream()))
                 .flatMap(member -> downtime(member).stream()).reduce(Downtime::max);
         return new ServiceResult(unit, downtime.isPresent() ? State.INTERRUPTED : stateWithoutDowntime(unit), List.of(), downtime);
     }
@@ -90,7 +90,7 @@ public final class ImpactStage {
     /// Saves the other questions for most services of a large cluster.
     private boolean isUntouched(Services.Unit unit) {
         for (String member : unit.members()) {
-            if (!active.runs(member) || hanging.contains(member) || !reach.storageServers(member).isEmpty()) {
+            if (!active.runs(member) || hanging.contains(member) || !needs.serversOf(member).isEmpty()) {
                 return false;
             }
             for (Fate fate : byMember.getOrDefault(member, List.of())) {

@@ -11,6 +11,7 @@ import org.quorate.analysis.FailureIndex;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
+import org.quorate.analysis.Reconnection;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.simulate.whatif.state.ClusterCondition;
@@ -33,12 +34,18 @@ public final class Upkeep {
                 (node, outage) -> !outage.works(node));
     }
 
-    /// The remote nodes that were connected and no longer answer.
+    /// The remote nodes that were connected and no longer answer, or that a starting cluster has to fence because they do not.
     public List<Node> lostRemotes(ClusterCondition before, Outage outage) {
         Stream<Node> suspects = before.paths().lostRemotes().isEmpty() ? downRemotes.matching(outage).stream()
                 : facts.nodes().of(Node.Kind.REMOTE);
-        return suspects.filter(node -> before.placement().containsKey(node.name()) || before.stuck().contains(node.name()))
+        return suspects.filter(node -> before.placement().containsKey(node.name()) || before.stuck().contains(node.name())
+                        || isExpectedAtStart(before, node))
                 .filter(node -> !answers(before, node, outage)).toList();
+    }
+
+    private boolean isExpectedAtStart(ClusterCondition before, Node remote) {
+        return before.up().isEmpty() && PowerLoss.fencesAtStart(facts)
+                && Reconnection.of(facts, remote.name()).filter(Reconnection::isWanted).isPresent();
     }
 
     /// What has died and is left in its place: nobody notices it, or it is blocked.

@@ -60,6 +60,11 @@ public record Course(List<Event> events, FencingPlan plan, List<FencingOutcome> 
         return problem.nodeNames().stream().flatMap(node -> problem.container(node).stream()).map(before().placement()::get).anyMatch(host::equals);
     }
 
+    /// Whether the cluster starts: no node was up, and now a partition continues.
+    public boolean isStart() {
+        return before().up().isEmpty() && plan.isQuorate();
+    }
+
     /// Whether some partition had quorum before.
     public boolean hadQuorum() {
         return before().votes().isQuorate();

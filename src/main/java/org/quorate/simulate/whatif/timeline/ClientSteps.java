@@ -8,7 +8,6 @@ import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.OperationTimes;
 import org.quorate.simulate.whatif.event.Prose;
-import org.quorate.simulate.whatif.timeline.RecoveryAction.Deed;
 import org.quorate.simulate.whatif.timeline.TimelineStep.Ending;
 import org.quorate.simulate.whatif.timeline.TimelineStep.Kind;
 import org.quorate.text.Count;
@@ -26,8 +25,7 @@ final class ClientSteps {
     static List<TimelineStep> after(Facts facts, RecoveryOrder order) {
         Map<Wait, List<RecoveryAction>> alike = new LinkedHashMap<>();
         for (RecoveryAction action : order.actions()) {
-            boolean isLast = action.deed() == (action.fate().isPromotedAnew() ? Deed.PROMOTE : Deed.START);
-            if (isLast && OperationTimes.clientWait(facts, action.primitive()) > 0) {
+            if (action.beginsService() && OperationTimes.clientWait(facts, action.primitive()) > 0) {
                 Wait wait = new Wait(order.end(action), OperationTimes.plainBoot(facts, action.primitive()),
                         OperationTimes.grace(facts, action.primitive()));
                 alike.computeIfAbsent(wait, _ -> new ArrayList<>()).add(action);

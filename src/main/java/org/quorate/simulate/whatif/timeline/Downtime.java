@@ -5,7 +5,12 @@ package org.quorate.simulate.whatif.timeline;
 /// @param typical in ms, with typical durations for all steps
 /// @param worst   in ms, if every step takes as long as its timeout allows
 /// @param isPartial whether the typical time lacks the recovery of a database whose start or promote time is unknown
-public record Downtime(long typical, long worst, boolean isPartial) {
+/// @param clientWait the part of the typical time in which the instance runs, but its clients wait for a boot or a grace period
+public record Downtime(long typical, long worst, boolean isPartial, long clientWait) {
+
+    public Downtime(long typical, long worst, boolean isPartial) {
+        this(typical, worst, isPartial, 0);
+    }
 
     public Downtime(long typical, long worst) {
         this(typical, worst, false);
@@ -35,15 +40,22 @@ public record Downtime(long typical, long worst, boolean isPartial) {
     }
 
     public Downtime plus(Downtime other) {
-        return new Downtime(typical + other.typical, worst + other.worst, isPartial || other.isPartial);
+        return new Downtime(typical + other.typical, worst + other.worst, isPartial || other.isPartial, clientWait + other.clientWait);
     }
 
     /// Returns the same without a time in ms during which the instance serves.
     Downtime minus(long millis) {
-        return new Downtime(Math.max(0, typical - millis), Math.max(0, worst - millis), isPartial);
+        return new Downtime(Math.max(0, typical - millis), Math.max(0, worst - millis), isPartial, clientWait);
     }
 
     public Downtime max(Downtime other) {
-        return new Downtime(Math.max(typical, other.typical), Math.max(worst, other.worst), isPartial || other.isPartial);
+        long longest = Math.max(typical, other.typical);
+        return new Downtime(longest, Math.max(worst, other.worst), isPartial || other.isPartial,
+                longest - Math.max(untilRunning(), other.untilRunning()));
+    }
+
+    /// Returns the typical time in ms until the cluster sees the instance running.
+    public long untilRunning() {
+        return typical - clientWait;
     }
 }

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.OperationTimes;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.placement.Course;
 import org.quorate.simulate.whatif.placement.Turn;
@@ -21,10 +20,10 @@ import org.quorate.simulate.whatif.timeline.RecoveryAction.Deed;
 ///
 /// An instance that fails, or whose node fails, is down from the moment of the events. A healthy instance is down from the moment when
 /// the cluster stops it. A promoted role is down from the failure or demotion of one instance to the promotion of the next.
-/// The downtime ends when clients are served again, after a VM's boot or a grace period.
+/// The downtime ends when clients are served again ([ClientWaits]).
 final class Downtimes {
 
-    private final Facts facts;
+    private final ClientWaits clients;
     private final RecoveryOrder order;
     private final Course course;
     private final TimeoutSteps timeouts;
@@ -33,7 +32,7 @@ final class Downtimes {
 
     private Downtimes(Facts facts, RecoveryOrder order, Course course, TimeoutSteps timeouts, Set<String> cutOff) {
         this.timeouts = timeouts;
-        this.facts = facts;
+        clients = new ClientWaits(facts, order, course);
         this.cutOff = cutOff;
         this.order = order;
         this.course = course;
@@ -79,8 +78,8 @@ final class Downtimes {
     }
 
     private Downtime between(long since, RecoveryAction end) {
-        long wait = OperationTimes.clientWait(facts, end.primitive());
-        When serving = order.end(end).plus(wait, wait);
-        return new Downtime(serving.typical() - since, serving.bound() - since, order.awaitsUnmeasuredDatabase(end));
+        When serving = clients.end(end);
+        return new Downtime(serving.typical() - since, serving.bound() - since, order.awaitsUnmeasuredDatabase(end),
+                serving.typical() - order.end(end).typical());
     }
 }

@@ -12,6 +12,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Reconnection;
 import org.quorate.model.Primitive;
+import org.quorate.simulate.schedule.StartProbes;
 import org.quorate.simulate.whatif.fencing.FencingPlan.Duty;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
 import org.quorate.simulate.whatif.placement.Course;
@@ -23,6 +24,7 @@ import org.quorate.simulate.whatif.timeline.TimelineStep.Kind;
 /// Remote nodes that are lost together with cluster nodes: corosync does not know of them, so they are noticed later. Where the node that held the
 /// connection is lost, another one tries to connect, and gives up when that has timed out; else the connection's monitor fails.
 /// A healthy remote node is lost in the same way if its connection moves to a cluster node that cannot reach it.
+/// A starting cluster also fences a remote node only after the first attempt has timed out.
 ///
 /// Source: Pacemaker Remote, "Remote connection resource"; daemons/controld/controld_remote_ra.c
 ///
@@ -42,7 +44,8 @@ record LateRemotes(Course course, List<Late> remotes, Set<String> names) {
         List<Late> remotes = new ArrayList<>();
         Stream<Node> unmovable =
                 course.plan().duties().stream().filter(duty -> duty.cause() == FencingPlan.Cause.CONNECTION).map(Duty::target);
-        for (Node lost : Stream.concat(course.plan().lost().stream().filter(_ -> course.isMembershipChanged()), unmovable).toList()) {
+        boolean areLate = course.isMembershipChanged() || course.isStart();
+        for (Node lost : Stream.concat(course.plan().lost().stream().filter(_ -> areLate), unmovable).toList()) {
             Reconnection.of(facts, lost.name()).ifPresent(each -> remotes
                     .add(new Late(lost.name(), each.connection(), Monitor.of(facts.actions(), Optional.of(each.connection())), each)));
         }
@@ -87,9 +90,10 @@ record LateRemotes(Course course, List<Late> remotes, Set<String> names) {
         return holder == null || course.silent().contains(holder) || course.plan().apart().contains(holder);
     }
 
-    private static TimelineStep timeout(Late late, When planned) {
+    private TimelineStep timeout(Late late, When planned) {
         long timeout = late.reconnection().startTimeout();
-        return step(late, planned, planned.plus(timeout, timeout), "no connection", "The attempt to reconnect to %s times out.".formatted(late.name()),
+        String text = "The attempt to %s to %s times out.".formatted(course.isStart() ? "connect" : "reconnect", late.name());
+        return step(late, planned, planned.plus(timeout, timeout), "no connection", text,
                 "start timeout %s of the connection resource".formatted(Durations.seconds(timeout)));
     }
 
@@ -111,6 +115,12 @@ record LateRemotes(Course course, List<Late> remotes, Set<String> names) {
     /// the connection, or what ran on the node
     boolean isAbout(Fate fate) {
         return has(fate.instance()) || fate.from().filter(this::has).isPresent();
+    }
+
+    /// Whether an action cannot be scheduled yet. In a starting cluster, a start waits for its probes on the remote nodes.
+    boolean holdsUp(RecoveryAction action) {
+        return isAbout(action.fate()) || (course.isStart() && action.deed() == RecoveryAction.Deed.START
+                && names.stream().anyMatch(node -> StartProbes.includes(course.decision().problem(), action.fate().resource(), node)));
     }
 
     boolean has(String node) {

@@ -97,7 +97,7 @@ final class NoticingSteps {
 
     private Optional<TimelineStep> monitor(When start, Course course) {
         List<Node> remotes = course.plan().lost().stream().filter(node -> node.kind() == Node.Kind.REMOTE).toList();
-        if (remotes.isEmpty()) {
+        if (remotes.isEmpty() || course.isStart()) {
             return Optional.empty();
         }
         Monitor monitor = Monitor.of(facts.actions(), remotes.stream().flatMap(node -> facts.topology().find(node.element(), Primitive.class).stream())

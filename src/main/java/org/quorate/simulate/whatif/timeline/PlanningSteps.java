@@ -46,7 +46,7 @@ final class PlanningSteps {
                 && (fate.turn() != Turn.ENDED || LossSteps.isStopped(fate, course))));
         if (works) {
             boolean members = course.fenced().stream().anyMatch(each -> facts.nodes().find(each.node()).filter(Node::isClusterNode).isPresent());
-            long delay = isStart(course) ? 0 : Transitions.delay(facts);
+            long delay = course.isStart() ? 0 : Transitions.delay(facts);
             When ready = ready(start, course).plus(delay, delay);
             planned = ready.plus(facts.nodes().all().size() > 50 ? 3 * SECOND / 2 : SECOND / 2, 4 * SECOND + (members ? ELECTION : 0));
             steps.add(new TimelineStep(Kind.PLAN, Lane.MEMBERSHIP, Ending.DONE, start.typical(), planned.typical(), planned.bound(), "plan", plan(course, late), List.of(),
@@ -58,20 +58,16 @@ final class PlanningSteps {
 
     /// when the DC plans: at once, unless the cluster has just started or has just got quorum back
     private When ready(When start, Course course) {
-        return isStart(course) ? start.plus(deadTime(), deadTime()) : isRegained(course) ? start.plus(MORE_NODES, MORE_NODES) : start;
+        return course.isStart() ? start.plus(deadTime(), deadTime()) : isRegained(course) ? start.plus(MORE_NODES, MORE_NODES) : start;
     }
 
     private String reason(Course course) {
-        return isStart(course) ? "%s to find a DC (dc-deadtime), then ".formatted(Durations.seconds(deadTime()))
+        return course.isStart() ? "%s to find a DC (dc-deadtime), then ".formatted(Durations.seconds(deadTime()))
                 : isRegained(course) ? "%s for more nodes to join, then ".formatted(Durations.seconds(MORE_NODES)) : "";
     }
 
     private long deadTime() {
         return facts.topology().cluster().property("dc-deadtime").flatMap(Durations::millis).orElse(DC_DEADTIME);
-    }
-
-    private static boolean isStart(Course course) {
-        return course.before().up().isEmpty() && course.plan().isQuorate();
     }
 
     private static boolean isRegained(Course course) {
@@ -103,7 +99,7 @@ final class PlanningSteps {
         }
         List<String> parts = new ArrayList<>();
         plan("fence %s", course.fenced().stream().map(FencingOutcome::node).filter(node -> !late.has(node)), parts);
-        plan("connect to %s from another node", late.reconnected().stream(), parts);
+        plan(course.isStart() ? "connect to %s" : "connect to %s from another node", late.reconnected().stream(), parts);
         plan("start %s", resources(course).filter(fate -> !late.isAbout(fate)).filter(fate -> (fate.to().isPresent() || isTried(fate)) && fate.turn() != Turn.PROMOTED && fate.turn() != Turn.DEMOTED
                         && fate.turn() != Turn.MIGRATED).map(Fate::instance), parts);
         plan("migrate %s", course.fates().stream().filter(fate -> fate.turn() == Turn.MIGRATED).map(Fate::instance), parts);

@@ -60,6 +60,16 @@ final class ReconnectionAttempts {
         AbsentRemote.in(facts, course).forEach(remote -> absent.put(remote.name(), remote));
     }
 
+    /// Begins the attempts for the remote nodes that a starting cluster does not fence. The first transition already waits for them.
+    void atStart(When planned) {
+        if (course.isStart()) {
+            absent.values().stream().filter(remote -> !course.plan().situation().gone().contains(remote.name()))
+                    .sorted(Comparator.comparingLong(AbsentRemote::round).reversed().thenComparing(AbsentRemote::name))
+                    .forEach(remote -> rounds.add(new Round(remote, planned, true, remote.round())));
+            awaited = List.copyOf(rounds);
+        }
+    }
+
     /// Begins the attempts for the remote nodes among some nodes that a transition fences.
     void afterFencing(List<String> nodes, When planned, When fenced) {
         Map<String, List<AbsentRemote>> byText = new LinkedHashMap<>();
@@ -130,13 +140,17 @@ final class ReconnectionAttempts {
         return all;
     }
 
-    private static TimelineStep wait(Round round, List<String> instances) {
+    private boolean isFencedAgain(Round round) {
+        return round.remote.reconnection().interval() == 0 && course.plan().situation().gone().contains(round.remote.name());
+    }
+
+    private TimelineStep wait(Round round, List<String> instances) {
         String name = round.remote.name();
         String text = "All attempts to reconnect to %s have failed. The start of %s has waited for a probe on that node."
                 .formatted(name, Names.listed(instances, Prose.MOST));
         String origin = "start timeout %s of the connection resource on each cluster node%s".formatted(
                 Durations.seconds(round.remote.reconnection().startTimeout()),
-                round.remote.reconnection().interval() > 0 ? "" : ", then a second fencing");
+                isFencedAgain(round) ? ", then a second fencing" : "");
         return new TimelineStep(Kind.RECONNECTION, Lane.of(Lane.Subject.REMOTE_NODES, List.of(name)), Ending.IN_VAIN, round.begin.typical(),
                 round.end().typical(), round.end().bound(), "attempts fail", text, List.of(), origin)
                 .asMilestone("All attempts to reconnect to " + name + " have failed");

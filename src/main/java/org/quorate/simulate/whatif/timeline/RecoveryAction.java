@@ -67,6 +67,11 @@ record RecoveryAction(Deed deed, Primitive primitive, Fate fate, Awaits awaits, 
         return !primitive.name().equals(fate.resource());
     }
 
+    /// Whether it is the last start or promotion of its instance, with which a boot or grace period begins.
+    boolean beginsService() {
+        return deed == (fate.isPromotedAnew() ? Deed.PROMOTE : Deed.START);
+    }
+
     /// Whether nothing has to be done for it.
     boolean isImplied() {
         return typical == 0;

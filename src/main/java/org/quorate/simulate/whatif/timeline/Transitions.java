@@ -80,6 +80,7 @@ public final class Transitions {
 
     /// Runs all transitions, and schedules each action of the order.
     Result run(When planned) {
+        attempts.atStart(planned);
         Transition current = begin(planned, duty -> !unnoticed.isAbout(duty), fate -> !unnoticed.isAbout(fate));
         for (Optional<Abort> abort = abort(current); abort.isPresent(); abort = abort(current)) {
             current = next(current, abort.get());
@@ -102,7 +103,7 @@ public final class Transitions {
         }
         attempts.afterFencing(duties.stream().filter(Duty::isPossible).map(duty -> duty.target().name()).toList(), planned, fenced.end());
         waits.fenced(duties, planned);
-        order.schedule(pending, action -> unnoticed.isAbout(action.fate()) ? UNSCHEDULED : earliest(action, transition));
+        order.schedule(pending, action -> unnoticed.holdsUp(action) ? UNSCHEDULED : earliest(action, transition));
         return transition;
     }
 

@@ -1,10 +1,14 @@
 package org.quorate.rules.remote.connections;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.analysis.CabledDesigns.design;
 import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Reconnection;
+import org.quorate.rules.Problem;
 import org.quorate.rules.RuleVerdict;
 
 class Rem33ReconnectAfterRecoveryTest {
@@ -36,6 +40,16 @@ class Rem33ReconnectAfterRecoveryTest {
         Designs designs = Designs.cluster().hosts(3).remote("r1").fenceEach().resource("app").confine("app", "r1");
         RuleVerdict.of("REM-33", designs.design()).finds(on("r1").ofCase("none").at("reconnect_interval"));
         RuleVerdict.of("REM-33", designs.meta("r1", "failure-timeout", "600s").design()).findsNothing();
+    }
+
+    @Test
+    void theAdvisedIntervalLeavesAPauseInALargeCluster() {
+        Designs designs = Designs.cluster().hosts(9).remote("r1").fenceEach().resource("app").confine("app", "r1");
+        Facts facts = Facts.of(designs.design().topology());
+        Problem problem = new Rem33ReconnectAfterRecovery().check(facts).findFirst().orElseThrow();
+        assertThat(problem.fixes().getFirst().label()).isEqualTo("Set reconnect_interval=540s on r1");
+        assertThat(Reconnection.advisedInterval(9)).isEqualTo("540s");
+        assertThat(Reconnection.advisedInterval(3)).isEqualTo("300s");
     }
 
     @Test
