@@ -353,9 +353,10 @@ public final class FencePaths {
             return Verdict.of(Cause.NETWORK_UNKNOWN, "the network of " + device.name());
         }
         List<String> shared = wiring.sharedWithAllLinks(device, node).stream().map(this::nameOf).toList();
+        String user = node.isClusterNode() ? "all corosync links" : "the remote connection";
         return shared.isEmpty() ? Verdict.WORKS
                 : Verdict.of(Cause.CLUSTER_NETWORK, String.join(" and ", shared) + Count.form(shared.size(), " is", " are")
-                        + " up (also used by all corosync links of " + node.name() + ")");
+                        + " up (also used by " + user + " of " + node.name() + ")");
     }
 
     /// What the devices of one try do together: one of them has to switch something off, and outlets must take every supply of the host.

@@ -51,6 +51,11 @@ public final class FenceTimeouts {
         return "pcmk_" + action(device) + "_timeout";
     }
 
+    /// Returns the parameter that limits the attempts of one device.
+    public String retriesParameter(FenceDevice device) {
+        return "pcmk_" + action(device) + "_retries";
+    }
+
     /// Returns the action whose timeout and retries count. In a level with several devices, `reboot` becomes `off` and `on`.
     String action(FenceDevice device) {
         boolean isOff = topology.cluster().property("stonith-action").filter(action -> !action.equalsIgnoreCase("reboot")).isPresent();

@@ -85,7 +85,7 @@ final class FixCommand implements Callable<Integer> {
         List<String> more = only.stream().filter(FileNames::isFile).toList();
         only = only.stream().filter(name -> !more.contains(name)).toList();
         DesignFiles.Named design = files.readOne(Stream.concat(Stream.of(input), more.stream()).toList());
-        Checker checker = profiling.checker(Rules.standard(), design.design(), input);
+        Checker checker = design.checkedBy(profiling.checker(Rules.standard(), design.design(), input));
         for (String rule : only) {
             checker.rules().page(rule).orElseThrow(() -> new Refusal("Rule " + rule + " does not exist. Use 'quorate rules' to list the rules."));
         }

@@ -95,6 +95,7 @@ final class Goal01ServicesMeetGoals implements GoalRule {
             case RESOURCE -> cause.isOverload() ? "capacity" : "resource";
             case NODES -> "placement";
             case FAILBACK -> "failback";
+            case RESTART -> "restart";
             case DATA_LOSS -> "data-loss";
             case WAIT_FOR_ALL -> "wait-for-all";
             case START_CIRCLE -> "start-circle";

@@ -62,7 +62,7 @@ record ReportedCause(Facts facts, GoalCause cause) {
                     || (concernsService(finding) && rule.page().harm().equals(Optional.of(Harm.DATA_DAMAGED)));
             case NODES, BAN, RESOURCE, INSTANCES ->
                     concernsService(finding) && (coverage == Coverage.PLACEMENT || (finding.has(Trait.NO_FAILOVER_NODE) && isDown));
-            case TIME, DEPENDENCY, PATH, PORT, FAILBACK, DATA_LOSS, WAIT_FOR_ALL, START_CIRCLE -> false;
+            case TIME, DEPENDENCY, PATH, PORT, FAILBACK, RESTART, DATA_LOSS, WAIT_FOR_ALL, START_CIRCLE -> false;
         };
     }
 

@@ -35,8 +35,10 @@ public record CauseChain(List<Link> links, Root root, String clause, String summ
         BAN,
         /// the scheduler or the agent does not recover the named resource
         RESOURCE, INSTANCES, TWO_WRITERS, TIME,
-        /// the return of a host interrupts the service again
+        /// a resource moves back to a host that returns, which interrupts the service again
         FAILBACK,
+        /// the return of a host restarts the service, although nothing moves back
+        RESTART,
         /// the named resource promotes a replica that may lack commits
         DATA_LOSS,
         /// after a cold start, `wait_for_all` withholds quorum

@@ -11,6 +11,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Actions;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FenceFailure;
 import org.quorate.analysis.Flow;
 import org.quorate.analysis.Node;
@@ -118,15 +120,32 @@ final class CauseTracer {
         trial.effect().downtime()
                 .ifPresent(total -> chain.add(service, "is down for %d s in total%s".formatted(total.seconds(), total.addition())));
         List<Fate> moving = outcome.fates().stream().filter(this::movesBack).toList();
+        Optional<String> ordering = fates(service).flatMap(fate -> fate.reason().stream())
+                .filter(FateReason.NeededStartsAnew.class::isInstance).map(FateReason.NeededStartsAnew.class::cast).findFirst()
+                .map(first -> "%s is ordered after %s, which starts".formatted(service.name(), first.resource()));
         Optional<Fate> mover = moving.stream().filter(fate -> facts.resources().isIn(owner(fate), service)).findFirst()
-                .or(() -> moving.stream().filter(fate -> isNeededBy(service, fate)).findFirst()).or(() -> moving.stream().findFirst());
+                .or(() -> moving.stream().filter(fate -> isNeededBy(service, fate)).findFirst())
+                .or(() -> moving.stream().filter(_ -> ordering.isEmpty()).findFirst());
         Resource moved = mover.flatMap(fate -> facts.resources().find(owner(fate))).map(facts.resources()::outermost).orElse(service);
         String action = mover.map(fate -> (fate.turn() == Turn.MOVED ? "moves to " : "is promoted on ") + fate.to().orElseThrow())
                 .orElse("restarts");
         String time = trial.effect().comeback().secondOutage().map(each -> " of %d s".formatted(each.seconds())).orElse("");
-        chain.add(moved, "%s after the return, which causes a second outage%s".formatted(action, time));
-        return chain.end(Kind.FAILBACK, List.of(),
-                Phrase.of("%s %s after the return, which causes a second outage%s", moved.name(), action, time));
+        String detail = timeout().or(() -> ordering.filter(_ -> mover.isEmpty())).map(": "::concat).orElse("");
+        String text = "%s after the return, which causes a second outage%s%s".formatted(action, time, detail);
+        chain.add(moved, text);
+        return chain.end(mover.isPresent() ? Kind.FAILBACK : Kind.RESTART, List.of(), Phrase.of("%s %s", moved.name(), text));
+    }
+
+    /// Describes the first operation that times out, and the fencing that follows.
+    private Optional<String> timeout() {
+        for (Fate fate : outcome.fates()) {
+            if (fate.reason().orElse(null) instanceof FateReason.TimedOut(String operation, String comparison)) {
+                Optional<String> fenced = fate.from().filter(node -> outcome.fenced().stream().anyMatch(each -> each.node().equals(node)));
+                String consequence = fenced.map(", so Pacemaker fences "::concat).orElse("");
+                return Optional.of("the %s of %s %s%s".formatted(operation, fate.resource(), comparison, consequence));
+            }
+        }
+        return Optional.empty();
     }
 
     private boolean movesBack(Fate fate) {
@@ -424,9 +443,27 @@ final class CauseTracer {
             String subject = step.kind() == TimelineStep.Kind.DETECTION ? "Detection" : step.lane().title();
             boolean isElection = step.kind() == TimelineStep.Kind.PLAN && Event.ColdStart.isAmong(outcome.events());
             String name = isElection ? "Election of the DC (dc-deadtime)" : "%s (%s)".formatted(subject, step.label());
-            chain.add(name, "is the longest step and takes %d s".formatted(seconds), step.elements().stream().findFirst());
-            return chain.end(Kind.TIME, List.of(step.kind().name()), Phrase.of("the longest step takes %s s: %s", "" + seconds, name));
+            String detail = failedDevices(step).map(devices -> "; %s: %s".formatted(devices, step.origin())).orElse("");
+            chain.add(name, "is the longest step and takes %d s%s".formatted(seconds, detail), step.elements().stream().findFirst());
+            return chain.end(Kind.TIME, List.of(step.kind().name()),
+                    Phrase.of("the longest step takes %s s: %s%s", "" + seconds, name, detail));
         }).orElseGet(() -> chain.end(Kind.TIME, List.of(), Phrase.of("%s %s", service.name(), total)));
+    }
+
+    /// Names the devices if a step is a fencing that fails.
+    private Optional<String> failedDevices(TimelineStep step) {
+        if (step.kind() != TimelineStep.Kind.FENCING || step.ending() != TimelineStep.Ending.IN_VAIN) {
+            return Optional.empty();
+        }
+        List<String> devices = outcome.fenced().stream().filter(fencing -> step.elements().contains(fencing.element()))
+                .flatMap(fencing -> fencing.attempts().stream()).flatMap(attempt -> attempt.devices().stream()).distinct()
+                .map(name -> facts.fencing().device(name).map(CauseTracer::withAgent).orElse(name)).toList();
+        return devices.isEmpty() ? Optional.empty() : Optional.of(listed(devices));
+    }
+
+    private static String withAgent(FenceDevice device) {
+        Optional<String> timeout = device.primitive().parameter("timeout").filter(_ -> device.agent() == FenceAgent.KDUMP);
+        return "%s (%s%s)".formatted(device.name(), device.primitive().agent().type(), timeout.map(", timeout="::concat).orElse(""));
     }
 
     /// Walks back from the end of the downtime through the steps that wait for each other, and so skips parallel recoveries.

@@ -16,6 +16,7 @@ import org.quorate.model.Element;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.sweep.DataRisks;
+import org.quorate.text.Ranges;
 
 /// Finds the replicas and mirrors that must be synchronous for a goal with `loseData: false`, and are not known to be.
 record DataConditions(SearchContext context, FailureKind kind) {
@@ -34,8 +35,16 @@ record DataConditions(SearchContext context, FailureKind kind) {
         List<ReplicaSet> unverified = ReplicaSet.of(facts()).stream()
                 .filter(set -> set.nodes().stream().anyMatch(node -> DataRisks.isUnverified(set, node))).toList();
         List<ReplicaSet> needed = unverified.stream().filter(set -> needs(service, set.resource())).toList();
-        return (needed.isEmpty() ? unverified : needed).stream().map(set -> condition(set.resource(),
-                set.resource().name() + (set.hasKnownRules() ? " replicates synchronously" : " promotes only replicas with all commits")));
+        return (needed.isEmpty() ? unverified : needed).stream().map(set -> condition(set.resource(), clause(set)));
+    }
+
+    private static String clause(ReplicaSet set) {
+        String name = set.resource().name();
+        if (!set.hasKnownRules()) {
+            return name + " promotes only replicas with all commits";
+        }
+        List<String> nodes = set.nodes().stream().filter(node -> DataRisks.isUnverified(set, node)).toList();
+        return "%s replicates synchronously to %s, whose replica mode is not specified".formatted(name, Ranges.sorted(nodes));
     }
 
     private Stream<Assumption> mirrors(GoalService service) {

@@ -151,19 +151,37 @@ public record GoalCause(List<GoalMiss> misses, CauseChain chain) {
     public List<String> others() {
         Set<String> services = names(misses);
         services.removeAll(names(inTitle()));
-        Set<String> failures = failures().stream().map(GoalCause::label).collect(Collectors.toCollection(HashSet::new));
-        failures.remove(label(example().trial().failure()));
         List<String> sentences = new ArrayList<>();
         if (!services.isEmpty()) {
             sentences.add("Also affects %s.".formatted(Ranges.sorted(services)));
         }
-        if (!failures.isEmpty()) {
-            sentences.add("Other failures that miss the goal: %s.".formatted(Ranges.sorted(failures)));
+        List<GoalMiss> rest = misses.stream().filter(miss -> !label(miss).equals(label(example()))).toList();
+        Set<String> direct = labels(rest.stream().filter(miss -> miss.trial().preparation().isEmpty()).toList());
+        if (!direct.isEmpty()) {
+            sentences.add("Other failures that miss the goal: %s.".formatted(Ranges.sorted(direct)));
+        }
+        List<GoalMiss> prepared = rest.stream().filter(miss -> !direct.contains(label(miss))).toList();
+        if (!prepared.isEmpty()) {
+            sentences.add("Other failures that miss the goal%s: %s.".formatted(condition(prepared), Ranges.sorted(labels(prepared))));
         }
         return sentences;
     }
 
-    private static String label(GoalFailure failure) {
+    /// Says what precedes some failures, because they may meet the goal in the start state.
+    private static String condition(List<GoalMiss> prepared) {
+        if (prepared.stream().map(miss -> miss.trial().preparation()).distinct().count() == 1) {
+            return prepared.getFirst().trial().condition();
+        }
+        boolean hasMaintenance = prepared.stream().anyMatch(miss -> miss.requirement().duringMaintenance());
+        return hasMaintenance ? " during maintenance or after a move" : " after a move";
+    }
+
+    private static Set<String> labels(List<GoalMiss> misses) {
+        return misses.stream().map(GoalCause::label).collect(Collectors.toSet());
+    }
+
+    private static String label(GoalMiss miss) {
+        GoalFailure failure = miss.trial().failure();
         return failure.restart().isPresent() ? failure.name() : failure.label().replace(", ", "+");
     }
 

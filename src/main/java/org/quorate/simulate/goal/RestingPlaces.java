@@ -26,6 +26,7 @@ import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.MovableResource;
@@ -134,7 +135,7 @@ final class RestingPlaces {
                 .map(facts.resources()::outermost);
     }
 
-    /// Returns empty if the resource does not stay on the node, or if that stops another resource.
+    /// Returns empty if the resource does not stay on the node, or if that stops another resource or leaves a cluster node fenced.
     Optional<Arrival> reach(Event.Move move) {
         if (arrivals.size() >= KEPT_MOVES && !arrivals.containsKey(move)) {
             return after(move);
@@ -145,12 +146,19 @@ final class RestingPlaces {
     private Optional<Arrival> after(Event.Move move) {
         Outcome moved = whatIf.next(start.condition(), List.of(move));
         StableState state = new StableState(List.of(move), moved.after());
+        for (FencingOutcome fencing : moved.fenced()) {
+            Node node = facts.nodes().find(fencing.node()).orElseThrow();
+            if (node.kind() != Node.Kind.GUEST) {
+                state = state.after(whatIf, new Event.Return(Part.of(node.machine().orElse(node.element()))));
+            }
+        }
         for (FormerPrimary former : state.condition().former()) {
             state = state.after(whatIf, new Event.Return(Part.of(facts.resources().find(former.resource()).orElseThrow().id())));
         }
         Resource resource = facts.resources().find(move.resource()).orElseThrow();
         boolean stays = new MovableResource(state.condition(), resource).nodes().contains(move.node());
-        return stays && running(state) >= running(start) ? Optional.of(new Arrival(state, effects.of(moved))) : Optional.empty();
+        boolean isWhole = running(state) >= running(start) && state.condition().up().containsAll(start.condition().up());
+        return stays && isWhole ? Optional.of(new Arrival(state, effects.of(moved))) : Optional.empty();
     }
 
     private long running(StableState state) {

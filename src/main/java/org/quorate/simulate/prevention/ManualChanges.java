@@ -78,6 +78,7 @@ final class ManualChanges {
                     .formatted(Count.of(miss.requirement().instances() - trial.effect().instances(), "instance"), survives);
             case TWO_WRITERS -> "Ensure that the first writer is fenced before another one starts.";
             case FAILBACK -> "Give the resource more stickiness than its preference for the host, or remove that preference.";
+            case RESTART -> "Remove the reason for the restart. If a clone is ordered after another clone, set interleave=true.";
             case DATA_LOSS -> "Replicate synchronously, and specify that mode in the replicas of the clone.";
             case WAIT_FOR_ALL -> root.names().contains("two_node") ? "Add a quorum device or a third cluster node."
                     : "Remove wait_for_all if no other quorum option needs it, or accept that an administrator unblocks quorum.";

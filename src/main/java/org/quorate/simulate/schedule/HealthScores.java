@@ -34,6 +34,12 @@ public final class HealthScores {
         return values;
     }
 
+    /// Whether its configured health keeps resources off some cluster node.
+    public static boolean excludesClusterNode(Facts facts) {
+        HealthScores health = new HealthScores(facts.topology().cluster()::property);
+        return facts.nodes().clusterNodes().stream().anyMatch(node -> !health.causesOfExclusion(configured(facts, node.name())).isEmpty());
+    }
+
     public boolean applies() {
         return List.of("migrate-on-red", "only-green", "progressive", "custom").contains(strategy);
     }

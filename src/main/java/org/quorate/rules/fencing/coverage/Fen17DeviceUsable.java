@@ -14,6 +14,7 @@ import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
+import org.quorate.simulate.schedule.HealthScores;
 
 final class Fen17DeviceUsable implements Rule {
 
@@ -53,15 +54,19 @@ final class Fen17DeviceUsable implements Rule {
         List<LocationConstraint> constraints = facts.locations().of(device.primitive());
         return constraints.isEmpty() || facts.nodes().clusterNodes().isEmpty() || !facts.fencePaths().executors(device).isEmpty()
                 ? Stream.empty()
-                : Stream.of(Problem.of("Location constraints leave fence device " + device.name() + " no eligible node.",
+                : Stream.of(withLifting(facts, device,
+                        Problem.of("Location constraints leave fence device " + device.name() + " no eligible node.",
                         device.primitive().id()).withCase("banned")
-                        .because("No cluster node can execute the device, so it cannot fence.")
-                        .fix("Allow " + device.name() + " on all cluster nodes", lift(facts, device, constraints)));
+                        .because("No cluster node can execute the device, so it cannot fence.")));
     }
 
-    private static Edit lift(Facts facts, FenceDevice device, List<LocationConstraint> constraints) {
-        Edit free = ResourceRemedy.drop(constraints);
-        return facts.locations().isSymmetric() ? free
-                : free.then(ResourceRemedy.admit(device.name(), facts.nodes().clusterNodes().stream().map(Node::name).toList()));
+    /// Offers to remove the constraints of a device. While a node is unhealthy, they may only enforce that, and RES-72 comes first.
+    static Problem withLifting(Facts facts, FenceDevice device, Problem problem) {
+        if (HealthScores.excludesClusterNode(facts)) {
+            return problem;
+        }
+        Edit free = ResourceRemedy.drop(facts.locations().of(device.primitive()));
+        return problem.fix("Allow " + device.name() + " on all cluster nodes", facts.locations().isSymmetric() ? free
+                : free.then(ResourceRemedy.admit(device.name(), facts.nodes().clusterNodes().stream().map(Node::name).toList())));
     }
 }

@@ -50,9 +50,8 @@ final class Fen26PathApartFromLinks implements Rule {
 
     /// an error when there is but one link and one way
     private static Problem problem(Facts facts, FencingMatrix.ByDevice row) {
-        Problem problem = Problem.of("All corosync links and fence devices of " + row.node().name() + " depend on the same network path.",
-                row
-                .node().element())
+        String users = row.node().isClusterNode() ? "All corosync links and fence devices" : "The remote connection and all fence devices";
+        Problem problem = Problem.of("%s of %s depend on the same network path.".formatted(users, row.node().name()), row.node().element())
                 .because("The failure that isolates the node also prevents fencing, so its resources are not recovered.");
         Problem explained = row.possible().stream().flatMap(way -> way.verdict().reasons().stream())
                 .filter(reason -> reason.cause() == Cause.CLUSTER_NETWORK)
