@@ -45,14 +45,18 @@ final class Draft {
     /// The kinds of failure that a cluster at one site can survive.
     static final List<FailureKind> WITHIN_SITE = FailureKind.SINGLE.stream().filter(kind -> kind != FailureKind.SITE).toList();
 
+    private static final String LESSON_FENCING_TIMEOUT = "120s";
+
     private final List<Element> elements = new ArrayList<>();
     private final Map<String, String> properties = new LinkedHashMap<>();
     private final List<Scenario> scenarios = new ArrayList<>();
     private final List<ServiceGoal> goals = new ArrayList<>();
     private final List<Settings.Waiver> risks = new ArrayList<>();
     private final List<OutsideTask> tasks = new ArrayList<>();
+    private final Edition edition;
 
-    Draft() {
+    Draft(Edition edition) {
+        this.edition = edition;
         properties.put("stonith-enabled", "true");
     }
 
@@ -152,6 +156,9 @@ final class Draft {
     /// @param timeout SBD's, in seconds; peers wait twice as long
     Sbd watchdogs(List<String> nodes, int timeout) {
         properties.putAll(SbdDefaults.properties(timeout));
+        if (edition == Edition.LESSON) {
+            properties.replace("stonith-timeout", LESSON_FENCING_TIMEOUT);
+        }
         add(FenceDevices.watchdog(resource(FenceDevices.WATCHDOG), nodes));
         return SbdDefaults.diskless(SbdDefaults.withOption(SbdDefaults.initial(), "SBD_WATCHDOG_DEV", SbdDefaults.WATCHDOG_DEVICE), timeout);
     }

@@ -18,6 +18,8 @@ import org.quorate.model.Sbd;
 final class RemotesAndGuests implements Template {
 
     private static final Optional<Integer> DOWNTIME = Optional.of(180);
+    /// The lesson edition keeps its fencing retries, and fences one node at a time.
+    private static final Optional<Integer> LESSON_DOWNTIME = Optional.of(240);
     private static final String WATCHDOG_LIMIT = "Fencing level 3 of a remote node is safe only if the node is down or hangs. "
             + "The watchdog does not reset one that is only unreachable.";
     private static final List<String> AGENTS = List.of("ocf:heartbeat:apache", "ocf:heartbeat:apache", "ocf:heartbeat:pgsql", "ocf:heartbeat:postfix");
@@ -45,7 +47,7 @@ final class RemotesAndGuests implements Template {
         if (nodes % 2 == 0) {
             throw new IllegalArgumentException("nodes is %d; expected an odd number. This template has no quorum device to break a tie.".formatted(nodes));
         }
-        Draft draft = new Draft();
+        Draft draft = new Draft(edition);
         boolean isCurrent = edition == Edition.CURRENT;
         Hall.Networks networks = isCurrent ? Hall.Networks.withService(draft) : Hall.Networks.in(draft);
         Hall hall = new Hall(draft, networks, "hall-1", "");
@@ -91,7 +93,7 @@ final class RemotesAndGuests implements Template {
         String notes = "Services run on guest nodes, and backups on remote nodes. The cluster nodes run the VMs of the guest nodes."
                 + (isCurrent && !remotes.isEmpty() ? " " + WATCHDOG_LIMIT : "");
         return draft.design("three-node", new Info("Three nodes with remote and guest nodes", "", "1", notes, Optional.empty(), Optional.empty()),
-                new Intentions(Optional.of(nodes / 2), isCurrent ? Optional.empty() : DOWNTIME, true, false), sbd, networks.rings());
+                new Intentions(Optional.of(nodes / 2), isCurrent ? Optional.empty() : LESSON_DOWNTIME, true, false), sbd, networks.rings());
     }
 
     /// Databases have no time limit, because their own recovery time is unknown.

@@ -43,7 +43,7 @@ final class ScaleOut implements Template {
         if (nodes % 2 != 0) {
             throw new IllegalArgumentException("nodes is %d; expected an even number. This template uses a quorum device to break a tie.".formatted(nodes));
         }
-        Draft draft = new Draft();
+        Draft draft = new Draft(edition);
         boolean isCurrent = edition == Edition.CURRENT;
         Hall.Networks networks = isCurrent ? Hall.Networks.withStorage(draft) : Hall.Networks.in(draft);
         Hall hall = new Hall(draft, networks, "hall-1", "");

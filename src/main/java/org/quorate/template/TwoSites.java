@@ -38,7 +38,7 @@ final class TwoSites implements Template {
 
     @Override
     public Design build(Counts counts, Edition edition, DistributionDefaults defaults) {
-        Draft draft = new Draft();
+        Draft draft = new Draft(edition);
         boolean isCurrent = edition == Edition.CURRENT;
         Hall.Networks networks = isCurrent ? Hall.Networks.withService(draft) : Hall.Networks.in(draft);
         Hall north = new Hall(draft, networks, "north", "-n");

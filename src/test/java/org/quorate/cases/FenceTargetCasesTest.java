@@ -81,7 +81,7 @@ class FenceTargetCasesTest {
         CheckAnswer answer = CheckAnswer.to(CASES + "unknown-targets-called-error");
 
         assertThat(answer.errors()).isEmpty();
-        assertThat(answer.warnings()).containsExactly("FEN-53 tell-nova");
+        assertThat(answer.warnings()).containsExactly("FEN-53 tell-nova", "REM-33 resource:cpu1");
     }
 
     @Test

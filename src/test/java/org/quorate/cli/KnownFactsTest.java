@@ -100,14 +100,15 @@ class KnownFactsTest {
         assertThat(GoalCases.verdicts(CheckAnswer.typing(text))).containsExactly("vm-erp1 host accepted", "vm-erp2 host not-met");
     }
 
-    /// With `block` and `ignore`, crm_simulate 2.1.5 plans no action after the monitor of w1 fails. With `stop`, it fences w1.
+    /// With `block`, Pacemaker 2.1.5 plans no action after the monitor of w1 fails. With `stop`, it fences w1. With `ignore`, it
+    /// does so because a monitored resource runs there.
     @ParameterizedTest
     @ValueSource(strings = {"block", "ignore", "stop"})
     void aLostRemoteNodeIsRecoveredOnlyIfItsMonitorAllowsIt(String onFail) throws IOException {
         CheckAnswer answer = CheckAnswer.typing(design("on-fail-block").replace("on-fail: block", "on-fail: " + onFail));
 
-        assertThat(GoalCases.verdicts(answer)).containsExactly(onFail.equals("stop") ? "shop host met" : "shop host not-met");
-        if (!onFail.equals("stop")) {
+        assertThat(GoalCases.verdicts(answer)).containsExactly(onFail.equals("block") ? "shop host not-met" : "shop host met");
+        if (onFail.equals("block")) {
             answer.only("GOAL-01").cites("on-fail=" + onFail);
         }
     }
