@@ -105,6 +105,11 @@ public final class Fencing {
         return enabled;
     }
 
+    /// Whether a cluster that has just started fences the nodes that it has not seen (`startup-fencing`).
+    public boolean fencesUnseenNodes() {
+        return enabled && topology.cluster().property("startup-fencing").filter(CibBoolean::isFalse).isEmpty();
+    }
+
     /// Why the fencer refuses to register a device: there is one watchdog device, with a fixed name and agent, and a time.
     ///
     /// Source: daemons/fenced/fenced_commands.c (`stonith_device_register`)

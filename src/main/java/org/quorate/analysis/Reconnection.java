@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.quorate.fencing.ReconnectDefaults;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Cluster;
 import org.quorate.model.ClusterPart;
@@ -26,9 +27,6 @@ public record Reconnection(Primitive connection, List<String> holders, long inte
         long migrationTimeout, Response onLoss, Response onStart, boolean isDisabled, boolean isManaged) {
 
     public static final String INTERVAL = "reconnect_interval";
-    /// The timeout that pcs and the agent's metadata give each operation of a connection.
-    private static final long USUAL_TIMEOUT = 60_000;
-    private static final long LEAST_ADVISED_INTERVAL = 300_000;
 
     /// The values of `on-fail`. `FENCE` and `STANDBY` affect the cluster node that holds the connection.
     public enum Response {
@@ -76,7 +74,7 @@ public record Reconnection(Primitive connection, List<String> holders, long inte
         Cluster cluster = facts.topology().cluster();
         boolean isKnown = operation(connection, action).isPresent()
                 || (cluster.validateWith().isPresent() && !cluster.unknown().contains(ClusterPart.OPERATIONS));
-        return isKnown ? facts.actions().timeout(connection, action).orElse(USUAL_TIMEOUT) : USUAL_TIMEOUT;
+        return facts.actions().timeout(connection, action).filter(_ -> isKnown).orElse(ReconnectDefaults.USUAL_TIMEOUT);
     }
 
     private static Response response(Facts facts, Operation operation) {
@@ -124,25 +122,11 @@ public record Reconnection(Primitive connection, List<String> holders, long inte
         return tries == 0 && !stopsAfterOneAttempt() ? 0 : Math.max(0, expiry - (round(nodes) - round(1)));
     }
 
-    /// Returns the `reconnect_interval` for a new connection in a cluster of some nodes.
-    public static String advisedInterval(long clusterNodes) {
-        return advisedInterval(clusterNodes * USUAL_TIMEOUT, 0);
-    }
-
-    /// Returns a `reconnect_interval` that outlasts the fencing, and leaves a [pause][#pause] of at least one start timeout.
-    ///
-    /// @param round   the time of the attempts of all cluster nodes
-    /// @param fencing the time of the slowest fencing
-    public static String advisedInterval(long round, long fencing) {
-        return Durations.seconds(Math.max(LEAST_ADVISED_INTERVAL, Math.max(round, 3 * fencing)));
-    }
-
     /// Whether Pacemaker fences the node if it has not seen it since the cluster started.
     ///
     /// Source: lib/pengine/unpack.c (`link_rsc2remotenode`, `handle_startup_fencing`)
     public boolean isFencedAtStartup(Facts facts) {
-        return isDisabled && isManaged && facts.fencing().isEnabled()
-                && facts.topology().cluster().property("startup-fencing").filter(CibBoolean::isFalse).isEmpty();
+        return isDisabled && isManaged && facts.fencing().fencesUnseenNodes();
     }
 
     private boolean stopsAfterOneAttempt() {

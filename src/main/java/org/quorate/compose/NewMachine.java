@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.MachineRole;
 import org.quorate.analysis.Reconnection;
+import org.quorate.fencing.ReconnectDefaults;
 import org.quorate.model.AgentName;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Components;
@@ -129,7 +130,7 @@ final class NewMachine {
     static Primitive connection(ElementId id, String name, ElementId machine, Optional<String> server, long clusterNodes) {
         List<Nv> parameters = new ArrayList<>();
         server.ifPresent(address -> parameters.add(Nv.of("server", address)));
-        parameters.add(Nv.of(Reconnection.INTERVAL, Reconnection.advisedInterval(clusterNodes)));
+        parameters.add(Nv.of(Reconnection.INTERVAL, ReconnectDefaults.interval(clusterNodes)));
         return new Primitive(id, name, AgentName.ocf("pacemaker", "remote"), Optional.empty(), List.of(NvSet.of(parameters)), List.of(), List.of(),
                 List.of(Operation.of("monitor", "30s", Map.of("timeout", "30s")), Operation.of("start", "0s", Map.of("timeout", "60s")),
                         Operation.of("stop", "0s", Map.of("timeout", "60s"))),

@@ -1,4 +1,4 @@
-/// Builds and edits fence devices, their targets and fencing levels.
+/// Builds and edits fence devices, their targets and fencing levels, and holds the defaults that depend on fencing times.
 @NullMarked
 package org.quorate.fencing;
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.quorate.analysis.Reconnection;
+import org.quorate.fencing.ReconnectDefaults;
 import org.quorate.model.Design;
 import org.quorate.model.DistributionDefaults;
 import org.quorate.model.ElementId;
@@ -74,7 +74,7 @@ final class RemotesAndGuests implements Template {
         }
         Sbd sbd = draft.watchdogs(hall.hosts(), 5);
         for (int i = 0; i < remotes.size(); i++) {
-            guests.connection(remotes.get(i), networks.serviceAddress(61 + i), isCurrent ? Reconnection.advisedInterval(nodes) : "60s");
+            guests.connection(remotes.get(i), networks.serviceAddress(61 + i), isCurrent ? ReconnectDefaults.interval(nodes) : "60s");
         }
         addServices(draft, networks, guests, counts.get("guests"), remotes);
         hall.levels();

@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.Map;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Fencing;
-import org.quorate.model.CibBoolean;
 import org.quorate.model.ClusterNode;
 
 /// Finds the fencing that a cold start needs and that no device can do. The scheduler plans it anyway, and the starts wait for it.
@@ -17,8 +16,7 @@ public final class StartupFencing {
 
     /// Whether Pacemaker must fence a node that never joins, and cannot.
     public static boolean failsFor(Facts facts, ClusterNode absent) {
-        return facts.topology().cluster().property("startup-fencing").filter(CibBoolean::isFalse).isEmpty()
-                && !facts.fencing().isByWatchdog() && lacksDevice(facts, absent.name());
+        return facts.fencing().fencesUnseenNodes() && !facts.fencing().isByWatchdog() && lacksDevice(facts, absent.name());
     }
 
     /// Returns the primitives that never start, by name. One node without unfencing blocks all nodes, because starts wait for its probes.

@@ -10,6 +10,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FencingTimes;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Reconnection;
+import org.quorate.fencing.ReconnectDefaults;
 import org.quorate.finding.Trait;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
@@ -96,7 +97,7 @@ final class Rem33ReconnectAfterRecovery implements Rule {
     }
 
     private static String advised(EarlyAttempt attempt) {
-        return Reconnection.advisedInterval(attempt.round(), attempt.fencing());
+        return ReconnectDefaults.interval(attempt.round(), attempt.fencing());
     }
 
     private static Design withInterval(Design design, List<Primitive> connections, String interval) {

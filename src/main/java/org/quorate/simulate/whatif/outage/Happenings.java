@@ -119,7 +119,7 @@ final class Happenings {
     /// Source: Pacemaker Explained, Cluster Options (`startup-fencing`); lib/pengine/unpack.c (`handle_startup_fencing`)
     private Set<String> stuck(ClusterCondition before, Set<String> down) {
         Set<String> stuck = new LinkedHashSet<>(before.stuck());
-        if (before.up().isEmpty() && !down.equals(before.down()) && PowerLoss.fencesAtStart(facts)) {
+        if (before.up().isEmpty() && !down.equals(before.down()) && facts.fencing().fencesUnseenNodes()) {
             stuck.addAll(down);
         }
         return stuck;

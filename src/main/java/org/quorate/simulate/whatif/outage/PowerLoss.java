@@ -8,7 +8,6 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
-import org.quorate.model.CibBoolean;
 import org.quorate.simulate.quorum.VoteState;
 import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.whatif.state.ClusterCondition;
@@ -29,7 +28,7 @@ record PowerLoss(Facts facts) {
         Set<String> absent = new LinkedHashSet<>(before.up().isEmpty() ? Set.of() : before.down());
         facts.nodes().clusterNodes().stream().filter(node -> !outage.works(node) || circles.nodes().contains(node))
                 .forEach(node -> absent.add(node.name()));
-        Set<String> unseen = fencesAtStart(facts) ? absent : Set.of();
+        Set<String> unseen = facts.fencing().fencesUnseenNodes() ? absent : Set.of();
 
         Set<String> all = facts.nodes().clusterNodes().stream().map(Node::name).collect(Collectors.toSet());
         ClusterState off = ClusterState.fresh(before.running().problem()).without(all).limitedBy(before.running().limits());
@@ -39,10 +38,5 @@ record PowerLoss(Facts facts) {
                 before.split(), unseen, Set.of(), VoteState.down(before.votes().rules()), off, Map.of(), Set.of(), Map.of(), former,
                 before.replication().afterLossOf(all, off), before.unreachable(), before.paths());
         return Failures.of(booting, outage);
-    }
-
-    static boolean fencesAtStart(Facts facts) {
-        return facts.fencing().isEnabled()
-                && facts.topology().cluster().property("startup-fencing").filter(CibBoolean::isFalse).isEmpty();
     }
 }

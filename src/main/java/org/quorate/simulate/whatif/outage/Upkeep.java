@@ -44,7 +44,7 @@ public final class Upkeep {
     }
 
     private boolean isExpectedAtStart(ClusterCondition before, Node remote) {
-        return before.up().isEmpty() && PowerLoss.fencesAtStart(facts)
+        return before.up().isEmpty() && facts.fencing().fencesUnseenNodes()
                 && Reconnection.of(facts, remote.name()).filter(Reconnection::isWanted).isPresent();
     }
 

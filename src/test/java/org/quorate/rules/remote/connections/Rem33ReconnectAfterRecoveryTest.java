@@ -7,7 +7,7 @@ import static org.quorate.rules.ExpectedProblem.on;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Reconnection;
+import org.quorate.fencing.ReconnectDefaults;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RuleVerdict;
 
@@ -48,8 +48,8 @@ class Rem33ReconnectAfterRecoveryTest {
         Facts facts = Facts.of(designs.design().topology());
         Problem problem = new Rem33ReconnectAfterRecovery().check(facts).findFirst().orElseThrow();
         assertThat(problem.fixes().getFirst().label()).isEqualTo("Set reconnect_interval=540s on r1");
-        assertThat(Reconnection.advisedInterval(9)).isEqualTo("540s");
-        assertThat(Reconnection.advisedInterval(3)).isEqualTo("300s");
+        assertThat(ReconnectDefaults.interval(9)).isEqualTo("540s");
+        assertThat(ReconnectDefaults.interval(3)).isEqualTo("300s");
     }
 
     @Test
