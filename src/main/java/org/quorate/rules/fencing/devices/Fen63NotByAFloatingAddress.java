@@ -92,7 +92,7 @@ final class Fen63NotByAFloatingAddress implements Rule {
         WhatIf whatIf = WhatIf.of(facts, Engine.BUILT_IN);
         boolean isLoose = places.size() > 1 && isLoose(facts, facts.resources().outermost(address));
         return targets.stream().filter(node -> isLoose
-                        || (whatIf.refusal().isEmpty() && NodeReturn.of(facts, whatIf, node).interrupted().contains(address.name())))
+                || (whatIf.refusal().isEmpty() && NodeReturn.of(facts, whatIf, node).interrupted().contains(address.name())))
                 .findFirst()
                 .map(node -> Problem
                         .of("%s may be unable to rejoin: fence device %s, which can move when the node returns."
