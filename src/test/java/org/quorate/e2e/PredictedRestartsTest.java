@@ -29,10 +29,6 @@ class PredictedRestartsTest {
 
     private static final String NODE = """
             {"name": "yew%1$d", "addrs": ["10.83.0.1%1$d"], "bmc": "10.83.0.11%1$d"}""";
-    private static final String SPECIFICATION = """
-            {"cluster_name": "restarts", "shim_fence": ["fence_ipmilan"],
-             "networks": [{"cidr": "10.83.0.0/24", "gateway": "10.83.0.1", "nic": "eth0"}], "nodes": [%s]}
-            """;
 
     @TempDir
     private Path folder;
@@ -54,7 +50,11 @@ class PredictedRestartsTest {
 
     private RealCluster start(int nodes) {
         String hosts = IntStream.rangeClosed(1, nodes).mapToObj(NODE::formatted).collect(Collectors.joining(", "));
-        return RealCluster.up("restarts", folder, SPECIFICATION.formatted(hosts));
+        String specification = """
+                {"cluster_name": "restarts", "shim_fence": ["fence_ipmilan"],
+                 "networks": [{"cidr": "10.83.0.0/24", "gateway": "10.83.0.1", "nic": "eth0"}], "nodes": [%s]}
+                """.formatted(hosts);
+        return RealCluster.up("restarts", folder, specification);
     }
 
     private static void deploy(RealCluster cluster, Design design) {

@@ -99,7 +99,7 @@ class WhatIfBarsTest {
     @Test
     void eachLostNodeHasALaneWithWhatFailsAndWhatWorks(FxRobot robot) {
         assertThat(robot.lookup(".timeline-lane").queryAllAs(Label.class)).filteredOn(Label::isVisible).extracting(Label::getText)
-                .containsExactlyInAnyOrder("Membership", "Fence node2", "Fence remote2", "guest3", "db-3", "backup-2");
+                .containsExactlyInAnyOrder("Membership", "Fence node2", "Fence remote2", "remote2", "guest3", "db-3", "backup-2");
         assertThat(shownWords(robot)).extracting(Label::getText).contains("levels 1, 2 fail", "3: watchdog", "connect", "stopped: no eligible node is online");
     }
 
@@ -126,9 +126,9 @@ class WhatIfBarsTest {
     @Test
     void aClickOnABarOrTheAxisLooksAtThatMoment(FxRobot robot) {
         robot.clickOn(bar(robot, "Fencing of node2 fails"));
-        assertThat(text(robot, "#timeline-time")).isEqualTo("0:49");
+        assertThat(text(robot, "#timeline-time")).isEqualTo("1:19");
         assertThat(text(robot, "#timeline-words")).startsWith("Fencing of node2 fails with level 1 (the BMC of node2 is down)");
-        assertThat(text(robot, "#timeline-detail")).startsWith("Step 5 of 14 · Ends at about ").contains("stonith-timeout");
+        assertThat(text(robot, "#timeline-detail")).startsWith("Step 5 of 15 · Ends at about ").contains("stonith-timeout");
         assertThat(bar(robot, "Fencing of node2 fails").getPseudoClassStates()).contains(PseudoClass.getPseudoClass("now"));
         Bounds lanes = robot.lookup("#timeline-lanes").query().localToScreen(robot.lookup("#timeline-lanes").query().getBoundsInLocal());
         robot.clickOn(lanes.getMaxX() - 5, lanes.getMinY() + 10);

@@ -33,20 +33,6 @@ public class RestartGoalsTest {
 
     private static final LocalDate TODAY = LocalDate.of(2030, 1, 1);
 
-    private static final String CLUSTER = """
-            quorate: 5
-            design: {pacemaker: 2.1.8}
-            goals: [%s]
-            topology:
-              networks: [{name: lan, purpose: cluster, subnet: 10.0.0.0/24}]
-              hosts: [{name: n1..n%d, controller: {address: "10.0.9.{n}"}, ports: [{network: lan, address: "10.0.0.{n}"}]}]
-              %s
-            cluster:
-              name: demo
-              nodes: [{node: n1..n%2$d}]
-              fencing: {by: [controller]}
-            %s""";
-
     private static final String WEB = """
               resources: [{primitive: web, agent: "systemd:web"}]
             """;
@@ -73,7 +59,19 @@ public class RestartGoalsTest {
             """;
 
     private static String text(String goal, int nodes, String hardware, String cluster) {
-        return CLUSTER.formatted(goal, nodes, hardware, cluster);
+        return """
+                quorate: 5
+                design: {pacemaker: 2.1.8}
+                goals: [%s]
+                topology:
+                  networks: [{name: lan, purpose: cluster, subnet: 10.0.0.0/24}]
+                  hosts: [{name: n1..n%d, controller: {address: "10.0.9.{n}"}, ports: [{network: lan, address: "10.0.0.{n}"}]}]
+                  %s
+                cluster:
+                  name: demo
+                  nodes: [{node: n1..n%2$d}]
+                  fencing: {by: [controller]}
+                %s""".formatted(goal, nodes, hardware, cluster);
     }
 
     /// Returns a design whose service `web` fails back to n1, and whose fenced nodes stay off.

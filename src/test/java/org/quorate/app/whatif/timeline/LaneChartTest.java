@@ -26,7 +26,7 @@ class LaneChartTest {
     @Test
     void aLaneForTheMembershipForEachLostNodeAndForWhatStartsTogether() throws UnclearEventException {
         assertThat(chart(List.of(List.of("rack-b"))).rows()).extracting(row -> row.lane().title())
-                .containsExactly("Membership", "Fence node2", "Fence remote2", "guest3", "db-3", "backup-2");
+                .containsExactly("Membership", "Fence node2", "Fence remote2", "remote2", "guest3", "db-3", "backup-2");
     }
 
     @Test
