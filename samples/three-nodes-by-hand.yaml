@@ -70,6 +70,7 @@ cluster:
   properties: {stonith-watchdog-timeout: 10s}
   resourceDefaults: {resource-stickiness: 100}
   resources:
+    # Its watchdog level is safe only if this node is down or hangs, not if it is only unreachable.
     - primitive: backup
       agent: ocf:pacemaker:remote
       machine: backup
@@ -106,5 +107,4 @@ cluster:
       node: "guest{n}"
       score: INFINITY
       discovery: exclusive
-  # The watchdog level of the remote node is safe only if that node is down or hangs, not if it is only unreachable.
   fencing: {by: [controller, pdus, watchdog], secret: bmc-password}

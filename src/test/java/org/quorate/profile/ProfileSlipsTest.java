@@ -56,7 +56,10 @@ class ProfileSlipsTest {
         List<String> slips = new ArrayList<>();
         Files.readString(Path.of("src/main/resources/agents/catalogue.txt")).replace("\n ", " ").lines()
                 .filter(line -> !line.isBlank() && !line.startsWith("#")).map(line -> line.split(": ", 2)).forEach(line -> {
-                    DescriptionSlips.names(line[0], slips::add);
+                    boolean holdsDefaultTimes = line[0].matches("((typical|method):[a-z]+(, )?)+");
+                    if (!holdsDefaultTimes) {
+                        DescriptionSlips.names(line[0], slips::add);
+                    }
                     Stream.of(line[1].split("; *"))
                             .filter(each -> each.matches("(is|owns|uses|provides|sets|score|rejoins|targets|connects) .*"))
                             .forEach(each -> DescriptionSlips.statements(each, slips::add));
