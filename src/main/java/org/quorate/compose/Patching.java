@@ -65,7 +65,7 @@ public final class Patching {
     /// Lists the switches that carry the port's network, the nearest first. A BMC without a network can go to any switch or network.
     public Verdict choices() {
         List<Switch> switches = draft.all(Switch.class).filter(device -> present.isEmpty() || device.carries(present.get().network()))
-                .sorted(Comparator.comparing(this::distance)).toList();
+                .sorted(Comparator.comparingInt(this::distance)).toList();
         List<Offer> offers = new ArrayList<>();
         for (Network network : CableChanges.networks(draft, isManagementPort())) {
             if (present.isEmpty() || isOn(network.id())) {

@@ -162,7 +162,7 @@ final class MatchedItems {
             if (their.isEmpty()) {
                 continue;
             }
-            candidates.remove(their.get());
+            candidates.remove(/* element */ their.get());
             MergeItem item = ours.edit.item(our);
             int replaced = item.equals(theirs.edit.item(their.get())) ? replacedByBoth(our, their.get()) : NONE;
             int number = replaced == NONE ? newKey(item, our) : replaced;
@@ -192,7 +192,7 @@ final class MatchedItems {
         }
         Optional<Integer> replacement = side.withoutKey().stream().filter(index -> mayReplace(side, index, old))
                 .min(Comparator.comparing((Integer index) -> !item.resembles(side.edit.item(index)))
-                        .thenComparing(index -> item.distance(side.edit.item(index))));
+                        .thenComparingInt(index -> item.distance(side.edit.item(index))));
         if (replacement.isPresent()) {
             side.numbers[replacement.get()] = old;
             indivisible.add(keys.get(old));
