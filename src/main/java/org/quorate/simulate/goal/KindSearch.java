@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -78,7 +79,7 @@ final class KindSearch {
         if (shortcuts.isEmpty() || own.stream().anyMatch(isOpenMiss)) {
             return new Evidence(own, first.extent());
         }
-        AlikeServices others = alike.get().get(shortcuts.get().start().of(service));
+        AlikeServices others = Objects.requireNonNull(alike.get().get(shortcuts.get().start().of(service)));
         boolean isInDoubt = others.displacement().filter(time -> exceeds(time, requirement)).isPresent();
         for (GoalTrial miss : others.misses(requirement)) {
             boolean isRiskAccepted = shortcuts.get().counterparts(miss.failure(), miss.service(), service).filter(all -> all.stream()
