@@ -119,25 +119,11 @@ public final class Forms {
 
     /// Declares the format version that introduced some values of a form.
     public static <T> Form<T> since(int version, Predicate<T> isNew, Form<T> form) {
-        return new Form<>() {
-
-            @Override
-            public Optional<T> read(Node node, String what, Reading reading) {
-                Optional<T> value = form.read(node, what, reading);
-                value.filter(isNew).ifPresent(_ -> reading.needsVersion(version));
-                return value;
+        return new CheckedForm<>(form, (value, _, reading) -> {
+            if (isNew.test(value)) {
+                reading.needsVersion(version);
             }
-
-            @Override
-            public Node write(T value) {
-                return form.write(value);
-            }
-
-            @Override
-            public Schema schema(Definitions definitions) {
-                return form.schema(definitions);
-            }
-        };
+        });
     }
 
     /// One of the constants, in lower case.
