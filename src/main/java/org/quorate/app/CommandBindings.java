@@ -1,17 +1,19 @@
 package org.quorate.app;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import javafx.scene.Scene;
 import javafx.scene.layout.StackPane;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
-import org.quorate.app.action.MenuName;
+import org.quorate.app.action.Topic;
 import org.quorate.app.blueprint.BlueprintCommands;
 import org.quorate.app.cabling.CableCommand;
 import org.quorate.app.canvas.CanvasView;
 import org.quorate.app.control.Typing;
+import org.quorate.app.dialog.CommandChoice;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.edit.CommandsDialog;
 import org.quorate.app.edit.EditCommands;
@@ -39,7 +41,10 @@ import org.quorate.rules.CheckResult;
 /// Binds each command of a window to the part that runs it.
 final class CommandBindings {
 
-    private static final Set<MenuName> EDITING = Set.of(MenuName.EDIT, MenuName.INSERT, MenuName.ARRANGE, MenuName.CLUSTER);
+    private static final Set<Topic> EDITING = Set.of(Topic.EDIT, Topic.INSERT, Topic.ARRANGE, Topic.CLUSTER);
+    private static final Map<Command, String> NEW_CHOICES = Map.of(Command.NEW_EMPTY, "a blank canvas; add every object yourself",
+            Command.PLAN, "a cabled and fenced cluster from a short form", Command.NEW_CLUSTER, "PostgreSQL, SAP HANA and others",
+            Command.NEW_FROM_TEMPLATE, "a common topology with your number of nodes");
 
     private final WindowParts parts;
     private final WindowFiles files;
@@ -88,7 +93,7 @@ final class CommandBindings {
             notices.say("The value in the red field is invalid and is not saved.");
         }
         area.views().prepare(command);
-        return !EDITING.contains(command.menu()) || !area.views().shown().cancelGesture();
+        return !EDITING.contains(command.topic()) || !area.views().shown().cancelGesture();
     }
 
     private void bindFiles() {
@@ -96,6 +101,7 @@ final class CommandBindings {
         actions.bind(Command.CLOSE, files::close);
         commands.bind(actions);
         work.store().storePositionsBy(area.canvas().model()::storePositions);
+        actions.bind(Command.NEW, () -> new CommandChoice(actions, dialogs).ask(Command.Submenu.NEW, NEW_CHOICES));
         actions.bind(Command.PLAN,
                 () -> new PlanChoice(dialogs, parts.program().themes().themeProperty(), work.tasks(), work.checker()).ask()
                         .ifPresent(commands::begin));

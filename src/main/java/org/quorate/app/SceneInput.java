@@ -10,6 +10,7 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.input.TransferMode;
 import org.quorate.app.action.Action;
 import org.quorate.app.action.Actions;
+import org.quorate.app.action.MenuLayout;
 import org.quorate.app.grid.EditableGrid;
 import org.quorate.platform.OperatingSystem;
 
@@ -19,12 +20,16 @@ final class SceneInput {
     private SceneInput() {
     }
 
-    /// Menus carry the first key of a command; the others are the scene's. On macOS the scene has all keys, because the system menu
+    /// A menu item has its command's first key; the scene has the rest. On macOS the scene has all keys, because the system menu
     /// gets none from a combo box. A key that the scene consumes does not reach that menu.
     static void furtherKeys(Scene scene, Actions actions, OperatingSystem system) {
-        int inMenu = system == OperatingSystem.MACOS ? 0 : 1;
         for (Action action : actions.all()) {
-            Runnable run = action::run;
+            int inMenu = system != OperatingSystem.MACOS && MenuLayout.hasItem(action.command()) ? 1 : 0;
+            Runnable run = () -> {
+                if (action.enabledProperty().get()) {
+                    action.run();
+                }
+            };
             action.keys().subscribe((before, _) -> before.forEach(key -> scene.getAccelerators().remove(key, run)));
             action.keys().subscribe(now -> now.stream().skip(inMenu).forEach(key -> scene.getAccelerators().put(key, run)));
         }

@@ -99,7 +99,7 @@ final class WindowCommands {
             String keys = action.keys().getValue().stream().map(key -> key.getDisplayText()).collect(java.util.stream.Collectors.joining(", "));
             Label key = new Label(keys);
             key.getStyleClass().add("mono");
-            Label menu = new Label(action.command().menu().title());
+            Label menu = new Label(action.command().topic().title());
             menu.getStyleClass().add("muted");
             table.addRow(table.getRowCount(), menu, new Label(action.command().fullText()), key);
         }

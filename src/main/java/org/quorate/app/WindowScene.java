@@ -78,10 +78,8 @@ final class WindowScene {
     private static Toolbar toolbar(WindowParts parts) {
         Views views = parts.area().views();
         Actions actions = parts.work().actions();
-        Toolbar toolbar = new Toolbar(actions, views.zoomProperty(),
-                new ViewSwitch(actions, views.all().stream().map(DesignView::command).toList(),
-                        views.shownProperty().map(DesignView::choice)),
-                views.shownProperty().map(parts.area().canvas()::equals));
+        Toolbar toolbar = new Toolbar(actions, new ViewSwitch(actions, views.all().stream().map(DesignView::command).toList(),
+                views.shownProperty().map(DesignView::choice)));
         toolbar.visibleProperty().bind(parts.pages().onStartPageProperty().not());
         toolbar.managedProperty().bind(toolbar.visibleProperty());
         return toolbar;

@@ -68,7 +68,7 @@ public final class Actions {
         get(command).run();
     }
 
-    /// Those that are bound, in the order of the menus.
+    /// Those that are bound, in the order of [Command].
     public Collection<Action> all() {
         return bound.values();
     }

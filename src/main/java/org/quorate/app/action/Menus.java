@@ -1,8 +1,6 @@
 package org.quorate.app.action;
 
-import java.util.Arrays;
 import java.util.EnumMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +35,7 @@ public final class Menus {
     /// All menus, with what is bound.
     public MenuBar bar(OperatingSystem system) {
         MenuBar bar = new MenuBar();
-        Arrays.stream(MenuName.values()).map(this::menu).filter(menu -> !menu.getItems().isEmpty()).forEach(bar.getMenus()::add);
+        MenuLayout.MENUS.stream().map(this::menu).forEach(bar.getMenus()::add);
         if (system == OperatingSystem.MACOS) {
             bar.setUseSystemMenuBar(true);
             // A modal dialog does not block its owner's system menus.
@@ -61,32 +59,20 @@ public final class Menus {
         return menu;
     }
 
-    private Menu menu(MenuName name) {
-        Menu menu = new Menu(name.title());
+    private Menu menu(MenuLayout.Group group) {
+        Menu menu = new Menu(group.title());
         menu.addEventHandler(Menu.ON_SHOWING, _ -> addIcons(menu.getItems()));
-        Map<Command.Submenu, Menu> submenus = new LinkedHashMap<>();
-        int section = 0;
-        for (Action action : actions.all()) {
-            Command command = action.command();
-            if (command.menu() != name) {
-                continue;
+        for (MenuLayout.Row row : group.rows()) {
+            switch (row) {
+                case MenuLayout.Line _ -> menu.getItems().add(new SeparatorMenuItem());
+                case MenuLayout.Group inner -> menu.getItems().add(menu(inner));
+                case MenuLayout.Item(Command command) -> {
+                    actions.find(command).map(Menus::accelerated).ifPresent(menu.getItems()::add);
+                    Optional.ofNullable(following.get(command)).ifPresent(menu.getItems()::add);
+                }
             }
-            if (command.section() != section && !menu.getItems().isEmpty()) {
-                menu.getItems().add(new SeparatorMenuItem());
-            }
-            section = command.section();
-            holder(menu, submenus, command.submenu()).getItems().add(accelerated(action));
-            Optional.ofNullable(following.get(action.command())).ifPresent(menu.getItems()::add);
         }
         return menu;
-    }
-
-    private static Menu holder(Menu menu, Map<Command.Submenu, Menu> submenus, Command.Submenu name) {
-        return name == Command.Submenu.NONE ? menu : submenus.computeIfAbsent(name, _ -> {
-            Menu submenu = new Menu(name.title());
-            menu.getItems().add(submenu);
-            return submenu;
-        });
     }
 
     private static MenuItem accelerated(Action action) {

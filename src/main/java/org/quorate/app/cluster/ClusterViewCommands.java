@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
-import org.quorate.app.action.MenuName;
+import org.quorate.app.action.Topic;
 import org.quorate.app.view.DiagramCommands;
 import org.quorate.layout.cluster.ClusterChoices;
 import org.quorate.layout.cluster.ClusterLayout;
@@ -33,7 +33,7 @@ final class ClusterViewCommands {
 
     /// Overlays and new objects belong to Hardware.
     static boolean runs(Command command) {
-        return command.menu() == MenuName.INSERT ? command == Command.CONNECT || command == Command.INSERT_WORKLOAD
+        return command.topic() == Topic.INSERT ? command == Command.CONNECT || command == Command.INSERT_WORKLOAD
                 : command.submenu() != Command.Submenu.OVERLAY && command != Command.DUPLICATE_SEVERAL;
     }
 

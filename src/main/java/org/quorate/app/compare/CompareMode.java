@@ -19,7 +19,7 @@ import javafx.scene.layout.HBox;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
-import org.quorate.app.action.MenuName;
+import org.quorate.app.action.Topic;
 import org.quorate.app.canvas.CanvasView;
 import org.quorate.app.control.Buttons;
 import org.quorate.app.control.Labels;
@@ -410,7 +410,7 @@ public final class CompareMode implements Mode {
 
     /// What works on the canvas has to wait, and with an import whatever else changes the design.
     private boolean isAllowed(Command command) {
-        return command.menu() != MenuName.INSERT && command.menu() != MenuName.ARRANGE && command.menu() != MenuName.WHAT_IF
+        return command.topic() != Topic.INSERT && command.topic() != Topic.ARRANGE && command.topic() != Topic.WHAT_IF
                 && switch (command) {
                     case PASTE_COMMANDS, MAKE_CLONE, MAKE_PROMOTABLE, MAKE_SINGLE, MAKE_VM, MAKE_HOST -> false;
                     case CUT, PASTE, DUPLICATE, DUPLICATE_SEVERAL, RENAME, DELETE, APPLY_FIX, FIT_SELECTION -> false;

@@ -108,7 +108,7 @@ public final class FileCommands {
     }
 
     public void bind(Actions actions) {
-        actions.bind(Command.NEW, () -> begin(Design.EMPTY));
+        actions.bind(Command.NEW_EMPTY, () -> begin(Design.EMPTY));
         actions.bind(Command.OPEN, () -> choose("Open a design", FileReading.KINDS));
         actions.bind(Command.IMPORT, () -> choose("Import a cluster: its CIB and corosync.conf, or a support archive", FileReading.KINDS));
         actions.bind(Command.IMPORT_RUNNING, this::importRunning);

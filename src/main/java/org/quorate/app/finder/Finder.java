@@ -25,7 +25,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.app.action.Action;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
-import org.quorate.app.action.MenuName;
+import org.quorate.app.action.Topic;
 import org.quorate.app.control.Labels;
 import org.quorate.app.control.WrappedCell;
 import org.quorate.app.document.DesignSession;
@@ -95,7 +95,7 @@ public final class Finder {
     /// @param forText the entry for the typed text itself, if there is one
     public void insert(List<Entry> pieces, Function<String, Optional<Entry>> forText) {
         Set<String> known = pieces.stream().map(Entry::text).collect(Collectors.toSet());
-        Stream<Entry> others = commands(command -> command.menu() == MenuName.INSERT && command != Command.QUICK_ADD || command == Command.FENCE_ALL
+        Stream<Entry> others = commands(command -> command.topic() == Topic.INSERT && command != Command.QUICK_ADD || command == Command.FENCE_ALL
                 || command == Command.CABLE)
                 .filter(entry -> !known.contains(entry.text()));
         open("Type an object type, a resource agent or systemd:UNIT", Stream.concat(pieces.stream(), others));
@@ -139,7 +139,7 @@ public final class Finder {
     }
 
     private static Entry entry(Action action) {
-        String key = action.keyText().isEmpty() ? action.command().menu().title() : action.keyText();
+        String key = action.keyText().isEmpty() ? action.command().topic().title() : action.keyText();
         String text = action.command().submenu() == Command.Submenu.NONE ? action.textProperty().get() : action.command().fullText();
         return new Entry(text, key, Synonyms.of(action.command()), action.command().icon().orElse(""), action::run, action::run);
     }

@@ -89,7 +89,7 @@ public final class GoalsView implements DesignView {
 
     @Override
     public boolean runs(Command command) {
-        return switch (command.menu()) {
+        return switch (command.topic()) {
             case INSERT, ARRANGE -> false;
             default -> !NEEDS_DIAGRAM.contains(command) && command.submenu() != Command.Submenu.OVERLAY;
         };

@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.app.action.Command;
-import org.quorate.app.action.MenuName;
+import org.quorate.app.action.Topic;
 import org.quorate.lesson.Lesson;
 import org.quorate.lesson.Step;
 
@@ -16,7 +16,7 @@ import org.quorate.lesson.Step;
 final class Permission {
 
     private static final Set<Command> HARMLESS =
-            EnumSet.of(Command.NEW, Command.NEW_CLUSTER, Command.PLAN, Command.NEW_FROM_TEMPLATE, Command.OPEN,
+            EnumSet.of(Command.NEW, Command.NEW_EMPTY, Command.NEW_CLUSTER, Command.PLAN, Command.NEW_FROM_TEMPLATE, Command.OPEN,
                     Command.IMPORT, Command.NEW_WINDOW, Command.CLOSE, Command.QUIT, Command.PREFERENCES, Command.NEXT_PANEL,
                     Command.PREVIOUS_PANEL);
 
@@ -51,8 +51,8 @@ final class Permission {
     }
 
     private static boolean isHarmless(Command command) {
-        return HARMLESS.contains(command) || command.menu() == MenuName.HELP || command == Command.COMMAND_PALETTE
-                || command.menu() == MenuName.VIEW && command.submenu() != Command.Submenu.PANELS
+        return HARMLESS.contains(command) || command.topic() == Topic.HELP || command == Command.COMMAND_PALETTE
+                || command.topic() == Topic.VIEW && command.submenu() != Command.Submenu.PANELS
                         && !JUDGING.contains(command) && command != Command.VIEW_GOALS;
     }
 

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
-import org.quorate.app.action.MenuName;
+import org.quorate.app.action.Topic;
 import org.quorate.app.palette.PaletteLook;
 import org.quorate.app.view.DiagramCommands;
 import org.quorate.compose.Grouping;
@@ -50,7 +50,7 @@ final class ServicesCommands {
 
     /// Overlays, and new objects that need a place, belong to Hardware.
     static boolean runs(Command command) {
-        if (command.menu() == MenuName.INSERT) {
+        if (command.topic() == Topic.INSERT) {
             return INSERTING.contains(command)
                     || Optional.ofNullable(PaletteLook.commands().get(command)).filter(ServicesEditing.ITEMS::contains).isPresent();
         }

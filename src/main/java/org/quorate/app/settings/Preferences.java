@@ -77,7 +77,7 @@ public final class Preferences extends VBox {
     private void list() {
         String wanted = search.getText().strip().toLowerCase(Locale.ROOT);
         commands.getItems().setAll(
-                Arrays.stream(Command.values()).filter(command -> (command.menu().title() + " " + command.fullText() + " " + text(command))
+                Arrays.stream(Command.values()).filter(command -> (command.topic().title() + " " + command.fullText() + " " + text(command))
                         .toLowerCase(Locale.ROOT).contains(wanted)).toList());
     }
 
@@ -152,7 +152,7 @@ public final class Preferences extends VBox {
                 setGraphic(null);
                 return;
             }
-            Label menu = Labels.of(command.menu().title(), "muted");
+            Label menu = Labels.of(command.topic().title(), "muted");
             menu.setPrefWidth(70);
             Label name = new Label(command.fullText());
             name.setMaxWidth(Double.MAX_VALUE);

@@ -10,7 +10,7 @@ import javafx.scene.input.Clipboard;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
-import org.quorate.app.action.MenuName;
+import org.quorate.app.action.Topic;
 import org.quorate.app.grid.EditableGrid;
 import org.quorate.compose.table.DesignTable;
 import org.quorate.importing.shell.ShellLines;
@@ -38,7 +38,7 @@ final class TableCommands {
     }
 
     static boolean runs(Command command) {
-        return command.menu() == MenuName.INSERT ? INSERTING.contains(command)
+        return command.topic() == Topic.INSERT ? INSERTING.contains(command)
                 : !DRAWN.contains(command) && command.submenu() != Command.Submenu.OVERLAY;
     }
 
@@ -70,7 +70,7 @@ final class TableCommands {
         replace(Command.ZOOM_OUT, Handler.always(() -> zoomBy(-ZOOM_STEP)));
         Stream.of(Command.ZOOM_100, Command.FIT).forEach(command -> replace(command, Handler.always(() -> view.zoomTo(1))));
         Stream.concat(Stream.of(Command.GRID, Command.MINIMAP, Command.LEGEND, Command.FIT_SELECTION),
-                Stream.of(Command.values()).filter(command -> command.menu() == MenuName.ARRANGE && !ARRANGING.contains(command)))
+                Stream.of(Command.values()).filter(command -> command.topic() == Topic.ARRANGE && !ARRANGING.contains(command)))
                 .forEach(command -> replace(command, Handler.when(() -> false, () -> {})));
     }
 

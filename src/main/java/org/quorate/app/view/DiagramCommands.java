@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
-import org.quorate.app.action.MenuName;
+import org.quorate.app.action.Topic;
 import org.quorate.app.canvas.Lens;
 
 /// Replaces the zoom and legend commands of Hardware while a diagram is shown, and disables manual layout.
@@ -21,7 +21,7 @@ public record DiagramCommands(DiagramView<?> view, Actions actions) {
         replace(Command.FIT_SELECTION, Handler.when(() -> !view.model().selection().isEmpty(), view::fitSelection));
         replace(Command.LEGEND, Handler.toggle(view::hasLegend, () -> view.setLegend(!view.hasLegend())));
         Stream.concat(Stream.of(Command.GRID, Command.MINIMAP),
-                Stream.of(Command.values()).filter(command -> command.menu() == MenuName.ARRANGE))
+                Stream.of(Command.values()).filter(command -> command.topic() == Topic.ARRANGE))
                 .filter(command -> !arranging.contains(command)).forEach(command -> replace(command, Handler.when(() -> false, () -> {})));
     }
 

@@ -13,6 +13,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
+import org.quorate.app.action.Command;
 import org.quorate.app.control.LabelledChoice;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.blueprint.Distributions;
@@ -53,7 +54,7 @@ public final class TemplateChoice {
         HBox content = new HBox(16, list, form);
         content.setPrefWidth(780);
         content.setMinWidth(Region.USE_PREF_SIZE);
-        return dialogs.confirm("New design from template", content, CREATE)
+        return dialogs.confirm(Command.NEW_FROM_TEMPLATE.title(), content, CREATE)
                 ? Optional.of(create(list.getSelectionModel().getSelectedItem(), counts)) : Optional.empty();
     }
 

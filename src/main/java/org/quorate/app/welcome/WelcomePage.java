@@ -82,10 +82,8 @@ public final class WelcomePage extends ScrollPane {
         setId("welcome");
         getStyleClass().add("welcome");
         setFitToWidth(true);
-        left = new VBox(brand(), start(Command.PLAN, "start here: a cluster from a short form", true),
-                start(Command.NEW_CLUSTER, "PostgreSQL, SAP HANA and others", false), start(Command.NEW, "add every object yourself", false),
-                start(Command.OPEN, "open a design file", false), start(Command.IMPORT_SPREADSHEET, "hosts and VMs from .xlsx or CSV", false),
-                importing());
+        left = new VBox(brand(), start(Command.NEW, "empty, from a form or for a workload", true),
+                start(Command.OPEN, "open a design file", false), importing());
         left.getStyleClass().add("welcome-column");
         left.setMinWidth(LEFT);
         left.setMaxWidth(LEFT);
@@ -180,7 +178,7 @@ public final class WelcomePage extends ScrollPane {
         drop.setGraphic(new FontIcon("mdi2t-tray-arrow-down"));
         VBox target = new VBox(drop, Labels.of("or a support archive", "muted"));
         target.getStyleClass().add("welcome-drop");
-        Button choose = start(Command.IMPORT, "reads two files, changes nothing", false);
+        Button choose = start(Command.IMPORT, "a cluster or a spreadsheet", false);
         choose.getStyleClass().add("flat");
         VBox box = new VBox(choose, Labels.of("Run on any cluster node:", "muted"), commands, target);
         box.getStyleClass().add("welcome-import");

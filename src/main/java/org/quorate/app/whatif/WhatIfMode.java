@@ -16,7 +16,7 @@ import org.quorate.analysis.Observed;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
-import org.quorate.app.action.MenuName;
+import org.quorate.app.action.Topic;
 import org.quorate.app.canvas.CanvasView;
 import org.quorate.app.canvas.state.CanvasModel;
 import org.quorate.app.canvas.state.Probe;
@@ -329,7 +329,7 @@ public final class WhatIfMode implements Mode {
 
     /// Nothing edits the design meanwhile; undo and redo reach what was done in the mode, such as saving a scenario, and no further.
     private boolean isAllowed(Command command) {
-        return command.menu() != MenuName.INSERT && command.menu() != MenuName.ARRANGE && switch (command) {
+        return command.topic() != Topic.INSERT && command.topic() != Topic.ARRANGE && switch (command) {
             case PASTE_COMMANDS, MAKE_CLONE, MAKE_PROMOTABLE, MAKE_SINGLE, MAKE_VM, MAKE_HOST -> false;
             case CUT, PASTE, DUPLICATE, DUPLICATE_SEVERAL, FILL_DOWN, FILL_SERIES, RENAME, DELETE, APPLY_FIX, FENCE_ALL, NUMBER_ADDRESSES,
                     CABLE -> false;
@@ -337,7 +337,7 @@ public final class WhatIfMode implements Mode {
             case REDO -> session.revision() != enteredAt;
             case WHAT_IF_MODE, FAIL_SELECTION -> true;
             case PANEL_STATUS -> lab.isEmpty();
-            default -> lab.isEmpty() || command.menu() != MenuName.WHAT_IF;
+            default -> lab.isEmpty() || command.topic() != Topic.WHAT_IF;
         };
     }
 

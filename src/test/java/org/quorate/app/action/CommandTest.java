@@ -23,7 +23,7 @@ class CommandTest {
 
     @Test
     void everyCommandHasWordsOfItsOwn() {
-        assertThat(Arrays.stream(Command.values()).map(command -> command.menu() + command.fullText()).toList()).doesNotHaveDuplicates();
+        assertThat(Arrays.stream(Command.values()).map(command -> command.topic() + command.fullText()).toList()).doesNotHaveDuplicates();
         assertThat(Command.values()).allSatisfy(command -> assertThat(command.text()).isNotBlank());
     }
 

@@ -90,7 +90,7 @@ class UnpastedTest {
         window.run(Command.CUT);
         window.run(Command.SAVE);
         window.dialogs().willAnswer("Restore", "Cancel");
-        window.run(Command.NEW);
+        window.run(Command.NEW_EMPTY);
         assertThat(window.dialogs().asked().getFirst()).startsWith("Restore remote1 and node3?");
         assertThat(window.design().topology()).isEqualTo(whole.topology());
     }
@@ -102,7 +102,7 @@ class UnpastedTest {
         window.run(Command.COPY);
         window.fire("Discard");
         window.run(Command.SAVE);
-        window.run(Command.NEW);
+        window.run(Command.NEW_EMPTY);
         assertThat(window.dialogs().asked()).isEmpty();
     }
 

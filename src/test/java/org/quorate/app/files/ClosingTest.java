@@ -31,7 +31,7 @@ class ClosingTest {
 
     @Test
     void aDesignThatIsSavedAsItIsClosedGetsItsPicture(TestWindow window) throws Exception {
-        window.run(Command.NEW);
+        window.run(Command.NEW_EMPTY);
         window.commit(ADD);
         window.settle();
         Path pictures = window.home().resolve("recent");

@@ -60,7 +60,7 @@ class LessonMakerTest {
         window.settle();
         assertThat(LessonFolder.read(folder).lesson().hints()).containsExactly("Count the fence devices.");
         assertThat(own).content().as("the design that it was made of").isEqualTo(before);
-        window.run(Command.NEW);
+        window.run(Command.NEW_EMPTY);
         assertThat(window.lookup("#make-lesson").tryQuery()).as("of another design").isEmpty();
         window.open(folder.resolve("lesson.yaml"));
         window.settle();

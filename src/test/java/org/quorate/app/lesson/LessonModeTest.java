@@ -142,7 +142,7 @@ class LessonModeTest {
         window.run(Command.CHECK);
         window.settle();
         assertThat(room.said()).contains("the fault in the starting design is fixed").noneMatch(text -> text.contains("DOM-01"));
-        window.run(Command.NEW);
+        window.run(Command.NEW_EMPTY);
         window.settle();
         assertThat(window.dialogs().asked()).as("a lesson keeps itself").isEmpty();
         assertThat(window.lookup("#lesson").tryQuery()).isEmpty();

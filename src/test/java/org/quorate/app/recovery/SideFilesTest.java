@@ -165,7 +165,7 @@ class SideFilesTest {
         window.commit(Edit.put("Add spare", Host.named(SPARE, "spare")));
         Frames.until(() -> isKept(window, "Add spare"));
         dieWithTheWindow(window);
-        window.run(Command.NEW);
+        window.run(Command.NEW_EMPTY);
         Files.writeString(file, "quorate: 1\ntopology: [");
         window.dialogs().willAnswer("Restore");
         window.open(file);

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import javafx.beans.property.SimpleBooleanProperty;
-import javafx.beans.property.SimpleDoubleProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Scene;
 import javafx.scene.control.MenuButton;
@@ -51,10 +49,7 @@ class ToolbarTest {
             view = command;
             runs.add(command);
         })));
-        Toolbar toolbar =
-                new Toolbar(actions, new SimpleDoubleProperty(1),
-                        new ViewSwitch(actions, VIEWS, new SimpleObjectProperty<>(Command.Submenu.OVERLAY)),
-                        new SimpleBooleanProperty(true));
+        Toolbar toolbar = new Toolbar(actions, new ViewSwitch(actions, VIEWS, new SimpleObjectProperty<>(Command.Submenu.OVERLAY)));
         toolbar.setMinWidth(1500);
         Scene scene = new Scene(new Pane(toolbar), 1000, 60);
         new Themes(Theme.LIGHT).dress(scene);
