@@ -120,6 +120,15 @@
 
   <build>
     <finalName>quorate</finalName>
+    <resources>
+      <resource><directory>src/main/resources</directory></resource>
+      <!-- The welcome page opens this sample. -->
+      <resource>
+        <directory>samples</directory>
+        <targetPath>samples</targetPath>
+        <includes><include>three-roles-of-a-vm.yaml</include></includes>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -20,7 +20,7 @@ is_stale() {
 }
 
 needs_build() {
-    [[ ! -d $root/target/lib ]] || is_stale "$root/target/quorate.jar" "$root/pom.xml" "$root/src/main"
+    [[ ! -d $root/target/lib ]] || is_stale "$root/target/quorate.jar" "$root/pom.xml" "$root/src/main" "$root/samples/three-roles-of-a-vm.yaml"
 }
 
 # prepare MODE: offers to install missing tools, sets jdk, and builds.

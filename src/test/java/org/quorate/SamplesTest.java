@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.RemoteWatchdogs;
@@ -32,7 +33,7 @@ class SamplesTest {
 
     private static final Comments FOR_EDITORS =
             new Comments(List.of(" yaml-language-server: $schema=../src/main/resources" + DesignSchema.RESOURCE), Map.of(), List.of(), "");
-    private static final String BY_HAND = "three-nodes-by-hand.yaml";
+    private static final List<String> HANDWRITTEN = List.of("three-nodes-by-hand.yaml", "three-roles-of-a-vm.yaml");
 
     static List<Template> templates() {
         return Templates.all();
@@ -63,9 +64,10 @@ class SamplesTest {
                 .filteredOn(finding -> finding.severity() != Severity.INFO).isEmpty();
     }
 
-    @Test
-    void theShortOneIsFreeOfFindingsAndInTheProgramsOwnForm() throws IOException, UnusableFileException {
-        DesignText.Parsed sample = DesignFile.read(Path.of("samples", BY_HAND));
+    @ParameterizedTest
+    @FieldSource("HANDWRITTEN")
+    void theShortOneIsFreeOfFindingsAndInTheProgramsOwnForm(String name) throws IOException, UnusableFileException {
+        DesignText.Parsed sample = DesignFile.read(Path.of("samples", name));
         assertThat(new Checker(Rules.standard()).check(sample.design()).findings()).isEmpty();
         assertThat(DesignText.format(sample)).isEqualTo(sample.comments().text()).startsWith("#" + FOR_EDITORS.head().getFirst());
     }
@@ -94,7 +96,7 @@ class SamplesTest {
     @Test
     void nothingElseLiesAmongThem() throws IOException {
         try (var files = Files.list(Path.of("samples"))) {
-            assertThat(files.map(file -> file.getFileName().toString()).filter(name -> !name.equals("review-me") && !name.equals(BY_HAND)))
+            assertThat(files.map(file -> file.getFileName().toString()).filter(name -> !name.equals("review-me") && !HANDWRITTEN.contains(name)))
                     .containsExactlyInAnyOrderElementsOf(Templates.all().stream().map(template -> template.name() + ".yaml").toList());
         }
     }

@@ -12,7 +12,7 @@ final class Words {
     private Words() {
     }
 
-    /// "a rack", "an opaque VM"
+    /// "a rack", "a managed VM"
     static String a(Draft draft, Element element) {
         return switch (element) {
             case VirtualMachine vm when draft.role(vm) != MachineRole.OUTSIDE -> aRole(draft.role(vm));
@@ -23,8 +23,7 @@ final class Words {
 
     static String aRole(MachineRole role) {
         return switch (role) {
-            case MEMBER, REMOTE, GUEST -> "a " + role.term();
-            case OPAQUE -> "an " + role.term();
+            case MEMBER, REMOTE, GUEST, OPAQUE -> "a " + role.term();
             case OUTSIDE -> role.term();
         };
     }

@@ -180,7 +180,7 @@ final class MachineLook implements Look {
             case MEMBER -> "member";
             case REMOTE -> "remote";
             case GUEST -> "guest";
-            case OPAQUE -> "opaque";
+            case OPAQUE -> "managed";
             case OUTSIDE -> "not managed";
         };
     }

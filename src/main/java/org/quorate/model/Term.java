@@ -20,7 +20,7 @@ public enum Term {
     VIRTUAL_MACHINE("virtual machine"),
     /// short, for drawings
     VM("VM"),
-    OPAQUE_VM("opaque VM"),
+    OPAQUE_VM("managed VM"),
     CLUSTER_NODE("cluster node"),
     CLUSTER_VM("cluster node (virtual machine)", "cluster nodes (virtual machines)"),
     REMOTE_NODE("remote node"),

@@ -127,7 +127,7 @@ public final class WelcomePage extends ScrollPane {
         HBox.setHgrow(remark, Priority.ALWAYS);
         HBox head = new HBox(16, Labels.of("Start from a template", "welcome-section"), remark, Labels.of("Distribution"), distribution);
         head.setAlignment(Pos.CENTER_LEFT);
-        right.getChildren().addAll(head, templateCards, footer);
+        right.getChildren().addAll(RolesSample.button(choices.begin()), head, templateCards, footer);
     }
 
     private Node card(Path file) {

@@ -142,7 +142,7 @@ class LessonsByMouseTest {
         click("#lesson-answer");
         click("#lesson-reveal");
         assertThat(room.said()).contains("Your answer was incorrect. 2 points")
-                .anyMatch(text -> text.startsWith("On node3, a physical host."));
+                .anyMatch(text -> text.startsWith("On wiki, not in shop."));
         click("#lesson-next");
         clickOnCanvas("shop");
         add("meta-attribute", "remote-node", "shop");

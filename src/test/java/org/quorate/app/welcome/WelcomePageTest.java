@@ -20,6 +20,8 @@ import javafx.stage.Stage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.MachineRole;
 import org.quorate.app.Frames;
 import org.quorate.app.Stages;
 import org.quorate.app.action.Actions;
@@ -64,6 +66,16 @@ class WelcomePageTest {
 
     private static Button button(FxRobot robot, String text) {
         return robot.lookup((Button button) -> text.equals(button.getText())).queryButton();
+    }
+
+    @Test
+    void theSampleShowsEachRoleOfAVmBesideARemoteNode(FxRobot robot) {
+        robot.clickOn("#welcome-sample");
+
+        Facts facts = Facts.of(begun.getFirst().topology());
+        assertThat(facts.topology().all(VirtualMachine.class).map(vm -> facts.nodes().role(vm.id())))
+                .containsExactly(MachineRole.MEMBER, MachineRole.OPAQUE, MachineRole.GUEST);
+        assertThat(facts.nodes().all()).anyMatch(node -> node.kind() == org.quorate.analysis.Node.Kind.REMOTE);
     }
 
     @Test
