@@ -102,6 +102,7 @@ cluster:
     - primitive: patientdb
       id: resource.db1
       agent: ocf:heartbeat:pgsql
+      parameters: {pgctl: /usr/lib/postgresql/15/bin/pg_ctl, pgdata: /var/lib/postgresql/15/main}
       operations:
         - {name: start, timeout: 120s}
         - {name: stop, timeout: 120s}

@@ -58,7 +58,7 @@ final class PlanForm extends GridPane {
     private final CheckBox floats = box("floats", "Floating IP address", false);
     private final CheckBox controllers = box("controllers", "BMC fencing (IPMI)", true);
     private final CheckBox watchdogs = box("watchdogs", "Watchdog fencing (SBD)", true);
-    private final CheckBox arbiter = box("quorum-device", "Quorum device outside the racks", false);
+    private final CheckBox arbiter = box("quorum-device", "Quorum device", false);
     private final Label needed = Labels.of("needed to keep quorum", "muted");
     private final Label unsafe = Labels.of("requires a quorum device", "muted");
     private boolean arbiterChosen;

@@ -32,6 +32,7 @@ public final class OperationRules {
                 new Ops19ShippedSoftware(),
                 new Ops20NoDeprecatedSettings(),
                 new Ops21KnownPlatform(),
-                new Ops22TargetFitsPlatform());
+                new Ops22TargetFitsPlatform(),
+                new Ops23PathsFitPlatform());
     }
 }
