@@ -38,6 +38,8 @@ public enum Verb {
     RUNS(1),
     /// search words
     CALLED(1),
+    /// the palette entry that offers it, its rank there and its title; only in the built-in catalogue
+    OFFERED(3, List.of("web-server", "database", "floating-ip", "service")),
     CLOUD(1, List.of("azure", "aws", "google-cloud", "ibm-cloud", "alibaba-cloud", "oracle-cloud", "openstack", "hetzner-cloud", "ecloud")),
     /// the effect of a fence agent
     CUTS(1, List.of("power", "power controller", "power outlet", "power chassis", "power hypervisor", "power sbd", "power watchdog",
@@ -119,7 +121,7 @@ public enum Verb {
     static List<String> ofProfiles() {
         Set<Verb> builtIn =
                 EnumSet.of(TAKES, TARGET_LIST, SNMP, WRITES, ROUTES, DETECTS, UNMOUNTS, REPLACES, CALLS, IMPORTS, PUBLISHES, LOOKS_UP,
-                        PROBED_FROM, MEASURES, TIMING);
+                        PROBED_FROM, MEASURES, TIMING, OFFERED);
         return Stream.of(values()).filter(verb -> !builtIn.contains(verb)).map(Identifiers::of).toList();
     }
 }

@@ -131,7 +131,6 @@ final class CommandBindings {
         });
         actions.bind(Command.RENAME,
                 Handler.when(() -> !work.selection().isEmpty(), () -> work.selection().primary().ifPresent(area::rename)));
-        work.store().listen(area.panels().palette()::endSearch);
         actions.bind(Command.QUICK_ADD,
                 () -> finder.insert(QuickAdd.entries(area.paletteTarget(), area.views().shown().command() == Command.VIEW_SERVICES),
                         text -> QuickAdd.typed(text, area.paletteTarget())));

@@ -59,7 +59,7 @@ record Panels(PalettePanel palette, OutlinePanel outline, InspectorPanel inspect
         Runnable setUpFencing = () -> work.actions().run(Command.FENCE_ALL);
         GuardedFix guardedFix =
                 new GuardedFix(work.session(), new Newest(work.tasks()), work.checker(), requests.remedy(), requests.preview());
-        return new Panels(new PalettePanel(target),
+        return new Panels(new PalettePanel(target, () -> work.actions().run(Command.INSERT_WORKLOAD)),
                 new OutlinePanel(work.session(), work.selection(), work.check(), new OutlinePanel.Requests(requests.show(), requests.seek())),
                 new InspectorPanel(work.session(), work.selection(), work.check(), work.tasks(), requests.why(), guardedFix, requests.go(),
                         work.actions(), requests.highlight(), work.goals()),

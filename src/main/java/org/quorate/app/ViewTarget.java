@@ -3,15 +3,14 @@ package org.quorate.app;
 import java.util.Optional;
 import javafx.scene.Cursor;
 import javafx.scene.input.MouseEvent;
+import org.quorate.app.canvas.CanvasView;
 import org.quorate.app.palette.PaletteTarget;
 import org.quorate.app.view.Views;
 import org.quorate.compose.PaletteItem;
 import org.quorate.model.AgentName;
 
 /// Sends an item of the palette to the present view, or to Hardware if the item needs a place there.
-///
-/// @param inserted runs after a service was added by its agent
-record ViewTarget(Views views, PaletteTarget hardware, Runnable inserted) implements PaletteTarget {
+record ViewTarget(Views views, CanvasView hardware) implements PaletteTarget {
 
     @Override
     public void insert(PaletteItem item) {
@@ -22,9 +21,7 @@ record ViewTarget(Views views, PaletteTarget hardware, Runnable inserted) implem
 
     @Override
     public void insert(AgentName agent) {
-        if (views.shown().add(PaletteItem.SERVICE, Optional.of(agent))) {
-            inserted.run();
-        } else {
+        if (!views.shown().add(PaletteItem.SERVICE, Optional.of(agent))) {
             inHardware().insert(agent);
         }
     }
@@ -41,20 +38,15 @@ record ViewTarget(Views views, PaletteTarget hardware, Runnable inserted) implem
 
     @Override
     public Drag begin(PaletteItem item) {
-        return isHardware() || (item != PaletteItem.SERVICE && item != PaletteItem.BUNDLE) ? inHardware().begin(item)
+        return isHardware() || (!item.isService() && item != PaletteItem.BUNDLE) ? inHardware().beginPaletteDrag(item)
                 : dropping(() -> insert(item));
-    }
-
-    @Override
-    public Drag begin(AgentName agent) {
-        return isHardware() ? hardware.begin(agent) : dropping(() -> insert(agent));
     }
 
     private boolean isHardware() {
         return views.shown().equals(views.all().getFirst());
     }
 
-    private PaletteTarget inHardware() {
+    private CanvasView inHardware() {
         views.show(views.all().getFirst());
         return hardware;
     }

@@ -62,6 +62,7 @@ final class WorkArea {
         views = new Views(List.of(canvas, cluster, new ServicesView(work.session(), work.selection(), program.themes(), work.tasks()),
                 table, goals), work.selection());
         work.check().listen(this::showFindings);
+        views.all().forEach(view -> view.onServiceAdded(this::askForRequiredParameter));
         panels = Panels.of(work, dialogs, paletteTarget(), notices, new Panels.Requests(this::go, this::choose, views::reveal,
                 ids -> views.shown().seek(ids),
                 this::reveal, this::explain, exports, this::makeRoom, this::focusField, new UnseenRemedy(work.session(), notices),
@@ -102,11 +103,12 @@ final class WorkArea {
     }
 
     PaletteTarget paletteTarget() {
-        Runnable inserted = () -> {
-            frame.reveal(panels.inspector());
-            panels.inspector().focusNeeded();
-        };
-        return new ViewTarget(views, new CanvasTarget(canvas, inserted), inserted);
+        return new ViewTarget(views, canvas);
+    }
+
+    private void askForRequiredParameter() {
+        frame.reveal(panels.inspector());
+        panels.inspector().focusNeeded();
     }
 
     /// Resets the views. An imported cluster without racks or sites opens in the Cluster view, and the next design in Hardware again.

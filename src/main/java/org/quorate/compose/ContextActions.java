@@ -47,8 +47,9 @@ public final class ContextActions {
                     Stream.of(new Deed(PaletteItem.CLUSTER_NODE, "Use as cluster node"),
                             new Deed(PaletteItem.REMOTE_NODE, "Use as remote node"));
             case Machine machine ->
-                    Stream.concat(fencing(machine), Stream.of(new Deed(PaletteItem.VIRTUAL_MACHINE, "Add virtual machine"),
-                            new Deed(PaletteItem.SERVICE, "Add service")));
+                    Stream.concat(fencing(machine), Stream.of(new Deed(PaletteItem.GUEST_NODE, "Add guest node"),
+                            new Deed(PaletteItem.MANAGED_VM, "Add managed VM"),
+                            new Deed(PaletteItem.SERVICE, "Add service…")));
             default -> Stream.empty();
         };
     }

@@ -20,7 +20,7 @@ import org.quorate.model.Resource;
 import org.quorate.model.Score;
 import org.quorate.model.edit.Edit;
 
-/// A service from the palette. Until an agent is chosen it has a stand-in that runs everywhere.
+/// A service from the palette. Without an agent, as during a drag, it has a stand-in that runs everywhere.
 public final class NewService {
 
     private static final AgentName STAND_IN = AgentName.ocf("pacemaker", "Dummy");

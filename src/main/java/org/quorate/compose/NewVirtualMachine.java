@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.analysis.CloudZones;
 import org.quorate.analysis.MachineRole;
@@ -17,10 +18,11 @@ import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
 import org.quorate.model.Primitive;
+import org.quorate.model.Rack;
 import org.quorate.model.Site;
 import org.quorate.model.VirtualMachine;
 
-/// A virtual machine from the palette. On a cluster node it is a guest node first of all; a menu offers what else it may be.
+/// Creates the virtual machines of the palette.
 final class NewVirtualMachine {
 
     private final Draft draft;
@@ -29,22 +31,35 @@ final class NewVirtualMachine {
         this.draft = draft;
     }
 
-    Verdict on(Optional<Element> onto) {
-        if (onto.isEmpty()) {
-            return Verdict.of(guest(Optional.empty()), opaque(Optional.empty()));
+    Verdict guestNode(Optional<Element> onto) {
+        if (onto.isPresent() && onto.get() instanceof Host host && draft.role(host) == MachineRole.REMOTE) {
+            return Verdict.refused("Pacemaker never runs a guest node's VM on a remote node");
         }
-        if (onto.get() instanceof Site zone && CloudZones.acceptsVms(draft.facts(), zone.id())) {
-            return Verdict.of(member(zone), remote(zone), unmanaged(zone));
+        return onClusterNode(onto, "a guest node", this::guest);
+    }
+
+    Verdict managedVm(Optional<Element> onto) {
+        return onClusterNode(onto, "a managed VM", this::opaque);
+    }
+
+    /// On the canvas, in a site and in a rack, the cluster chooses the host.
+    private Verdict onClusterNode(Optional<Element> onto, String what, Function<Optional<Node>, Offer> offer) {
+        if (onto.isEmpty() || onto.get() instanceof Site || onto.get() instanceof Rack) {
+            return Verdict.of(offer.apply(Optional.empty()));
         }
-        if (!(onto.get() instanceof Host host)) {
-            return Verdict.refused("A virtual machine must run on a host, not in " + Words.a(draft, onto.get()));
+        Optional<Node> node = draft.nodeOf(onto.get()).filter(Node::isClusterNode);
+        return node.isPresent() ? Verdict.of(offer.apply(node)) : Verdict.refused("Drop " + what + " on a cluster node");
+    }
+
+    /// A VM that the cluster does not start.
+    Verdict other(Optional<Element> onto) {
+        if (onto.isPresent() && onto.get() instanceof Host) {
+            return Verdict.of(unmanaged(onto), member(onto), remote(onto));
         }
-        return switch (draft.role(host)) {
-            case MEMBER -> Verdict.of(guest(draft.nodeOn(host)), opaque(draft.nodeOn(host)), member(host), remote(host), unmanaged(host));
-            case REMOTE -> Verdict.refused("Pacemaker never runs a guest node's VM on a remote node");
-            case OUTSIDE -> Verdict.of(unmanaged(host), member(host), remote(host));
-            case GUEST, OPAQUE -> Verdict.refused("A virtual machine must run on a host");
-        };
+        if (onto.isEmpty() || (onto.get() instanceof Site zone && CloudZones.acceptsVms(draft.facts(), zone.id()))) {
+            return Verdict.of(member(onto), remote(onto), unmanaged(onto));
+        }
+        return Verdict.refused("A virtual machine must run on a host, not in " + Words.a(draft, onto.get()));
     }
 
     private Offer guest(Optional<Node> node) {
@@ -73,29 +88,33 @@ final class NewVirtualMachine {
         return Offer.adding("Add virtual machine " + vm.name(), vm.name() + " becomes a " + what + where, made);
     }
 
-    private Offer member(Element place) {
+    private Offer member(Optional<Element> place) {
         NewMachine machines = new NewMachine(draft);
         VirtualMachine vm = standing(place, MachineRole.MEMBER, "vnode1");
-        return Offer.adding("Add virtual cluster node " + vm.name(), vm.name() + " becomes a cluster node with 1 vote, and depends on " + place.name(),
+        return Offer.adding("Add virtual cluster node " + vm.name(), vm.name() + " becomes a cluster node with 1 vote, and depends on " + where(place),
                 List.of(vm, machines.node(vm.name(), vm.id(), machines.addresses())));
     }
 
-    private Offer remote(Element place) {
+    private Offer remote(Optional<Element> place) {
         VirtualMachine vm = standing(place, MachineRole.REMOTE, "vremote1");
-        return Offer.adding("Add virtual remote node " + vm.name(), vm.name() + " becomes a remote node on " + place.name() + ": the cluster does not start it",
+        return Offer.adding("Add virtual remote node " + vm.name(), vm.name() + " becomes a remote node on " + where(place) + ": the cluster does not start it",
                 List.of(vm, new NewMachine(draft).connection(vm.name(), vm.id())));
     }
 
-    private Offer unmanaged(Element place) {
+    private Offer unmanaged(Optional<Element> place) {
         VirtualMachine vm = standing(place, MachineRole.OUTSIDE, "vm1");
-        return Offer.adding("Add virtual machine " + vm.name(), vm.name() + " runs on " + place.name() + "; the cluster does not manage it", List.of(vm));
+        return Offer.adding("Add virtual machine " + vm.name(), vm.name() + " runs on " + where(place) + "; the cluster does not manage it", List.of(vm));
     }
 
-    private VirtualMachine standing(Element place, MachineRole role, String first) {
+    private VirtualMachine standing(Optional<Element> place, MachineRole role, String first) {
         Fresh fresh = draft.fresh();
         String name = fresh.next(machines(role), first);
         VirtualMachine vm = VirtualMachine.named(fresh.id(VirtualMachine.class, name), name);
-        return place instanceof Site ? vm.withZone(Optional.of(place.id())) : vm.withHost(Optional.of(place.id()));
+        return place.filter(Site.class::isInstance).isPresent() ? vm.withZone(place.map(Element::id)) : vm.withHost(place.map(Element::id));
+    }
+
+    private static String where(Optional<Element> place) {
+        return place.map(Element::name).orElse("a host that is not drawn");
     }
 
     private Stream<String> machines(MachineRole role) {

@@ -38,8 +38,10 @@ public final class PaletteDrop {
             case CLUSTER_NODE -> new NewMachine(draft).clusterNode(element);
             case REMOTE_NODE -> new NewMachine(draft).remoteNode(element);
             case HOST -> new NewMachine(draft).host(element);
-            case VIRTUAL_MACHINE -> new NewVirtualMachine(draft).on(element);
-            case SERVICE -> new NewService(draft).on(element);
+            case GUEST_NODE -> new NewVirtualMachine(draft).guestNode(element);
+            case MANAGED_VM -> new NewVirtualMachine(draft).managedVm(element);
+            case VIRTUAL_MACHINE -> new NewVirtualMachine(draft).other(element);
+            case WEB_SERVER, DATABASE, FLOATING_IP, SERVICE -> new NewService(draft).on(element);
             case FENCE_DEVICE -> new NewFenceDevice(draft).on(element);
             case LOCATION -> new NewNodeSetting(draft).location(element);
             case FENCING_LEVEL -> new NewNodeSetting(draft).level(element);
@@ -86,7 +88,9 @@ public final class PaletteDrop {
             offers.add(verdict.choices().getFirst());
             present = offers.getLast().edit().apply(present);
         }
-        String what = ontos.size() + " × " + item.title().toLowerCase(Locale.ROOT);
+        String noun = item.isService() ? "service" : item.title();
+        boolean startsWithAcronym = Character.isUpperCase(noun.charAt(1));
+        String what = ontos.size() + " × " + (startsWithAcronym ? noun : noun.substring(0, 1).toLowerCase(Locale.ROOT) + noun.substring(1));
         return Verdict.of(Offer.together("Add " + what, what, offers));
     }
 }

@@ -72,7 +72,7 @@ public final class PlannedCluster {
             hosts.forEach(id -> design =
                     Changes.element(design, id, Host.class, host -> Components.with(host, "hypervisor", Optional.of("KVM"))));
         }
-        return drop(PaletteItem.VIRTUAL_MACHINE, plan.guests().count(), hosts);
+        return drop(PaletteItem.GUEST_NODE, plan.guests().count(), hosts);
     }
 
     private void quorumDevice(String host) {

@@ -108,7 +108,11 @@ class EveryKeyInTheWindowTest {
         for (int round = 0; round < 2; round++) {
             for (Command command : PaletteLook.commands().keySet()) {
                 select(window, command == Command.INSERT_PDU ? new String[] {"rack-1"} : new String[0]);
-                window.actions().run(command);
+                if (command == Command.INSERT_SERVICE) {
+                    addService(window);
+                } else if (!PaletteLook.commands().get(command).isService()) {
+                    window.actions().run(command);
+                }
             }
         }
         select(window);
@@ -118,19 +122,19 @@ class EveryKeyInTheWindowTest {
             select(window);
             window.actions().run(command);
         }
-        window.actions().run(Command.INSERT_SERVICE);
+        addService(window);
         connect(window, "site1", "site2");
         for (Command command : List.of(Command.COLOCATE_SELECTED, Command.ORDER_SELECTED)) {
-            select(window, "service1", "service2");
+            select(window, "dummy1", "dummy2");
             window.actions().run(command);
-            select(window, "service1", "service2", "service3");
+            select(window, "dummy1", "dummy2", "dummy3");
             window.actions().run(command);
         }
         select(window, "node1", "node2");
-        window.actions().run(Command.INSERT_SERVICE);
+        addService(window);
         choose("A clone");
-        select(window, "service3");
-        window.actions().run(Command.INSERT_SERVICE);
+        select(window, "dummy3");
+        addService(window);
         choose("in a new group");
     }
 
@@ -286,6 +290,11 @@ class EveryKeyInTheWindowTest {
         TextField search = window.lookup("#link-search").queryAs(TextField.class);
         search.setText(to);
         press(search, KeyCode.ENTER);
+    }
+
+    private static void addService(TestWindow window) {
+        window.actions().run(Command.INSERT_SERVICE);
+        window.chooseAgent("placeholder");
     }
 
     private static void choose(String words) {

@@ -19,12 +19,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.quorate.Designs;
-import org.quorate.agents.AgentCatalogue;
 import org.quorate.app.action.Command;
 import org.quorate.app.canvas.CanvasView;
 import org.quorate.app.canvas.state.Viewport;
+import org.quorate.app.control.AgentList;
 import org.quorate.layout.Rect;
-import org.quorate.model.AgentName;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
@@ -106,22 +105,24 @@ class EverydayEditingTest {
 
     @Test
     void anAgentIsChosenByDownAndEnter() throws Exception {
-        run(Command.INSERT_SERVICE);
+        window.addService("placeholder");
         Frames.after(window.lookup("#choose-agent").queryButton()::requestFocus);
         window.fire("#choose-agent");
-        var second = (AgentCatalogue.Entry) window.lookup("#agent-list").queryAs(ListView.class).getItems().get(1);
+        var second = (AgentList.Row) window.lookup("#agent-list").queryAs(ListView.class).getItems().get(1);
         window.push(KeyCode.DOWN).push(KeyCode.ENTER);
         window.settle();
-        assertThat(window.design().topology().all(Primitive.class).map(Primitive::agent)).containsExactly(second.name());
+        assertThat(window.design().topology().all(Primitive.class).map(Primitive::agent)).containsExactly(second.agent());
         assertThat(window.lookup("#agent-list").tryQuery()).isEmpty();
     }
 
     @Test
     void beforeFencingAllStandsWhereItWasPutAndTheErrorOffersFencing() throws Exception {
-        run(Command.INSERT_CLUSTER_NODE, Command.INSERT_VM, Command.INSERT_SERVICE);
+        run(Command.INSERT_CLUSTER_NODE, Command.INSERT_GUEST_NODE);
+        window.addService("placeholder");
+        window.settle();
         assertThat(canvas.model().viewport().zoom()).isLessThanOrEqualTo(1);
         assertThat(bounds(Host.class, "node1").contains(bounds(VirtualMachine.class, "guest1"))).isTrue();
-        assertThat(bounds(VirtualMachine.class, "guest1").contains(bounds(Primitive.class, "service1"))).isTrue();
+        assertThat(bounds(VirtualMachine.class, "guest1").contains(bounds(Primitive.class, "dummy1"))).isTrue();
         assertThat(window.lookup("#canvas-unfenced").query().isVisible()).isTrue();
 
         Frames.after(window.lookup((Hyperlink link) -> link.getText().equals(Command.FENCE_ALL.text())).queryAs(Hyperlink.class)::fire);
@@ -132,7 +133,9 @@ class EverydayEditingTest {
 
     @Test
     void theSignOfMissingFencingMakesWayForTheDrawing() throws Exception {
-        run(Command.INSERT_CLUSTER_NODE, Command.INSERT_SERVICE);
+        run(Command.INSERT_CLUSTER_NODE);
+        window.addService("placeholder");
+        window.settle();
         Viewport view = canvas.model().viewport();
         Rect all = canvas.model().picture().arrangement().bounds();
         Frames.after(() -> canvas.model().look(new Viewport(1, all.x() - 20, all.bottom() - view.height(), view.width(), view.height())));
@@ -166,19 +169,24 @@ class EverydayEditingTest {
 
     @Test
     void anAddressGoesWithTheSelectedServiceAndAnotherServiceOnlyByChoice() throws Exception {
-        run(Command.INSERT_CLUSTER_NODE, Command.INSERT_SERVICE, Command.INSERT_SERVICE);
+        run(Command.INSERT_CLUSTER_NODE);
+        window.addService("placeholder");
+        window.addService("placeholder");
         assertThat(window.design().topology().all(ColocationConstraint.class)).isEmpty();
 
-        Frames.after(() -> canvas.insert(AgentName.ocf("heartbeat", "IPaddr2"), () -> {}));
+        window.run(Command.INSERT_FLOATING_IP);
         assertThat(window.design().topology().all(ColocationConstraint.class).map(Element::name))
-                .containsExactly("colocation-ip1-service2-INFINITY");
+                .containsExactly("colocation-ip1-dummy2-INFINITY");
 
         // the menu has been shown before, and still begins at its first entry
-        window.push(KeyCode.DOWN).push(KeyCode.ENTER);
+        window.run(Command.UNDO);
+        window.select(window.design().topology().named(Primitive.class, "dummy2").orElseThrow().id());
+        window.addService("placeholder");
+        window.push(KeyCode.DOWN).push(KeyCode.DOWN).push(KeyCode.DOWN).push(KeyCode.ENTER);
         window.settle();
         assertThat(window.design().topology().all(ColocationConstraint.class)).isEmpty();
         assertThat(window.design().topology().all(Group.class).flatMap(group -> group.members().stream()))
-                .containsExactly("service2", "ip1");
+                .containsExactly("dummy2", "dummy3");
     }
 
     @Test

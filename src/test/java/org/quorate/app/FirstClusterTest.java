@@ -53,14 +53,17 @@ class FirstClusterTest {
         window = shown;
         press(Command.INSERT_RACK, Command.INSERT_RACK);
         select(Rack.class, "rack-1", "rack-2");
-        press(Command.INSERT_PDU, Command.INSERT_PDU, Command.INSERT_CLUSTER_NODE, Command.INSERT_VM, Command.INSERT_SERVICE);
-        type("#field-agent .text-field", "ocf:heartbeat:nginx");
+        press(Command.INSERT_PDU, Command.INSERT_PDU, Command.INSERT_CLUSTER_NODE, Command.INSERT_GUEST_NODE, Command.INSERT_WEB_SERVER);
+        Frames.after(() -> window.chooseAgent(""));
+        Frames.after(() -> List.copyOf(Window.getWindows()).stream().filter(ContextMenu.class::isInstance)
+                .flatMap(menu -> ((ContextMenu) menu).getItems().stream())
+                .filter(item -> item.getText().startsWith("A separate")).findFirst().orElseThrow().fire());
+        actions += 2;
         select(Rack.class, "rack-1");
         press(Command.INSERT_CLUSTER_NODE);
         press(Command.INSERT_REMOTE_NODE);
         select(VirtualMachine.class, "guest1");
-        press(Command.INSERT_SERVICE);
-        type("#field-agent .text-field", "ocf:heartbeat:IPaddr2");
+        press(Command.INSERT_FLOATING_IP);
         type("#parameter-ip .text-field", "10.0.0.200");
         answer(Command.NUMBER_ADDRESSES, "Assign");
         press(Command.FENCE_ALL);

@@ -67,6 +67,7 @@ class SmallWindowTest {
     @Test
     void defaultsAndSecretsLookUnlikeValues(TestWindow window) throws Exception {
         window.open(TestWindow.threeNodes());
+        window.openPanel("outline");
         window.select(window.design().topology().named(Primitive.class, "fence-node1").orElseThrow().id());
         window.settle();
         Frames.pass();

@@ -20,11 +20,13 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import javafx.application.Platform;
+import javafx.event.Event;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.robot.Robot;
 import javafx.stage.Stage;
 import javafx.stage.Window;
@@ -124,6 +126,7 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
             stage.setX(0);
             stage.setY(0);
             window.show();
+            window.openPanel("palette");
             window.openPanel("problems");
             window.openPanel("inspector");
         });
@@ -273,6 +276,19 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
 
     public void run(Command command) {
         Frames.after(() -> actions().run(command));
+    }
+
+    /// Adds a service through "Other service…".
+    public void addService(String agent) {
+        run(Command.INSERT_SERVICE);
+        Frames.after(() -> chooseAgent(agent));
+    }
+
+    /// Types into the open list of agents, and presses Enter. On the JavaFX thread.
+    public void chooseAgent(String text) {
+        TextField search = lookup("#agent-search").queryAs(TextField.class);
+        search.setText(text);
+        Event.fireEvent(search, new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.ENTER, false, false, false, false));
     }
 
     public void commit(Edit edit) {

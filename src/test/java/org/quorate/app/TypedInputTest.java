@@ -102,7 +102,7 @@ class TypedInputTest {
         window.run(Command.QUICK_ADD);
         TextField field = window.lookup("#finder-field").query();
         ListView<Entry> list = window.lookup("#finder-list").query();
-        assertThat(list.getItems()).extracting(Entry::text).startsWith("Service").doesNotContain("Rack");
+        assertThat(list.getItems()).extracting(Entry::text).startsWith("Web server", "Database").doesNotContain("Rack");
 
         Frames.after(() -> field.setText("sbd"));
         assertThat(list.getItems().getFirst().text()).isEqualTo("Set up fencing…");

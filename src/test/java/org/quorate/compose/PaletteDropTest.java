@@ -3,7 +3,9 @@ package org.quorate.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.compose.PaletteItem.CLUSTER_NODE;
 import static org.quorate.compose.PaletteItem.FENCE_DEVICE;
+import static org.quorate.compose.PaletteItem.GUEST_NODE;
 import static org.quorate.compose.PaletteItem.HOST;
+import static org.quorate.compose.PaletteItem.MANAGED_VM;
 import static org.quorate.compose.PaletteItem.NOTE;
 import static org.quorate.compose.PaletteItem.PDU;
 import static org.quorate.compose.PaletteItem.QUORUM_DEVICE;
@@ -147,7 +149,7 @@ class PaletteDropTest {
 
     @Test
     void a_vm_on_a_cluster_node_becomes_a_guest_that_prefers_it_and_is_kept_on_cluster_nodes() {
-        Verdict verdict = drop(room, VIRTUAL_MACHINE, on("node1"));
+        Verdict verdict = drop(room, GUEST_NODE, on("node1"));
         Design after = best(room, verdict);
         Primitive resource = get(after, Primitive.class, "vm-guest3");
         assertThat(verdict.sentence()).contains("guest3").contains("will prefer node1 (score 100)");
@@ -165,18 +167,22 @@ class PaletteDropTest {
     }
 
     @Test
-    void the_menu_of_a_vm_offers_what_else_it_may_be() {
-        Verdict verdict = drop(room, VIRTUAL_MACHINE, on("node1"));
-        List<MachineRole> roles = Stream.of(0, 1, 2, 3, 4).map(number -> choice(room, verdict, number)).map(after ->
-                Room.facts(after).nodes().role(after.topology().all(VirtualMachine.class).reduce((_, last) -> last).orElseThrow().id())).toList();
-        assertThat(verdict.choices()).hasSize(5);
-        assertThat(roles).containsExactly(MachineRole.GUEST, MachineRole.OPAQUE, MachineRole.MEMBER, MachineRole.REMOTE, MachineRole.OUTSIDE);
+    void each_vm_of_the_palette_has_its_role() {
+        Stream<Offer> offers = Stream.of(GUEST_NODE, MANAGED_VM, VIRTUAL_MACHINE).flatMap(item -> drop(room, item, on("node1")).choices().stream());
+        assertThat(offers.map(offer -> Room.facts(offer.edit().apply(room)).nodes().role(offer.shows().getFirst())))
+                .containsExactly(MachineRole.GUEST, MachineRole.OPAQUE, MachineRole.OUTSIDE, MachineRole.MEMBER, MachineRole.REMOTE);
+    }
+
+    @Test
+    void beside_the_nodes_the_cluster_chooses_the_host_of_a_vm() {
+        assertThat(List.of(drop(room, GUEST_NODE, Optional.empty()), drop(room, GUEST_NODE, on("rack-a")), drop(room, MANAGED_VM, on("hall"))))
+                .allMatch(verdict -> verdict.sentence().endsWith("the cluster chooses its host"));
     }
 
     @Test
     void a_vm_that_migrates_says_so_to_its_agent() {
         Design migrating = Room.designs().liveMigration().design();
-        Primitive resource = get(best(migrating, drop(migrating, VIRTUAL_MACHINE, on("node1"))), Primitive.class, "vm-guest3");
+        Primitive resource = get(best(migrating, drop(migrating, GUEST_NODE, on("node1"))), Primitive.class, "vm-guest3");
         assertThat(resource.meta("allow-migrate")).contains("true");
         assertThat(resource.operations()).extracting("name").contains("migrate_to", "migrate_from");
     }
@@ -315,7 +321,8 @@ class PaletteDropTest {
                 Arguments.of(CLUSTER_NODE, "node1", "node1 is already a cluster node"),
                 Arguments.of(CLUSTER_NODE, "remote1", "remote1 is a remote node; it cannot be a cluster node as well"),
                 Arguments.of(REMOTE_NODE, "vm-guest1-machine", "guest1 is a guest node; it cannot be a remote node as well"),
-                Arguments.of(VIRTUAL_MACHINE, "remote1", "Pacemaker never runs a guest node's VM on a remote node"),
+                Arguments.of(MANAGED_VM, "spare", "Drop a managed VM on a cluster node"),
+                Arguments.of(GUEST_NODE, "remote1", "Pacemaker never runs a guest node's VM on a remote node"),
                 Arguments.of(VIRTUAL_MACHINE, "rack-a", "A virtual machine must run on a host, not in a rack"),
                 Arguments.of(SERVICE, "hall", "A service must run on a node, not in a site"),
                 Arguments.of(SERVICE, "spare", "A service must run on a node, not in a host"),

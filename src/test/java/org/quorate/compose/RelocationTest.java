@@ -146,8 +146,8 @@ class RelocationTest {
 
     @Test
     void a_rule_that_forbids_the_place_is_named() {
-        Design ruled = best(room, Room.drop(room, PaletteItem.VIRTUAL_MACHINE, Optional.of(id("node1"))));
-        Design opaque = choice(ruled, Room.drop(ruled, PaletteItem.VIRTUAL_MACHINE, Optional.of(id("node1"))), 1);
+        Design ruled = best(room, Room.drop(room, PaletteItem.GUEST_NODE, Optional.of(id("node1"))));
+        Design opaque = best(ruled, Room.drop(ruled, PaletteItem.MANAGED_VM, Optional.of(id("node1"))));
         Element vm = opaque.topology().all(VirtualMachine.class).reduce((_, last) -> last).orElseThrow();
         assertThat(move(opaque, vm.id().value(), "remote1").sentence()).isEqualTo("location-" + vm.name() + " bans " + vm.name() + " from every remote node");
     }
@@ -160,7 +160,7 @@ class RelocationTest {
 
     @Test
     void an_unmanaged_vm_runs_on_the_host_that_it_is_dropped_on() {
-        Design unmanaged = choice(room, Room.drop(room, PaletteItem.VIRTUAL_MACHINE, Optional.of(id("node1"))), 4);
+        Design unmanaged = best(room, Room.drop(room, PaletteItem.VIRTUAL_MACHINE, Optional.of(id("node1"))));
         ElementId vm = unmanaged.topology().all(VirtualMachine.class).reduce((_, last) -> last).orElseThrow().id();
         Design moved = best(unmanaged, move(unmanaged, vm.value(), "spare"));
         assertThat(moved.topology().find(vm, VirtualMachine.class).orElseThrow().host()).contains(id("spare"));

@@ -150,7 +150,7 @@ class FencingCreatorsTest {
     void aRestrictionToClusterNodesAlsoEndsTheProbes() {
         Design design = Designs.cluster().hosts(3).remote("remote1").fenceEach().resource("web", "ocf:heartbeat:nginx").design();
         assertThat(rules(fixed(design, "REM-22"))).doesNotContain("REM-22", "RES-19");
-        PaletteDrop.of(design, Facts.of(design.topology()), PaletteItem.VIRTUAL_MACHINE, Optional.empty()).choices()
+        PaletteDrop.of(design, Facts.of(design.topology()), PaletteItem.GUEST_NODE, Optional.empty()).choices()
                 .forEach(offer -> assertThat(rules(offer.edit().apply(design))).doesNotContain("RES-19"));
     }
 

@@ -27,7 +27,7 @@ import org.quorate.model.FencingLevel;
 class NeverWeakerLawTest {
 
     private static final int WAYS = TargetNaming.ALL.size();
-    private static final String NEW_NODE = "CLUSTER_NODE|REMOTE_NODE|VIRTUAL_MACHINE|copy";
+    private static final String NEW_NODE = "CLUSTER_NODE|REMOTE_NODE|GUEST_NODE|VIRTUAL_MACHINE|copy";
     /// Sources of changes, each with the rules whose findings do not follow from a value that Quorate chose.
     private static final List<Map.Entry<String, String>> EXEMPT = List.of(
             // The user must still enter the fencing of a new node, and an unknown address or target.

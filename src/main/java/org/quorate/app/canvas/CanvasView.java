@@ -64,6 +64,7 @@ public final class CanvasView extends Region implements DesignView {
 
     private final CanvasModel model;
     private Consumer<Runnable> duplicating = Runnable::run;
+    private Runnable serviceAdded = () -> { };
     private final Canvas canvas = new Canvas();
     private final Signs signs;
     private final Locks locks;
@@ -219,42 +220,46 @@ public final class CanvasView extends Region implements DesignView {
     /// Begins to drag something out of the palette. The palette passes on the pointer's moves and release, in coordinates
     /// of the scene, until [PaletteDrag#finish] or [PaletteDrag#cancel].
     public PaletteDrag beginPaletteDrag(PaletteItem item) {
-        return begin(new PaletteGesture(model, choices, item));
-    }
-
-    /// The same with a service, by its agent.
-    public PaletteDrag beginPaletteDrag(AgentName agent) {
-        return begin(new PaletteGesture(model, choices, PaletteItem.SERVICE, Optional.of(agent)));
-    }
-
-    private PaletteDrag begin(Gesture gesture) {
         model.catchUp();
+        Gesture gesture = new PaletteGesture(model, choices, item, serviceAdded);
         pointer.use(gesture);
         return new PaletteDrag(this, gesture, pointer);
+    }
+
+    @Override
+    public void onServiceAdded(Runnable action) {
+        serviceAdded = action;
     }
 
     /// Drops something from the palette without dragging it: onto the selected element if that takes it, otherwise at the middle.
     public void insert(PaletteItem item) {
         model.catchUp();
-        new Insertion(model, choices).insert(item);
-        requestFocus();
+        if (item.isService()) {
+            requestFocus();
+            new Insertion(model, choices).askForAgent(item, this::insert);
+        } else {
+            new Insertion(model, choices).insert(item);
+            requestFocus();
+        }
     }
 
     /// The same with a service, by its agent.
-    ///
-    /// @param inserted runs when the service is in the design
-    public void insert(AgentName agent, Runnable inserted) {
+    public void insert(AgentName agent) {
         requestFocus();
         model.catchUp();
-        new Insertion(model, choices, Optional.of(agent)).insert(PaletteItem.SERVICE, AgentDescriptions.bundled().describe(agent).byDefault().is(AgentTrait.ADDRESS),
-                inserted);
+        boolean isAddress = AgentDescriptions.bundled().describe(agent).byDefault().is(AgentTrait.ADDRESS);
+        new Insertion(model, choices, Optional.of(agent)).insert(PaletteItem.SERVICE, isAddress, serviceAdded);
     }
 
     /// The same, and asks how many.
     public void insertSeveral(PaletteItem item) {
         requestFocus();
         model.catchUp();
-        new Insertion(model, choices).insertSeveral(item);
+        if (item.isService()) {
+            new Insertion(model, choices).askForAgent(item, this::insertSeveral);
+        } else {
+            new Insertion(model, choices).insertSeveral(item);
+        }
     }
 
     /// Several services, by their agent.

@@ -12,10 +12,14 @@ import javafx.scene.control.ToggleGroup;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import org.quorate.app.canvas.gesture.Chooser;
+import org.quorate.app.control.AgentList;
 import org.quorate.app.control.Popups;
 import org.quorate.app.document.DesignSession;
+import org.quorate.app.palette.ServiceAgents;
 import org.quorate.compose.Offer;
+import org.quorate.compose.PaletteItem;
 import org.quorate.compose.Repetition;
+import org.quorate.model.AgentName;
 
 /// Offers as a small menu at the pointer. It closes when the design changes, because the offers were for the design before, and when
 /// the keyboard goes elsewhere.
@@ -23,7 +27,7 @@ public final class Choices implements Chooser {
 
     private final Node view;
     private final ContextMenu menu = new ContextMenu();
-    private Optional<CountPrompt> prompt = Optional.empty();
+    private Runnable hidePrompt = () -> { };
 
     public Choices(Node view, DesignSession session) {
         this.view = view;
@@ -60,15 +64,30 @@ public final class Choices implements Chooser {
         hide();
         Point2D at = view.localToScreen(x, y);
         if (at != null) {
-            prompt = Optional.of(new CountPrompt(question, ways, then));
-            prompt.get().show(view, at.getX() + 2, at.getY() + 2);
+            CountPrompt prompt = new CountPrompt(question, ways, then);
+            hidePrompt = prompt::hide;
+            prompt.show(view, at.getX() + 2, at.getY() + 2);
+        }
+    }
+
+    @Override
+    public void agent(PaletteItem item, double x, double y, Consumer<AgentName> then) {
+        hide();
+        Optional<AgentName> only = ServiceAgents.only(item);
+        Point2D at = view.localToScreen(x, y);
+        if (only.isPresent()) {
+            then.accept(only.get());
+        } else if (at != null) {
+            AgentList list = new AgentList("Choose an agent, or type any name or systemd:UNIT", text -> ServiceAgents.matching(item, text), then);
+            hidePrompt = list::hide;
+            list.show(view, at.getX() + 2, at.getY() + 2);
         }
     }
 
     private void hide() {
         menu.hide();
-        prompt.ifPresent(CountPrompt::hide);
-        prompt = Optional.empty();
+        hidePrompt.run();
+        hidePrompt = () -> { };
     }
 
     @Override

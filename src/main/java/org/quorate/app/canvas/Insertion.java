@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.quorate.app.canvas.gesture.Chooser;
 import org.quorate.app.canvas.state.CanvasModel;
@@ -33,8 +34,8 @@ final class Insertion {
 
     /// what several selected elements get one of each
     private static final Set<PaletteItem> REPEATED = EnumSet.of(PaletteItem.RACK, PaletteItem.PDU, PaletteItem.SWITCH, PaletteItem.CLUSTER_NODE,
-            PaletteItem.REMOTE_NODE, PaletteItem.HOST, PaletteItem.VIRTUAL_MACHINE, PaletteItem.SERVICE, PaletteItem.FENCE_DEVICE,
-            PaletteItem.FENCING_LEVEL, PaletteItem.NODE_ATTRIBUTES);
+            PaletteItem.REMOTE_NODE, PaletteItem.HOST, PaletteItem.GUEST_NODE, PaletteItem.MANAGED_VM, PaletteItem.VIRTUAL_MACHINE,
+            PaletteItem.SERVICE, PaletteItem.FENCE_DEVICE, PaletteItem.FENCING_LEVEL, PaletteItem.NODE_ATTRIBUTES);
 
     /// what applies to the selected object even if that is not drawn
     private static final Set<PaletteItem> ABOUT_SELECTION = EnumSet.of(PaletteItem.LOCATION, PaletteItem.FENCING_LEVEL, PaletteItem.NODE_ATTRIBUTES);
@@ -52,6 +53,12 @@ final class Insertion {
         this.model = model;
         this.chooser = chooser;
         this.agent = agent;
+    }
+
+    /// Asks beside the selection for the agent of a service.
+    void askForAgent(PaletteItem item, Consumer<AgentName> then) {
+        Rect at = onScreen(model.selection().ids());
+        chooser.agent(item, at.right(), at.y(), then);
     }
 
     void insert(PaletteItem item) {
@@ -91,13 +98,13 @@ final class Insertion {
         }
     }
 
-    /// Several nodes can also share one service. Once its agent is known, the user chooses first.
+    /// Several nodes can also share one service. The user then chooses first.
     private void insertAtEach(PaletteItem item, List<Optional<ElementId>> targets, Runnable inserted) {
         List<Offer> separate = PaletteDrop.each(model.draft(agent), item, targets).choices();
         List<Offer> shared = item != PaletteItem.SERVICE ? List.of()
                 : SharedService.on(model.draft(agent), targets.stream().flatMap(Optional::stream).toList());
-        if (agent.isEmpty() || shared.isEmpty()) {
-            commit(Stream.concat(separate.stream(), shared.stream()).toList());
+        if (shared.isEmpty()) {
+            commit(separate);
             inserted.run();
             return;
         }
@@ -125,7 +132,10 @@ final class Insertion {
         List<ElementId> sites = picture.design().topology().all(Site.class).map(Site::id).toList();
         boolean node = item == PaletteItem.CLUSTER_NODE || item == PaletteItem.REMOTE_NODE;
         Optional<ElementId> otherwise = node && sites.size() == 1 ? Optional.of(sites.getFirst()) : Optional.empty();
-        return Stream.concat(model.selection().primary().stream().flatMap(id -> around(picture, item, id)), Stream.of(otherwise));
+        // A new VM is selected, and the next one must not prefer the host where that one happens to run.
+        Stream<Optional<ElementId>> near = item.isManagedVm() ? Stream.of(model.selection().primary())
+                : model.selection().primary().stream().flatMap(id -> around(picture, item, id));
+        return Stream.concat(near, Stream.of(otherwise));
     }
 
     /// Asks how many there shall be.

@@ -26,7 +26,12 @@ public final class PaletteLook {
         items.put(Command.INSERT_CLUSTER_NODE, PaletteItem.CLUSTER_NODE);
         items.put(Command.INSERT_REMOTE_NODE, PaletteItem.REMOTE_NODE);
         items.put(Command.INSERT_HOST, PaletteItem.HOST);
+        items.put(Command.INSERT_GUEST_NODE, PaletteItem.GUEST_NODE);
+        items.put(Command.INSERT_MANAGED_VM, PaletteItem.MANAGED_VM);
         items.put(Command.INSERT_VM, PaletteItem.VIRTUAL_MACHINE);
+        items.put(Command.INSERT_WEB_SERVER, PaletteItem.WEB_SERVER);
+        items.put(Command.INSERT_DATABASE, PaletteItem.DATABASE);
+        items.put(Command.INSERT_FLOATING_IP, PaletteItem.FLOATING_IP);
         items.put(Command.INSERT_SERVICE, PaletteItem.SERVICE);
         items.put(Command.INSERT_FENCE_DEVICE, PaletteItem.FENCE_DEVICE);
         items.put(Command.INSERT_QUORUM_DEVICE, PaletteItem.QUORUM_DEVICE);
@@ -45,6 +50,10 @@ public final class PaletteLook {
         return Collections.unmodifiableMap(items);
     }
 
+    static Command command(PaletteItem item) {
+        return commands().entrySet().stream().filter(entry -> entry.getValue() == item).findFirst().orElseThrow().getKey();
+    }
+
     static Kind kind(PaletteItem item) {
         return switch (item) {
             case SITE -> Kind.SITE;
@@ -56,8 +65,10 @@ public final class PaletteLook {
             case CLUSTER_NODE -> Kind.CLUSTER_HOST;
             case REMOTE_NODE -> Kind.REMOTE_HOST;
             case HOST -> Kind.HOST;
-            case VIRTUAL_MACHINE -> Kind.GUEST;
-            case SERVICE -> Kind.SERVICE;
+            case GUEST_NODE -> Kind.GUEST;
+            case MANAGED_VM -> Kind.OPAQUE_VM;
+            case VIRTUAL_MACHINE -> Kind.VM;
+            case WEB_SERVER, DATABASE, FLOATING_IP, SERVICE -> Kind.SERVICE;
             case FENCE_DEVICE -> Kind.FENCE_DEVICE;
             case QUORUM_DEVICE -> Kind.QUORUM_DEVICE;
             case NOTE -> Kind.NOTE;

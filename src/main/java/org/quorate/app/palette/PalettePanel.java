@@ -1,52 +1,59 @@
 package org.quorate.app.palette;
 
-import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javafx.application.Platform;
+import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.ButtonBase;
+import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
-import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
-import org.quorate.app.control.Fields;
+import org.kordamp.ikonli.javafx.FontIcon;
+import org.quorate.app.action.Command;
 import org.quorate.app.control.Hints;
 import org.quorate.app.control.Labels;
 import org.quorate.app.control.WhenVisible;
+import org.quorate.app.kind.Kind;
 import org.quorate.app.kind.Kinds;
 import org.quorate.app.shell.Panel;
 import org.quorate.compose.PaletteItem;
-import org.quorate.text.Search;
+import org.quorate.text.Identifiers;
 
-/// The items by section; a search also finds services by their agents. A click or Enter puts one where the selection is; a drag puts it where it is dropped.
+/// The common items by section, and the others behind "More…". A click or Enter puts one where the selection is; a drag puts it where it is
+/// dropped.
 public final class PalettePanel implements Panel {
 
-    private static final int MOST_SERVICES = 12;
+    private static final int ICON = 16;
 
     private final PaletteTarget target;
-    private final TextField search = Fields.search("palette-search", "Search palette");
+    private final Runnable addWorkload;
     private final VBox items = new VBox();
-    private final VBox content;
+    private final VBox rare = new VBox();
+    private final Hyperlink more = new Hyperlink(PaletteItem.Section.MORE.title());
+    private final ScrollPane content = new ScrollPane(items);
     private Optional<PaletteTarget.Drag> drag = Optional.empty();
     private boolean dragged;
 
-    public PalettePanel(PaletteTarget target) {
+    public PalettePanel(PaletteTarget target, Runnable addWorkload) {
         this.target = target;
-        Runnable show = WhenVisible.by(search, () -> show(search.getText().strip()));
-        search.textProperty().subscribe(show);
-        show.run();
+        this.addWorkload = addWorkload;
         items.getStyleClass().add("palette-items");
-        ScrollPane scroll = new ScrollPane(items);
-        scroll.setFitToWidth(true);
-        VBox.setVgrow(scroll, Priority.ALWAYS);
-        content = new VBox(search, scroll);
-        content.getStyleClass().add("palette");
+        items.addEventFilter(KeyEvent.KEY_PRESSED, this::enter);
+        more.setId("palette-more");
+        more.setOnAction(_ -> toggleRare());
+        content.setId("palette");
+        content.setFitToWidth(true);
+        WhenVisible.by(content, this::fill).run();
     }
 
     @Override
@@ -71,65 +78,96 @@ public final class PalettePanel implements Panel {
 
     @Override
     public void takeFocus() {
-        search.requestFocus();
+        fill();
+        items.lookup(".palette-item").requestFocus();
     }
 
-    /// Shows all items again.
-    public void endSearch() {
-        search.clear();
+    private void fill() {
+        if (!items.getChildren().isEmpty()) {
+            return;
+        }
+        for (PaletteItem.Section section : EnumSet.complementOf(EnumSet.of(PaletteItem.Section.MORE))) {
+            items.getChildren().add(Labels.of(section.title(), "palette-section"));
+            items.getChildren().addAll(entries(section));
+        }
+        items.getChildren().addAll(more, rare);
     }
 
-    private void show(String wanted) {
-        items.getChildren().clear();
-        for (PaletteItem.Section section : PaletteItem.Section.values()) {
-            List<Piece> pieces = Arrays.stream(PaletteItem.values()).filter(item -> item.section() == section)
-                    .map(item -> Piece.of(item, target)).toList();
-            section(section.title(), Search.in(pieces, Piece::title, Piece::called, Piece::detail, wanted).map(this::button).toList());
-        }
-        if (!wanted.isEmpty()) {
-            Stream<Piece> found = Search.in(Piece.services(target), Piece::title, Piece::called, Piece::detail, wanted);
-            section("Services", Stream.concat(Piece.typed(wanted, target).stream(), found).limit(MOST_SERVICES).map(this::explained).toList());
-        }
-        if (items.getChildren().isEmpty()) {
-            Label nothing = new Label("No matches.");
-            nothing.getStyleClass().add("muted");
-            items.getChildren().add(nothing);
-        }
-    }
-
-    private void section(String title, List<? extends Node> found) {
-        if (!found.isEmpty()) {
-            items.getChildren().add(Labels.of(title, "palette-section"));
-            items.getChildren().addAll(found);
+    private void toggleRare() {
+        boolean opens = rare.getChildren().isEmpty();
+        more.setText(opens ? "Less" : PaletteItem.Section.MORE.title());
+        more.setVisited(false);
+        rare.getChildren().clear();
+        if (opens) {
+            Button workload = button("workload", "Workload…", Command.INSERT_WORKLOAD, Kind.SERVICE);
+            workload.setOnAction(_ -> addWorkload.run());
+            rare.getChildren().add(workload);
+            rare.getChildren().addAll(entries(PaletteItem.Section.MORE));
+            content.applyCss();
+            content.layout();
+            content.setVvalue(1);
         }
     }
 
-    /// The name of an agent alone says little.
-    private Node explained(Piece service) {
-        return new VBox(button(service), Labels.wrapped(service.detail(), "muted", "palette-detail"));
+    /// By itself, an entry takes only Space on some systems.
+    private void enter(KeyEvent event) {
+        if (event.getCode() == KeyCode.ENTER && !event.isAltDown() && event.getTarget() instanceof ButtonBase entry) {
+            if (event.isShiftDown() && entry.getUserData() instanceof PaletteItem item) {
+                target.insertSeveral(item);
+            } else {
+                entry.fire();
+            }
+            event.consume();
+        }
     }
 
-    private Button button(Piece piece) {
-        Button button = new Button(piece.title(), Kinds.icon(piece.kind(), 16));
-        button.setId("palette-" + piece.id());
+    private List<Node> entries(PaletteItem.Section section) {
+        return Stream.of(PaletteItem.values()).filter(item -> item.section() == section).map(this::entry).toList();
+    }
+
+    private Node entry(PaletteItem item) {
+        Button button = button(item);
+        if (item.detail().isEmpty()) {
+            return button;
+        }
+        Label detail = Labels.of(item.detail(), "muted", "palette-detail");
+        detail.setMouseTransparent(true);
+        button.getStyleClass().add("detailed");
+        button.setAccessibleHelp(item.detail());
+        StackPane.setAlignment(detail, Pos.BOTTOM_LEFT);
+        return new StackPane(button, detail);
+    }
+
+    private static Button button(String id, String title, Command command, Kind kind) {
+        FontIcon icon = Kinds.icon(kind, ICON);
+        command.icon().ifPresent(icon::setIconLiteral);
+        Button button = new Button(title, icon);
+        button.setId("palette-" + id);
         button.setMnemonicParsing(false);
         button.getStyleClass().addAll("flat", "palette-item");
         button.setMaxWidth(Double.MAX_VALUE);
+        return button;
+    }
+
+    private Button button(PaletteItem item) {
+        Button button = button(Identifiers.of(item), item.title(), PaletteLook.command(item), PaletteLook.kind(item));
+        button.setUserData(item);
         Hints.on(button, "Drag onto the canvas, or click to add to the selected object. Shift+click adds several.");
         button.setOnAction(event -> {
             if (!dragged) {
-                piece.insert().run();
+                target.insert(item);
             }
         });
-        button.addEventHandler(MouseEvent.MOUSE_PRESSED, _ -> dragged = false);
-        button.addEventHandler(MouseEvent.MOUSE_DRAGGED, event -> move(piece, button, event));
+        button.addEventHandler(MouseEvent.MOUSE_DRAGGED, event -> move(item, button, event));
         button.addEventHandler(MouseEvent.MOUSE_RELEASED, event -> {
             drag.ifPresent(present -> present.finish(event));
             drag = Optional.empty();
             // a button takes no click with Shift
             if (!dragged && event.isShiftDown() && button.contains(event.getX(), event.getY())) {
-                piece.several().run();
+                target.insertSeveral(item);
             }
+            // The button can still fire for this release.
+            Platform.runLater(() -> dragged = false);
         });
         button.addEventHandler(KeyEvent.KEY_PRESSED, event -> {
             if (event.getCode() == KeyCode.ESCAPE && drag.isPresent()) {
@@ -142,10 +180,10 @@ public final class PalettePanel implements Panel {
     }
 
     /// A drag begins when the pointer leaves the item.
-    private void move(Piece piece, Button button, MouseEvent event) {
+    private void move(PaletteItem item, Button button, MouseEvent event) {
         if (!dragged && !button.contains(event.getX(), event.getY())) {
             dragged = true;
-            drag = Optional.of(piece.drag().get());
+            drag = Optional.of(target.begin(item));
         }
         drag.ifPresent(present -> present.drag(event));
     }

@@ -22,9 +22,6 @@ public interface PaletteTarget {
     /// Begins to drag an item; the palette holds the mouse and passes on what it does.
     Drag begin(PaletteItem item);
 
-    /// The same with a service.
-    Drag begin(AgentName agent);
-
     /// An item on its way.
     interface Drag {
 

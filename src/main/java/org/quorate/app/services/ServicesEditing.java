@@ -31,12 +31,14 @@ import org.quorate.model.Group;
 final class ServicesEditing {
 
     /// the items of the palette that need no place in the hardware
-    static final Set<PaletteItem> ITEMS = Set.of(PaletteItem.SERVICE, PaletteItem.BUNDLE, PaletteItem.TEMPLATE, PaletteItem.TAG,
+    static final Set<PaletteItem> ITEMS = Set.of(PaletteItem.WEB_SERVER, PaletteItem.DATABASE, PaletteItem.FLOATING_IP, PaletteItem.SERVICE,
+            PaletteItem.BUNDLE, PaletteItem.TEMPLATE, PaletteItem.TAG,
             PaletteItem.LOCATION, PaletteItem.TICKET, PaletteItem.ACL_ROLE, PaletteItem.ACL_USER, PaletteItem.ACL_GROUP, PaletteItem.ALERT);
 
     private final ServicesView view;
     private final ServicesModel model;
     private final Choices choices;
+    private Runnable serviceAdded = () -> {};
 
     ServicesEditing(ServicesView view, ServicesModel model) {
         this.view = view;
@@ -114,17 +116,28 @@ final class ServicesEditing {
         grouping().ifPresent(this::commit);
     }
 
+    void onServiceAdded(Runnable action) {
+        serviceAdded = action;
+    }
+
     /// A service joins the selected group. A tag or ticket refers to the selected resource.
     boolean add(PaletteItem item, Optional<AgentName> agent) {
         if (!ITEMS.contains(item)) {
             return false;
         }
+        view.requestFocus();
+        if (item.isService() && agent.isEmpty()) {
+            choices.agent(item, view.getWidth() / 3, view.getHeight() / 4, chosen -> add(item, Optional.of(chosen)));
+            return true;
+        }
         Draft draft = new Draft(model.session().design(), model.session().facts(), Design.EMPTY, agent);
         Optional<ElementId> onto = model.selection().primary()
-                .filter(id -> item != PaletteItem.SERVICE || draft.design().topology().find(id, Group.class).isPresent());
+                .filter(id -> !item.isService() || draft.design().topology().find(id, Group.class).isPresent());
         Stream.of(onto, Optional.<ElementId>empty()).flatMap(target -> PaletteDrop.of(draft, item, target).choices().stream()).findFirst()
                 .ifPresent(this::commit);
-        view.requestFocus();
+        if (item.isService()) {
+            serviceAdded.run();
+        }
         return true;
     }
 }

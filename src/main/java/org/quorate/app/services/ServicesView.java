@@ -147,6 +147,11 @@ public final class ServicesView extends DiagramView<ServicesDiagram> {
     }
 
     @Override
+    public void onServiceAdded(Runnable action) {
+        editing.onServiceAdded(action);
+    }
+
+    @Override
     public ViewPicture picture() {
         return model.picture();
     }

@@ -50,7 +50,7 @@ public final class WindowFrame extends BorderPane {
     private double grown;
     private double ungrown;
 
-    /// @param sidePanels  those at the left, all shown
+    /// @param sidePanels  those at the left
     /// @param lowerPanels those below the canvas
     /// @param rightPanels those at the right
     public WindowFrame(Region canvas, List<Panel> sidePanels, List<Panel> lowerPanels, List<Panel> rightPanels) {
@@ -237,8 +237,7 @@ public final class WindowFrame extends BorderPane {
             foldRight(false);
             right.open(panel);
         } else if (side.holds(panel)) {
-            side.fill();
-            side.setFolded(false);
+            side.open(panel);
         }
     }
 
@@ -292,7 +291,7 @@ public final class WindowFrame extends BorderPane {
             open(lower.shownProperty().get());
         } else if (stop == side) {
             side.setFolded(false);
-            side.firstPanel().takeFocus();
+            side.shownPanel().takeFocus();
         } else {
             stop.requestFocus();
         }

@@ -55,6 +55,10 @@ public interface DesignView {
         return false;
     }
 
+    /// Sets what happens after the view has added a service.
+    default void onServiceAdded(Runnable action) {
+    }
+
     /// Returns the edit that deletes the selected line; empty: Delete removes the selected objects.
     default Optional<Edit> linkRemoval() {
         return Optional.empty();

@@ -76,14 +76,14 @@ class HabitsTest {
         Frames.after(canvas()::requestFocus);
         window.push(KeyCode.CONTEXT_MENU);
         Frames.pass();
-        assertThat(menu()).startsWith("Add virtual machine", "Add service", "Simulate failure");
+        assertThat(menu()).startsWith("Add guest node", "Add managed VM", "Add service…", "Simulate failure");
         window.push(KeyCode.ESCAPE);
         assertThat(menu()).isEmpty();
         assertThat(window.selection().ids()).as("Esc has closed the menu and done nothing else")
                 .containsExactly(get(Host.class, "node1").id());
         window.push(KeyCode.SHIFT, KeyCode.F10);
         Frames.pass();
-        assertThat(menu()).contains("Add service");
+        assertThat(menu()).contains("Add service…");
         window.push(KeyCode.ESCAPE);
     }
 

@@ -115,15 +115,4 @@ class SynonymsTest {
 
         assertThat(window.dialogs().asked()).singleElement().asString().startsWith("RES-08");
     }
-
-    @Test
-    void thePaletteKnowsTheSameWords(TestWindow window) {
-        window.run(Command.PANEL_PALETTE);
-        Map.of("stonith", "fence-device", "witness", "quorum-device", "vip", "agent-IPaddr2").forEach((word, item) -> {
-            Frames.after(() -> window.lookup("#palette-search").queryAs(TextField.class).setText(word));
-
-            assertThat(window.lookup(".palette-item").<Node>queryAll().stream().map(Node::getId)).as(word).contains("palette-" + item)
-                    .doesNotContain("palette-rack");
-        });
-    }
 }

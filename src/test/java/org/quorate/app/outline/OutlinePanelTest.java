@@ -85,6 +85,7 @@ class OutlinePanelTest {
     @Test
     void whatIsFramedFollowsTheDesign(TestWindow window) throws Exception {
         window.open(Designs.cluster().hosts(2).design());
+        window.run(Command.PANEL_OUTLINE);
         TextField search = window.lookup("#outline-search").queryAs(TextField.class);
         CanvasView canvas = window.lookup("#canvas").queryAs(CanvasView.class);
         Frames.after(() -> search.setText("host1"));
@@ -99,6 +100,7 @@ class OutlinePanelTest {
     void aDesignThatIsReadAgainShowsItsOwnNames(TestWindow window) throws Exception {
         Design design = Designs.cluster().hosts(2).design();
         window.open(design);
+        window.run(Command.PANEL_OUTLINE);
         window.settle();
         Frames.after(() -> window.session().replace(Edit.rename(Designs.id("host1"), "other").apply(window.design()), true));
         Frames.pass();

@@ -3,10 +3,14 @@ package org.quorate.app.palette;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import javafx.event.Event;
+import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import org.junit.jupiter.api.Test;
@@ -15,8 +19,13 @@ import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
-import org.quorate.model.ClusterNode;
+import org.quorate.app.canvas.CanvasView;
+import org.quorate.app.control.AgentList;
+import org.quorate.compose.PaletteItem;
+import org.quorate.model.AclRole;
+import org.quorate.model.Design;
 import org.quorate.model.Host;
+import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.Rack;
 
@@ -25,18 +34,25 @@ import org.quorate.model.Rack;
 class PalettePanelTest {
 
     @Test
-    void anItemIsFoundByItsNameAndPutIntoTheDesign(TestWindow window) {
+    void rareItemsAreBehindMore(TestWindow window) {
+        assertThat(window.lookup(".palette-item").queryAllAs(Button.class)).extracting(Button::getText).containsExactly("Cluster node",
+                "Remote node", "Guest node", "Managed VM", "Host", "Web server", "Database", "Floating IP", "Other service…", "Switch",
+                "Storage", "Rack", "PDU and feed", "Site", "Site link", "Quorum device");
+
+        window.fire("#palette-more");
+        assertThat(window.lookup(".palette-item").queryAll()).hasSize(PaletteItem.values().length + 1).extracting("id")
+                .contains("palette-workload");
+        window.fire("#palette-acl-role");
+        assertThat(window.selection().elements()).singleElement().isInstanceOf(AclRole.class);
+        window.fire("#palette-more");
+    }
+
+    @Test
+    void theKeyboardReachesEachEntry(TestWindow window) {
         window.run(Command.PANEL_PALETTE);
-        TextField search = window.lookup("#palette-search").queryAs(TextField.class);
-        Frames.after(() -> search.setText("cluster n"));
-        assertThat(window.lookup(".palette-item").queryAll()).extracting("id").contains("palette-cluster-node")
-                .doesNotContain("palette-rack");
-        window.fire("#palette-cluster-node");
-        assertThat(window.design().topology().named(ClusterNode.class, "node1")).isPresent();
-        Frames.after(() -> search.setText("no such thing"));
-        assertThat(window.labels(".palette-items .label")).containsExactly("No matches.");
-        Frames.after(search::clear);
-        assertThat(window.lookup(".palette-item").queryAll()).hasSizeGreaterThan(5);
+        window.push(KeyCode.DOWN).push(KeyCode.DOWN).push(KeyCode.ENTER);
+
+        assertThat(window.session().steps()).containsExactly("Add virtual machine guest1");
     }
 
     @Test
@@ -56,21 +72,70 @@ class PalettePanelTest {
     }
 
     @Test
-    void aServiceIsFoundByWhatItDoesAndDraggedOntoANode(TestWindow window) throws Exception {
-        window.open(TestWindow.threeNodes());
-        window.run(Command.PANEL_PALETTE);
-        TextField search = window.lookup("#palette-search").queryAs(TextField.class);
-        Frames.after(() -> search.setText("web server"));
-        window.select(window.design().topology().named(Host.class, "remote1").orElseThrow().id());
-        window.run(Command.FIT_SELECTION);
+    void aDroppedServiceAsksForItsAgentAndEscapeCreatesNothing(TestWindow window) throws Exception {
+        window.fire("#palette-remote-node");
+        window.settle();
+        Design before = window.design();
+        drop(window, "#palette-database", "remote1");
+        assertThat(agents(window)).startsWith("PostgreSQL", "MariaDB or MySQL");
+        window.push(KeyCode.ESCAPE);
+        assertThat(window.design()).isSameAs(before);
+        assertThat(window.lookup("#agent-list").tryQuery()).isEmpty();
+
+        drop(window, "#palette-database", "remote1");
+        window.push(KeyCode.ENTER);
+        assertThat(selected(window).agent()).hasToString("ocf:heartbeat:pgsql");
+        assertThat(window.design().topology().all(LocationConstraint.class).map(LocationConstraint::name))
+                .containsExactly("location-pgsql1-remote1-INFINITY");
+        window.run(Command.UNDO);
+        assertThat(window.design()).isEqualTo(before);
+    }
+
+    @Test
+    void aFloatingIpAsksOnlyForItsAddress(TestWindow window) throws Exception {
+        window.fire("#palette-cluster-node");
+        window.settle();
+        drop(window, "#palette-floating-ip", "node1");
+        window.write("10.0.0.200").push(KeyCode.ENTER);
+
+        assertThat(selected(window).parameter("ip")).contains("10.0.0.200");
+    }
+
+    @Test
+    void anyAgentCanBeTyped(TestWindow window) {
+        Map.of("web server", "ocf:heartbeat:apache", "systemd:Licence", "systemd:Licence", "dummy", "ocf:pacemaker:Dummy")
+                .forEach((text, agent) -> {
+                    window.addService(text);
+                    assertThat(selected(window).agent()).hasToString(agent);
+                });
+    }
+
+    @Test
+    void theServicesViewAsksToo(TestWindow window) {
+        window.run(Command.VIEW_SERVICES);
+        window.run(Command.INSERT_WEB_SERVER);
+        assertThat(agents(window)).containsExactly("nginx", "Apache");
+        window.push(KeyCode.DOWN).push(KeyCode.ENTER);
+
+        assertThat(selected(window).agent().type()).isEqualTo("apache");
+    }
+
+    private static Primitive selected(TestWindow window) {
+        return window.design().topology().find(window.selection().primary(), Primitive.class).orElseThrow();
+    }
+
+    private static List<String> agents(TestWindow window) {
+        return window.lookup("#agent-list").<AgentList.Row>queryListView().getItems().stream().map(AgentList.Row::title).toList();
+    }
+
+    private static void drop(TestWindow window, String entry, String host) {
         Frames.pass();
-        Point2D onto = window.lookup("#element-remote1").query().localToScene(60, 12);
-        Node apache = window.lookup("#palette-agent-apache").query();
+        CanvasView canvas = window.lookup("#canvas").query();
+        Bounds card = canvas.boundsOf(window.design().topology().named(Host.class, host).orElseThrow().id()).orElseThrow();
+        Point2D onto = canvas.localToScene(card.getMinX() + 60, card.getMinY() + 12);
+        Node button = window.lookup(entry).query();
         Frames.after(() -> List.of(MouseEvent.MOUSE_PRESSED, MouseEvent.MOUSE_DRAGGED, MouseEvent.MOUSE_RELEASED)
-                .forEach(type -> Event.fireEvent(apache, new MouseEvent(type, onto.getX(), onto.getY(), 0, 0,
+                .forEach(type -> Event.fireEvent(button, new MouseEvent(type, onto.getX(), onto.getY(), 0, 0,
                         MouseButton.PRIMARY, 1, false, false, false, false, true, false, false, false, false, false, null))));
-        Frames.after(search::clear);
-        assertThat(window.design().topology().find(window.selection().primary(), Primitive.class)).get()
-                .extracting(service -> service.agent().type()).isEqualTo("apache");
     }
 }

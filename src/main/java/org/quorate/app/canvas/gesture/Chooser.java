@@ -3,7 +3,9 @@ package org.quorate.app.canvas.gesture;
 import java.util.List;
 import java.util.function.Consumer;
 import org.quorate.compose.Offer;
+import org.quorate.compose.PaletteItem;
 import org.quorate.compose.Repetition;
+import org.quorate.model.AgentName;
 
 /// Lets somebody choose between offers.
 public interface Chooser {
@@ -12,6 +14,9 @@ public interface Chooser {
     ///
     /// @param x of the canvas' screen
     void choose(List<Offer> offers, double x, double y, Consumer<Offer> then);
+
+    /// Asks for the agent of a service, unless the item offers only one.
+    void agent(PaletteItem item, double x, double y, Consumer<AgentName> then);
 
     /// Asks for a number, and for the way if there are several.
     void count(String question, List<Repetition> ways, double x, double y, Consumer<Offer> then);

@@ -8,6 +8,7 @@ import org.quorate.app.canvas.state.CanvasModel;
 import org.quorate.app.canvas.state.Feedback;
 import org.quorate.app.canvas.state.Feedback.Target;
 import org.quorate.app.document.OwnStep;
+import org.quorate.app.palette.ServiceAgents;
 import org.quorate.compose.Offer;
 import org.quorate.compose.PaletteDrop;
 import org.quorate.compose.PaletteItem;
@@ -25,18 +26,20 @@ public final class PaletteGesture implements Gesture {
     private static final Set<PaletteItem> MOUNTED = EnumSet.of(PaletteItem.CLUSTER_NODE, PaletteItem.REMOTE_NODE, PaletteItem.HOST,
             PaletteItem.PDU, PaletteItem.SWITCH, PaletteItem.STORAGE);
 
+    /// the items that stay where they are dropped on the canvas or in a site
+    private static final Set<PaletteItem> FREE = EnumSet.of(PaletteItem.SITE, PaletteItem.RACK, PaletteItem.STORAGE, PaletteItem.CLUSTER_NODE,
+            PaletteItem.REMOTE_NODE, PaletteItem.HOST, PaletteItem.QUORUM_DEVICE);
+
     private final CanvasModel model;
     private final Chooser chooser;
     private final PaletteItem item;
-    private final Optional<AgentName> agent;
+    private final Runnable serviceAdded;
+    private Optional<AgentName> agent;
 
-    public PaletteGesture(CanvasModel model, Chooser chooser, PaletteItem item) {
-        this(model, chooser, item, Optional.empty());
-    }
-
-    /// @param agent of a service
-    public PaletteGesture(CanvasModel model, Chooser chooser, PaletteItem item, Optional<AgentName> agent) {
-        this.agent = agent;
+    /// @param serviceAdded runs after a service is dropped
+    public PaletteGesture(CanvasModel model, Chooser chooser, PaletteItem item, Runnable serviceAdded) {
+        this.agent = ServiceAgents.only(item);
+        this.serviceAdded = serviceAdded;
         this.model = model;
         this.chooser = chooser;
         this.item = item;
@@ -50,21 +53,32 @@ public final class PaletteGesture implements Gesture {
         }
         Optional<Placed> over = over(pointer);
         Verdict verdict = verdict(over);
-        String hint = item.asksFirst() && verdict.choices().size() > 1 ? "Release to choose the sites" : verdict.sentence();
-        model.give(Feedback.over(new Target(over.map(Placed::bounds), verdict instanceof Verdict.Offers, hint,
+        model.give(Feedback.over(new Target(over.map(Placed::bounds), verdict instanceof Verdict.Offers, hint(verdict),
                 model.viewport().worldX(pointer.x()), model.viewport().worldY(pointer.y()))));
+    }
+
+    private String hint(Verdict verdict) {
+        if (lacksAgent() && !verdict.choices().isEmpty()) {
+            return "Release to choose the agent";
+        }
+        return item.asksFirst() && verdict.choices().size() > 1 ? "Release to choose the sites" : verdict.sentence();
+    }
+
+    private boolean lacksAgent() {
+        return item.isService() && agent.isEmpty();
     }
 
     private boolean isInside(Pointer pointer) {
         return pointer.x() >= 0 && pointer.y() >= 0 && pointer.x() < model.viewport().width() && pointer.y() < model.viewport().height();
     }
 
-    /// What is under the pointer, or the rack around it where only that takes the item.
+    /// What is under the pointer, or the rack or host around it where only that takes the item.
     private Optional<Placed> over(Pointer pointer) {
         List<Placed> hit = model.hit(pointer.x(), pointer.y());
         Optional<Placed> innermost = hit.stream().findFirst();
-        return MOUNTED.contains(item) && verdict(innermost).choices().isEmpty()
-                ? hit.stream().filter(placed -> placed.kind() == Box.Kind.RACK).findFirst().or(() -> innermost) : innermost;
+        Box.Kind holder = item.isManagedVm() ? Box.Kind.HOST : Box.Kind.RACK;
+        return (MOUNTED.contains(item) || item.isManagedVm()) && verdict(innermost).choices().isEmpty()
+                ? hit.stream().filter(placed -> placed.kind() == holder).findFirst().or(() -> innermost) : innermost;
     }
 
     private Verdict verdict(Optional<Placed> over) {
@@ -77,6 +91,13 @@ public final class PaletteGesture implements Gesture {
         if (isInside(pointer)) {
             Optional<Placed> over = over(pointer);
             List<Offer> offers = verdict(over).choices();
+            if (lacksAgent() && !offers.isEmpty()) {
+                chooser.agent(item, pointer.x(), pointer.y(), chosen -> {
+                    agent = Optional.of(chosen);
+                    finish(pointer);
+                });
+                return;
+            }
             if (item.asksFirst() && offers.size() > 1) {
                 chooser.choose(offers, pointer.x(), pointer.y(), chosen -> commit(chosen, over, pointer));
                 return;
@@ -107,11 +128,14 @@ public final class PaletteGesture implements Gesture {
                 }
             });
         }
+        if (item.isService()) {
+            serviceAdded.run();
+        }
     }
 
     /// In a rack or machine the newcomer is packed; on the canvas and in a site it stays where it was dropped.
     private OwnStep commit(Offer offer, Optional<Placed> over, Pointer pointer) {
-        boolean stays = item == PaletteItem.NOTE || isFree() && (over.isEmpty() || over.get().kind() == Box.Kind.SITE);
+        boolean stays = item == PaletteItem.NOTE || FREE.contains(item) && (over.isEmpty() || over.get().kind() == Box.Kind.SITE);
         Optional<Placed> container = item == PaletteItem.NOTE ? Optional.empty() : over;
         Edit edit = stays ? offer.edit().then(Movable.at(model.picture(), offer.shows().getFirst(), container, Snap.toGrid(model.viewport().worldX(pointer.x())),
                 Snap.toGrid(model.viewport().worldY(pointer.y())))) : offer.edit();
@@ -121,14 +145,6 @@ public final class PaletteGesture implements Gesture {
             model.follow(offer.shows());
         }
         return done;
-    }
-
-    private boolean isFree() {
-        return switch (item) {
-            case SITE, RACK, STORAGE, CLUSTER_NODE, REMOTE_NODE, HOST, QUORUM_DEVICE, NOTE -> true;
-            case PDU, SWITCH, VIRTUAL_MACHINE, SERVICE, FENCE_DEVICE, BUNDLE, TEMPLATE, TAG, TICKET, ACL_ROLE, ACL_USER, ACL_GROUP, ALERT, NETWORK,
-                    SITE_LINK, LOCATION, FENCING_LEVEL, NODE_ATTRIBUTES -> false;
-        };
     }
 
     @Override

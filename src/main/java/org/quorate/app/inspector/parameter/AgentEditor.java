@@ -4,19 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import javafx.geometry.Bounds;
 import javafx.scene.control.Button;
-import javafx.scene.control.Label;
-import javafx.scene.control.ListCell;
-import javafx.scene.control.ListView;
-import javafx.scene.control.TextField;
-import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
-import javafx.scene.layout.VBox;
-import javafx.stage.Popup;
-import org.jspecify.annotations.Nullable;
 import org.quorate.agents.AgentCatalogue;
 import org.quorate.agents.AgentDescriptions;
+import org.quorate.app.control.AgentList;
 import org.quorate.app.control.Buttons;
 import org.quorate.app.inspector.editor.Changes;
 import org.quorate.app.inspector.editor.Codec;
@@ -29,9 +22,6 @@ import org.quorate.text.Search;
 
 /// An agent's name, typed or chosen from a list that is searched by names and by what agents do.
 public final class AgentEditor implements Editor<AgentName> {
-
-    /// rows that stay in view above the chosen one
-    private static final int ABOVE = 3;
 
     private final FormContext context;
     private final Changes<AgentName> changed;
@@ -90,52 +80,12 @@ public final class AgentEditor implements Editor<AgentName> {
         line.showNothing(hint);
     }
 
-    /// A list of its own: ControlsFX searches names alone, and this one also what agents do.
     private void open() {
-        Popup popup = new Popup();
-        popup.setAutoHide(true);
-        TextField search = new TextField();
-        search.setId("agent-search");
-        search.setPromptText("Search by name or description");
-        ListView<AgentCatalogue.Entry> list = new ListView<>();
-        list.setId("agent-list");
-        list.setPrefSize(460, 320);
         AgentCatalogue catalogue = context.agents().get();
-        list.setCellFactory(view -> cell(catalogue));
-        Runnable filter = () -> {
-            list.getItems().setAll(matching(catalogue, search.getText()));
-            list.getSelectionModel().selectFirst();
-        };
-        search.textProperty().subscribe(text -> filter.run());
-        Runnable take = () -> {
-            AgentCatalogue.Entry entry = list.getSelectionModel().getSelectedItem();
-            if (entry != null) {
-                popup.hide();
-                changed.accept(entry.name());
-            }
-        };
-        list.setOnMouseClicked(event -> take.run());
-        VBox box = new VBox(search, list);
-        box.addEventFilter(KeyEvent.KEY_PRESSED, event -> {
-            switch (event.getCode()) {
-                case ENTER -> take.run();
-                case DOWN -> list.getSelectionModel().selectNext();
-                case UP -> list.getSelectionModel().selectPrevious();
-                default -> {
-                    return;
-                }
-            }
-            if (popup.isShowing()) {
-                list.scrollTo(Math.max(0, list.getSelectionModel().getSelectedIndex() - ABOVE));
-            }
-            // else the key goes on to the button that has opened the list
-            event.consume();
-        });
-        box.getStyleClass().addAll("agent-chooser", "context-menu");
-        popup.getContent().setAll(box);
+        AgentList list = new AgentList("Search by name or description",
+                text -> matching(catalogue, text).stream().map(entry -> row(entry, catalogue)).toList(), changed::accept);
         Bounds bounds = choose.localToScreen(choose.getBoundsInLocal());
-        popup.show(choose, bounds.getMaxX() - 480, bounds.getMaxY());
-        search.requestFocus();
+        list.show(choose, bounds.getMaxX() - AgentList.WIDTH - 20, bounds.getMaxY());
     }
 
     /// All words have to be there, in the name or in the text.
@@ -144,21 +94,7 @@ public final class AgentEditor implements Editor<AgentName> {
                 entry -> entry.name() + " " + entry.text(), search).toList();
     }
 
-    private static ListCell<AgentCatalogue.Entry> cell(AgentCatalogue catalogue) {
-        return new ListCell<>() {
-            @Override
-            protected void updateItem(AgentCatalogue.@Nullable Entry entry, boolean empty) {
-                super.updateItem(entry, empty);
-                if (empty || entry == null) {
-                    setGraphic(null);
-                    return;
-                }
-                Label name = new Label(entry.name() + (catalogue.isInstalled(entry.name()) ? "   installed locally" : ""));
-                name.getStyleClass().add("mono");
-                Label text = new Label(entry.text());
-                text.getStyleClass().add("muted");
-                setGraphic(new VBox(name, text));
-            }
-        };
+    private static AgentList.Row row(AgentCatalogue.Entry entry, AgentCatalogue catalogue) {
+        return new AgentList.Row(entry.name(), entry.name() + (catalogue.isInstalled(entry.name()) ? "   installed locally" : ""), entry.text());
     }
 }

@@ -13,7 +13,9 @@ import org.quorate.app.canvas.state.CanvasModel;
 import org.quorate.app.canvas.state.Feedback;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
+import org.quorate.app.palette.ServiceAgents;
 import org.quorate.compose.Offer;
+import org.quorate.compose.PaletteItem;
 import org.quorate.compose.Repetition;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
@@ -26,6 +28,7 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;
+import org.quorate.model.AgentName;
 import org.quorate.model.Design;
 import org.quorate.model.Diagram.Point;
 import org.quorate.model.Element;
@@ -156,6 +159,12 @@ final class Bench implements Chooser {
     public void choose(List<Offer> offers, double x, double y, Consumer<Offer> then) {
         asked.addAll(offers);
         answer = then;
+    }
+
+    /// Takes the first agent, as Enter does.
+    @Override
+    public void agent(PaletteItem item, double x, double y, Consumer<AgentName> then) {
+        then.accept(ServiceAgents.matching(item, "").getFirst().agent());
     }
 
     /// Offers the numbers from one to three.

@@ -219,7 +219,7 @@ class CableGestureTest {
 
     @Test
     void aSiteLinkFromThePaletteAsksForItsSites() {
-        new PaletteGesture(bench.model, bench, PaletteItem.SITE_LINK).finish(Pointer.at(3900, 2900));
+        new PaletteGesture(bench.model, bench, PaletteItem.SITE_LINK, () -> {}).finish(Pointer.at(3900, 2900));
         assertThat(steps()).isEmpty();
         assertThat(bench.asked).hasSize(3);
 
@@ -267,7 +267,7 @@ class CableGestureTest {
         assertThat(steps()).hasSize(1);
         bench.model.session().undo();
 
-        new PaletteGesture(bench.model, bench, PaletteItem.SWITCH).finish(on("san"));
+        new PaletteGesture(bench.model, bench, PaletteItem.SWITCH, () -> {}).finish(on("san"));
         Switch added = (Switch) bench.model.selection().elements().getFirst();
         assertThat(cables("spare")).containsExactly("spare/port1 on san to " + added.name());
         assertThat(added.place()).contains(id("rack-w"));
@@ -275,7 +275,7 @@ class CableGestureTest {
 
     @Test
     void aNewSwitchOffersTheExistingNetworksFirst() {
-        new PaletteGesture(bench.model, bench, PaletteItem.SWITCH).finish(on("rack-w"));
+        new PaletteGesture(bench.model, bench, PaletteItem.SWITCH, () -> {}).finish(on("rack-w"));
 
         assertThat(bench.asked.subList(0, 5)).noneMatch(offer -> offer.effect().contains(" new "));
         assertThat(bench.design().topology().all(Network.class)).hasSize(5);
@@ -283,7 +283,7 @@ class CableGestureTest {
 
     @Test
     void aQuorumDeviceEntersAHostAndLeavesIt() {
-        new PaletteGesture(bench.model, bench, PaletteItem.QUORUM_DEVICE).finish(on("office"));
+        new PaletteGesture(bench.model, bench, PaletteItem.QUORUM_DEVICE, () -> {}).finish(on("office"));
 
         bench.pull(on("qnetd1"), on("spare"));
         assertThat(bench.get(QuorumDevice.class, "qnetd1").place()).contains(id("spare"));

@@ -24,7 +24,7 @@ class PaletteGestureTest {
     private final ElementId rackA = bench.id(Rack.class, "rack-a");
 
     private Gesture begin(PaletteItem item) {
-        return new PaletteGesture(bench.model, bench, item);
+        return new PaletteGesture(bench.model, bench, item, () -> {});
     }
 
     @Test
@@ -57,12 +57,20 @@ class PaletteGestureTest {
     }
 
     @Test
-    void a_vm_is_a_guest_at_first_and_another_choice_takes_its_place() {
-        begin(PaletteItem.VIRTUAL_MACHINE).finish(bench.on(node1));
+    void a_guest_that_is_dropped_on_another_one_goes_to_its_host() {
+        ElementId onNode1 = before.topology().all(VirtualMachine.class).map(VirtualMachine::id)
+                .filter(vm -> bench.bounds(node1).contains(bench.bounds(vm))).findFirst().orElseThrow();
+        begin(PaletteItem.GUEST_NODE).finish(bench.on(onNode1));
         assertThat(bench.bounds(node1).contains(bench.bounds(bench.id(VirtualMachine.class, "guest5")))).isTrue();
-        assertThat(bench.asked).hasSize(5);
-        bench.answer(2);
-        assertThat(bench.design().topology().named(VirtualMachine.class, "guest5")).isEmpty();
+        assertThat(bench.asked).isEmpty();
+    }
+
+    @Test
+    void another_vm_is_unmanaged_at_first_and_another_choice_takes_its_place() {
+        begin(PaletteItem.VIRTUAL_MACHINE).finish(bench.on(node1));
+        assertThat(bench.bounds(node1).contains(bench.bounds(bench.id(VirtualMachine.class, "vm1")))).isTrue();
+        bench.answer(1);
+        assertThat(bench.design().topology().named(VirtualMachine.class, "vm1")).isEmpty();
         assertThat(bench.get(ClusterNode.class, "vnode1").machine()).contains(bench.id(VirtualMachine.class, "vnode1"));
         assertThat(bench.model.session().steps()).hasSize(1);
     }
@@ -90,7 +98,7 @@ class PaletteGestureTest {
     @Test
     void the_first_thing_on_an_empty_canvas_appears_under_the_pointer() {
         Bench empty = Bench.of(Design.EMPTY);
-        new PaletteGesture(empty.model, empty, PaletteItem.CLUSTER_NODE).finish(Pointer.at(400, 300));
+        new PaletteGesture(empty.model, empty, PaletteItem.CLUSTER_NODE, () -> {}).finish(Pointer.at(400, 300));
         assertThat(empty.bounds(empty.id(Host.class, "node1")).contains(405, 305)).isTrue();
     }
 
@@ -104,10 +112,10 @@ class PaletteGestureTest {
     void the_view_stays_at_every_drop() {
         Bench empty = Bench.of(Design.EMPTY);
         Viewport first = empty.model.viewport();
-        new PaletteGesture(empty.model, empty, PaletteItem.RACK).finish(Pointer.at(400, 300));
+        new PaletteGesture(empty.model, empty, PaletteItem.RACK, () -> {}).finish(Pointer.at(400, 300));
         empty.model.fitWithRoom();
         assertThat(empty.model.viewport()).isEqualTo(first);
-        new PaletteGesture(empty.model, empty, PaletteItem.RACK).finish(Pointer.at(800, 900));
+        new PaletteGesture(empty.model, empty, PaletteItem.RACK, () -> {}).finish(Pointer.at(800, 900));
         assertThat(empty.model.viewport()).isEqualTo(first);
     }
 
@@ -116,7 +124,7 @@ class PaletteGestureTest {
         Bench small = Bench.of(Designs.cluster().hosts(3).design());
         small.model.resize(800, 160);
 
-        new PaletteGesture(small.model, small, PaletteItem.FENCE_DEVICE).finish(small.on(Designs.id("host1")));
+        new PaletteGesture(small.model, small, PaletteItem.FENCE_DEVICE, () -> {}).finish(small.on(Designs.id("host1")));
 
         assertThat(small.model.selection().elements()).singleElement().isInstanceOf(Primitive.class)
                 .matches(device -> small.model.shows(small.bounds(device.id())));

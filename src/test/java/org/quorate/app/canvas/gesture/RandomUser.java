@@ -85,7 +85,7 @@ final class RandomUser {
     private String drop(List<ElementId> shown) {
         List<PaletteItem> items = List.of(PaletteItem.values());
         PaletteItem item = items.get(random.nextInt(items.size()));
-        new PaletteGesture(bench.model, bench, item).finish(somewhere(shown));
+        new PaletteGesture(bench.model, bench, item, () -> {}).finish(somewhere(shown));
         return "drop " + item;
     }
 
