@@ -25,6 +25,7 @@ import org.quorate.export.ExportResult;
 import org.quorate.export.Exporter;
 import org.quorate.export.HardwarePicture;
 import org.quorate.export.Needs;
+import org.quorate.export.SlidePicture;
 import org.quorate.export.TaskNotice;
 import org.quorate.export.UnknownParts;
 import org.quorate.export.cib.PacemakerTarget;
@@ -127,6 +128,9 @@ final class ExportCommand implements Callable<Integer> {
     @Option(names = "--legend", description = "Add a legend below the picture.")
     private boolean legend;
 
+    @Option(names = "--slide", description = "Create a 16:9 picture (1920x1080 as PNG). Details are folded until the names are readable.")
+    private boolean slide;
+
     @Option(names = "--since", paramLabel = "EARLIER", arity = "1..*",
             description = "In a report, also list the changes since this earlier design or these cluster files.")
     private List<String> since = List.of();
@@ -152,6 +156,9 @@ final class ExportCommand implements Callable<Integer> {
         }
         if (view != PictureView.HARDWARE && !List.of("svg", PNG, PDF).contains(format)) {
             throw new Refusal("--view " + view.name().toLowerCase(Locale.ROOT) + " applies only to --format svg, png or pdf.");
+        }
+        if (slide && (!List.of("svg", PNG, PDF).contains(format) || scale != 1)) {
+            throw new Refusal("--slide applies only to --format svg, png or pdf, without --scale.");
         }
         if (view == PictureView.GOALS && (overlay != Overlay.NONE || !select.isEmpty())) {
             throw new Refusal("The Goals view shows all services and has no overlay. Remove --overlay and --select.");
@@ -307,6 +314,7 @@ final class ExportCommand implements Callable<Integer> {
 
     private ExportOptions options(Design design, Checker checker) throws Refusal {
         ExportOptions options = ExportOptions.DEFAULT.withSelect(selected(design)).withLook(look(design, checker));
+        options = slide ? SlidePicture.options(options, "", "", true) : options;
         options = target == null ? options : options.withTarget(target);
         options = style == null ? options : options.withStyle(style);
         options = build == null ? options : options.withBuild(build);

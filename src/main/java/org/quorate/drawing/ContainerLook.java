@@ -56,7 +56,7 @@ final class ContainerLook implements Look {
         double x = names.write(placed, 46, 18.5, Font.text(placed.kind() == Kind.SITE ? 14 : 12.5, Weight.SEMI_BOLD), right, pen);
         if (!folded) {
             List<String> parts = new ArrayList<>(placed.kind() == Kind.SITE ? List.of(siteTerm(placed)) : List.of());
-            parts.addAll(places(placed.box()));
+            parts.addAll(scene.arrangement().isExcerpt() ? List.of() : places(placed.box()));
             pen.parts(x + 8, 18.2, parts, Font.text(11, Weight.REGULAR), Token.MUTED, right);
         }
     }
@@ -131,9 +131,9 @@ final class ContainerLook implements Look {
         return site.isEmpty() ? 0 : scene.topology().all(PowerFeed.class).filter(feed -> feed.site().equals(site)).count();
     }
 
-    /// "3 hosts", "4 virtual machines", "5 services": all that is inside
+    /// "3 hosts", "4 virtual machines", "5 services": all that is inside. An excerpt would give wrong numbers.
     private List<String> tally(Box box) {
-        return tallies.computeIfAbsent(box, ContainerLook::counted);
+        return scene.arrangement().isExcerpt() ? List.of() : tallies.computeIfAbsent(box, ContainerLook::counted);
     }
 
     private static List<String> counted(Box box) {

@@ -18,6 +18,7 @@ import org.quorate.drawing.LinkSet;
 import org.quorate.drawing.Overlay;
 import org.quorate.drawing.Prospect;
 import org.quorate.drawing.Scene;
+import org.quorate.drawing.Standings;
 import org.quorate.drawing.StandingsReading;
 import org.quorate.drawing.View;
 import org.quorate.layout.BoxId;
@@ -31,31 +32,48 @@ import org.quorate.simulate.whatif.playback.Snapshot;
 /// Draws the Hardware view at the picture's scale. A selection limits it to a [PictureSelection].
 ///
 /// @param step the what-if step; empty: normal operation
-public record HardwarePicture(Optional<Snapshot> step) implements ViewPicture {
+/// @param hasShields whether nodes show how they are fenced, which would answer the questions of a lesson
+public record HardwarePicture(Optional<Snapshot> step, boolean hasShields) implements ViewPicture {
 
-    public static final HardwarePicture NORMAL = new HardwarePicture(Optional.empty());
+    public static final HardwarePicture NORMAL = new HardwarePicture(Optional.empty(), true);
     /// How far the marks of a box may reach beyond it, in world units.
     private static final double MARKS = 16;
 
     @Override
     public Drawn draw(Design design, Facts facts, ExportOptions options) {
-        Scene normal = Scene.of(design, facts, Placement.estimate(facts));
-        Overlay overlay = options.look().overlay();
-        LinkSet links = new LinkSet(Set.copyOf(options.select()), overlay.kinds());
-        Scene scene = step.map(normal::at).orElse(normal).marking(options.look().marks()).showing(links);
-        Drawing drawing = step
-                .map(now -> new Drawing(scene, new BundledFonts(),
-                        new Prospect(StandingsReading.at(scene.arrangement(), now), Optional.empty())))
-                .orElseGet(() -> new Drawing(scene, new BundledFonts()));
+        Drawing drawing = drawing(Scene.of(design, facts, Placement.estimate(facts)), options);
         View view = View.at(Math.min(1, options.look().scale())).withSpare(step.isPresent());
-        DisplayList list = selected(drawing.lighting(overlay.lit(drawing)), view, links, options.select());
-        return new Drawn(
-                options.look().legend()
-                        ? LegendFoot.under(list, scene,
-                                overlay == Overlay.NONE ? Legend.general(scene, !options.look().marks().isEmpty()) : overlay.legend())
-                        : list,
-                "Cluster design with " + scene.arrangement().boxes().stream().filter(placed -> placed.id().isElement()).count()
-                        + " objects");
+        DisplayList list = selected(drawing, view, links(options), options.select());
+        long objects = drawing.scene().arrangement().boxes().stream().filter(placed -> placed.id().isElement()).count();
+        return new Drawn(withLegend(list, drawing.scene(), options), "Cluster design with " + objects + " objects");
+    }
+
+    @Override
+    public FittedPicture fit(Design design, Facts facts, ExportOptions options, PictureArea area) {
+        return new HardwareFitting(this, design, facts, options, area).fit();
+    }
+
+    /// Returns the drawing of a scene at the step, with the overlay.
+    Drawing drawing(Scene normal, ExportOptions options) {
+        Scene scene = step.map(normal::at).orElse(normal).marking(options.look().marks()).showing(links(options));
+        Standings standings = step.map(now -> StandingsReading.at(scene.arrangement(), now)).orElse(Standings.NONE);
+        Drawing drawing = step.isEmpty() && hasShields ? new Drawing(scene, new BundledFonts())
+                : new Drawing(scene, new BundledFonts(), new Prospect(standings, Optional.empty(), true, hasShields));
+        return drawing.lighting(options.look().overlay().lit(drawing));
+    }
+
+    static LinkSet links(ExportOptions options) {
+        return new LinkSet(Set.copyOf(options.select()), options.look().overlay().kinds());
+    }
+
+    /// Adds the legend if the options ask for it.
+    static DisplayList withLegend(DisplayList list, Scene scene, ExportOptions options) {
+        if (!options.look().legend()) {
+            return list;
+        }
+        Overlay overlay = options.look().overlay();
+        Legend legend = overlay == Overlay.NONE ? Legend.general(scene, !options.look().marks().isEmpty()) : overlay.legend();
+        return LegendFoot.under(list, scene, legend);
     }
 
     /// Returns the part of a drawing that shows some objects.

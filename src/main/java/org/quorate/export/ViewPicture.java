@@ -12,4 +12,7 @@ public interface ViewPicture {
     }
 
     Drawn draw(Design design, Facts facts, ExportOptions options);
+
+    /// Draws the view into an area, folded as far as is needed for readable names.
+    FittedPicture fit(Design design, Facts facts, ExportOptions options, PictureArea area);
 }

@@ -62,6 +62,11 @@ public final class Arrangement {
         return containment.placement();
     }
 
+    /// Whether it omits boxes of the design.
+    public boolean isExcerpt() {
+        return containment.isExcerpt();
+    }
+
     Containment containment() {
         return containment;
     }

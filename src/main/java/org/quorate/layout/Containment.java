@@ -19,8 +19,9 @@ import org.quorate.simulate.Placement;
 /// @param instances for each clone, bundle and resource in one: the boxes of all its instances
 /// @param promoted the boxes of promoted instances, and of the groups and bundle replicas around them
 /// @param placement where resources are drawn in normal operation
+/// @param isExcerpt whether boxes are omitted; see [Excerpt]
 public record Containment(Box root, Map<ElementId, BoxId> standIns, Map<ElementId, List<BoxId>> instances, Set<BoxId> promoted,
-        Placement placement) {
+        Placement placement, boolean isExcerpt) {
 
     /// @param placement where resources run; those that run nowhere are put into a tray
     public static Containment of(Design design, Facts facts, Placement placement) {

@@ -73,7 +73,7 @@ final class ContainmentBuilder {
         topology.all(RemoteNodeEntry.class).forEach(entry -> nodeBox(entry.name()).ifPresent(box -> standIns.put(entry.id(), box)));
         Box root = CablingPlan.addTo(family.tree(), topology);
         return new Containment(root, java.util.Collections.unmodifiableMap(standIns), Map.copyOf(instances),
-                root.all().filter(this::isPromoted).map(Box::id).collect(Collectors.toUnmodifiableSet()), placement);
+                root.all().filter(this::isPromoted).map(Box::id).collect(Collectors.toUnmodifiableSet()), placement, false);
     }
 
     private boolean isPromoted(Box box) {

@@ -78,7 +78,7 @@ public record Overlaid(Arrangement arrangement, Set<BoxId> gone, Map<BoxId, BoxI
             standIns.putAll(after.containment().standIns());
             return new Overlaid(
                     Packing.arrange(new Containment(root, standIns, after.containment().instances(), after.containment().promoted(),
-                            after.placement()),
+                            after.placement(), false),
                             diagram, seats(decided)), gone, moved);
         }
 

@@ -18,22 +18,22 @@ final class Places {
 
     private static final int MOST_COLUMNS = 24;
     private static final double FOOT = 10;
-    /// Cabled cards are easiest to read in one column, so a column is filled before another begins.
-    private static final int CABLED_PER_COLUMN = 8;
 
+    private final Proportions proportions;
     private final Pins pins;
     private final Machines machines;
     private final Map<BoxId, Laid> items = new HashMap<>();
 
-    Places(Diagram diagram, PreviousPositions seats) {
+    Places(Diagram diagram, PreviousPositions seats, Proportions proportions) {
+        this.proportions = proportions;
         pins = new Pins(diagram, seats, BoxId.ROOT, new Room(Double.NEGATIVE_INFINITY, Double.NEGATIVE_INFINITY, Sizes.SITE_GAP, Sizes.SITE_GAP));
         machines = new Machines(pins);
     }
 
     Laid root(Box root) {
         long largeSites = root.children(Kind.SITE).filter(site -> site.count(Kind.HOST) > 1).count();
-        root.children(Kind.SITE).forEach(site -> items.put(site.id(), site(site, Rows.SCREEN / Math.clamp(largeSites, 1, 2))));
-        return container(root, new Frame(0, 6, 0, Sizes.SITE_GAP, Rows.SCREEN));
+        root.children(Kind.SITE).forEach(site -> items.put(site.id(), site(site, proportions.shape() / Math.clamp(largeSites, 1, 2))));
+        return container(root, new Frame(0, 6, 0, Sizes.SITE_GAP, proportions.shape()));
     }
 
     private Laid site(Box site, double shape) {
@@ -184,9 +184,10 @@ final class Places {
         return best;
     }
 
-    private static int mostColumns(List<Box> boxes) {
+    private int mostColumns(List<Box> boxes) {
         boolean isCabled = boxes.stream().anyMatch(box -> box.cabling().ports().stream().anyMatch(lead -> lead.to().isPresent()));
-        return isCabled ? Math.ceilDiv((int) boxes.stream().filter(box -> box.kind() == Kind.HOST).count(), CABLED_PER_COLUMN) : boxes.size();
+        return isCabled ? Math.ceilDiv((int) boxes.stream().filter(box -> box.kind() == Kind.HOST).count(), proportions.cabledPerColumn())
+                : boxes.size();
     }
 
     private static Columns columns(int count) {

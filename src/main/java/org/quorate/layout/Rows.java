@@ -14,8 +14,6 @@ import org.quorate.model.Diagram.Size;
 /// @param rowGap between rows
 record Rows(int perRow, double gap, double rowGap) {
 
-    /// width to height of a window with its panels open
-    static final double SCREEN = 1.5;
     /// what one more row must gain
     private static final double ROW_PENALTY = 0.1;
 

@@ -128,6 +128,11 @@ final class QuestionPlayback implements Probe {
     }
 
     @Override
+    public boolean showsShields() {
+        return false;
+    }
+
+    @Override
     public Optional<Snapshot> step() {
         return playthrough.snapshot();
     }

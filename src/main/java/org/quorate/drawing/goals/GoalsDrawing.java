@@ -138,11 +138,7 @@ public final class GoalsDrawing {
             return;
         }
         Sketch sketch = new Sketch();
-        List<String> lines = new ArrayList<>();
-        for (String word : text.split(" ", -1)) {
-            boolean fits = !lines.isEmpty() && Sketch.width(lines.getLast() + " " + word, font) <= width;
-            lines.add(fits ? lines.removeLast() + " " + word : word);
-        }
+        List<String> lines = Sketch.wrapped(text, font, width);
         for (int line = 0; line < lines.size(); line++) {
             sketch.text(0, top + 14 + line * TEXT_LINE, lines.get(line), font, Token.INK, width);
         }

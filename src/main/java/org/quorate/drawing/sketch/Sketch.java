@@ -41,6 +41,16 @@ public final class Sketch {
         return shown;
     }
 
+    /// Divides a text into lines, between words.
+    public static List<String> wrapped(String text, Font font, double width) {
+        List<String> lines = new ArrayList<>();
+        for (String word : text.split(" ", -1)) {
+            boolean fits = !lines.isEmpty() && width(lines.getLast() + " " + word, font) <= width;
+            lines.add(fits ? lines.removeLast() + " " + word : word);
+        }
+        return lines;
+    }
+
     public void add(Shape shape) {
         shapes.add(shape);
     }

@@ -9,7 +9,9 @@ import org.quorate.model.ElementId;
 ///
 /// @param expanded the keys of the expanded folds
 /// @param revealed objects whose nodes stay outside their folds
-public record ClusterChoices(GroupBy groupBy, Set<String> expanded, Set<ElementId> revealed) {
+/// @param isCompact whether all nodes in normal operation are folded, however few a member holds
+/// @param only      if not empty, only the members that are or hold one of these objects are drawn
+public record ClusterChoices(GroupBy groupBy, Set<String> expanded, Set<ElementId> revealed, boolean isCompact, Set<ElementId> only) {
 
     public static final ClusterChoices INITIAL = new ClusterChoices(GroupBy.RACK, Set.of(), Set.of());
 
@@ -20,6 +22,16 @@ public record ClusterChoices(GroupBy groupBy, Set<String> expanded, Set<ElementI
     public ClusterChoices {
         expanded = Set.copyOf(expanded);
         revealed = Set.copyOf(revealed);
+        only = Set.copyOf(only);
+    }
+
+    public ClusterChoices(GroupBy groupBy, Set<String> expanded, Set<ElementId> revealed) {
+        this(groupBy, expanded, revealed, false, Set.of());
+    }
+
+    /// Returns choices for a picture with little room.
+    public ClusterChoices reduced(boolean compact, Set<ElementId> objects) {
+        return new ClusterChoices(groupBy, Set.of(), revealed, compact, objects);
     }
 
     public ClusterChoices withGroupBy(GroupBy next) {

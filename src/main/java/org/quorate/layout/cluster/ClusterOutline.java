@@ -47,6 +47,9 @@ public record ClusterOutline(List<List<Column>> rows, List<NodeBox> notConnected
         Map<Optional<Place>, List<Column>> groups = new LinkedHashMap<>();
         for (ShownNode member : members) {
             List<ShownNode> own = Objects.requireNonNullElse(held.remove(Optional.of(member.name())), List.of());
+            if (!choices.only().isEmpty() && !member.isAmong(choices.only()) && own.stream().noneMatch(node -> node.isAmong(choices.only()))) {
+                continue;
+            }
             Optional<Place> place = Optional.ofNullable(places.get(member.machine())).or(() -> unknown);
             groups.computeIfAbsent(place, _ -> new ArrayList<>()).add(new Column(NodeBox.of(member, Optional.empty()), place,
                     NodeFolding.boxes(ofKind(own, Node.Kind.GUEST), NodeFolding.MOST_GUESTS, choices),

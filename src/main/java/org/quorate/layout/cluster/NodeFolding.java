@@ -30,7 +30,7 @@ final class NodeFolding {
         List<NodeBox> boxes = new ArrayList<>();
         for (ShownNode node : nodes) {
             List<ShownNode> alike = byActivity.getOrDefault(node.activity(), List.of());
-            if (alike.size() <= most) {
+            if (alike.size() <= (choices.isCompact() && node.activity() == NodeActivity.NORMAL ? 1 : most)) {
                 boxes.add(NodeBox.of(node, Optional.empty()));
             } else if (folded.add(node.activity())) {
                 boxes.addAll(fold(alike, choices));

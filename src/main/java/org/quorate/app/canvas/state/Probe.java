@@ -23,6 +23,11 @@ public interface Probe {
         return true;
     }
 
+    /// Whether nodes show how they are fenced.
+    default boolean showsShields() {
+        return true;
+    }
+
     /// How everything stands in a picture, and would stand after what a click does.
     Prospect prospect(Picture picture);
 

@@ -1,0 +1,45 @@
+package org.quorate.drawing;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.quorate.layout.BoxId;
+import org.quorate.layout.Placed;
+
+/// The boxes that a reader of a display list can identify.
+///
+/// @param named      the boxes that show their whole name
+/// @param identified these, and the boxes with an abbreviated name or in a stack with a range of names
+public record NamedBoxes(Set<BoxId> named, Set<BoxId> identified) {
+
+    public static NamedBoxes of(Scene scene, DisplayList list) {
+        Map<BoxId, String> texts = new HashMap<>();
+        list.groups().forEach(group -> texts.merge(group.id(), text(group.shapes()), String::concat));
+        Directory directory = new Directory(scene.facts());
+        Set<BoxId> named = new HashSet<>();
+        Set<BoxId> identified = new HashSet<>();
+        for (Placed placed : scene.seen(list.view()).boxes()) {
+            String text = texts.getOrDefault(placed.id(), "");
+            if (Summary.is(placed)) {
+                boolean isOnlyCounted = text.isEmpty() || text.equals(Integer.toString(placed.box().children().size()));
+                if (placed.box().rows() > 0 && !isOnlyCounted) {
+                    placed.box().children().forEach(member -> identified.add(member.id()));
+                }
+            } else if (text.contains(BoxNames.of(placed.box(), scene.topology(), directory))) {
+                named.add(placed.id());
+            } else if (text.contains(Abbreviations.ELLIPSIS)) {
+                identified.add(placed.id());
+            }
+        }
+        identified.addAll(named);
+        return new NamedBoxes(Set.copyOf(named), Set.copyOf(identified));
+    }
+
+    /// A name may be written in two rows.
+    private static String text(List<Shape> shapes) {
+        return shapes.stream().map(shape -> shape instanceof Shape.Text text ? text.text() : "").collect(Collectors.joining());
+    }
+}

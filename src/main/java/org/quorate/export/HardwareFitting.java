@@ -1,0 +1,144 @@
+package org.quorate.export;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.quorate.analysis.Facts;
+import org.quorate.drawing.DisplayList;
+import org.quorate.drawing.Drawing;
+import org.quorate.drawing.Group;
+import org.quorate.drawing.Level;
+import org.quorate.drawing.LinkSet;
+import org.quorate.drawing.NamedBoxes;
+import org.quorate.drawing.Scene;
+import org.quorate.drawing.View;
+import org.quorate.layout.Excerpt;
+import org.quorate.layout.Arrangement;
+import org.quorate.layout.Box.Kind;
+import org.quorate.layout.BoxId;
+import org.quorate.layout.Containment;
+import org.quorate.layout.Packing;
+import org.quorate.layout.Proportions;
+import org.quorate.layout.Rect;
+import org.quorate.model.Design;
+import org.quorate.model.Diagram;
+import org.quorate.model.ElementId;
+import org.quorate.simulate.Placement;
+import org.quorate.text.Count;
+
+/// Fits the Hardware view into an area. It lays the design out for the area's shape, draws it at the zoom at which the smallest text is
+/// readable, and limits it to the framed objects or collapses the racks if that zoom would hide too much.
+final class HardwareFitting {
+
+    /// These must be identifiable, or the picture is unreadable.
+    private static final Set<Kind> ESSENTIAL = EnumSet.of(Kind.SITE, Kind.RACK, Kind.SWITCH, Kind.HOST);
+    /// The layouts that are tried, as multiples of the area's shape.
+    private static final List<Double> SHAPES = List.of(1.0, 1.3, 0.8);
+    private static final List<Integer> HOSTS_PER_COLUMN = List.of(Proportions.WINDOW.cabledPerColumn(), 2);
+    /// Another layout must be this much larger, because readers know the first one.
+    private static final double WORTHWHILE = 1.1;
+    /// Lines and marks reach beyond the boxes, so the first zoom can be too large.
+    private static final int MOST_CORRECTIONS = 3;
+
+    private final HardwarePicture picture;
+    private final Design design;
+    private final Facts facts;
+    private final ExportOptions options;
+    private final PictureArea area;
+    private final Placement placement;
+    private final Scene own;
+    private final Optional<Group> legend;
+    private final PictureArea free;
+
+    HardwareFitting(HardwarePicture picture, Design design, Facts facts, ExportOptions options, PictureArea area) {
+        this.picture = picture;
+        this.design = design;
+        this.facts = facts;
+        this.options = options;
+        this.area = area;
+        placement = Placement.estimate(facts);
+        own = Scene.of(design, facts, placement);
+        DisplayList nothing = new DisplayList(View.at(1), new Rect(0, 0, area.bounds().width(), 0), List.of());
+        legend = HardwarePicture.withLegend(nothing, own, options).groups().stream().findFirst();
+        free = area.shortened(legend.map(group -> group.bounds().height()).orElse(0.0));
+    }
+
+    FittedPicture fit() {
+        Containment whole = Containment.of(design.withDiagram(Diagram.EMPTY), facts, placement);
+        Set<ElementId> framed = AffectedObjects.framed(picture.step(), options, area);
+        Containment excerpt = Excerpt.around(framed, whole, design.topology());
+        boolean hasExcerpt = excerpt.root().count(Kind.HOST) > 0 || (!options.select().isEmpty() && !excerpt.root().children().isEmpty());
+        List<Supplier<FittedPicture>> forms = new ArrayList<>();
+        if (hasExcerpt && !options.select().isEmpty()) {
+            addForms(forms, excerpt, Optional.empty());
+            return FittedPicture.firstReadable(forms);
+        }
+        Scene all = laidOut(whole, Optional.of(own));
+        boolean omitsHosts = excerpt.root().count(Kind.HOST) < whole.root().count(Kind.HOST);
+        if (hasExcerpt && omitsHosts && Level.at(zoom(all)).compareTo(Level.OVERVIEW) < 0) {
+            addForms(forms, excerpt, Optional.empty());
+        } else {
+            addForms(forms, whole, Optional.of(all));
+        }
+        return FittedPicture.firstReadable(forms);
+    }
+
+    private void addForms(List<Supplier<FittedPicture>> forms, Containment boxes, Optional<Scene> laid) {
+        forms.add(() -> drawn(laid.orElseGet(() -> laidOut(boxes, Optional.empty()))));
+        forms.add(() -> drawn(laidOut(Excerpt.withRacksCollapsed(boxes, design.topology()), Optional.empty())));
+    }
+
+    /// @param first is kept if it shows all details, or if no other layout is much larger
+    private Scene laidOut(Containment boxes, Optional<Scene> first) {
+        Optional<Scene> best = first;
+        double shape = free.bounds().width() / free.bounds().height();
+        for (int perColumn : HOSTS_PER_COLUMN) {
+            for (double factor : SHAPES) {
+                if (best.filter(scene -> Level.at(zoom(scene)) == Level.FULL).isPresent()) {
+                    return best.get();
+                }
+                Arrangement arrangement = Packing.arrange(boxes, new Proportions(shape * factor, perColumn));
+                Scene next = new Scene(design.withDiagram(Diagram.EMPTY), facts, arrangement, List.of());
+                if (best.filter(scene -> zoom(scene) * WORTHWHILE > zoom(next)).isEmpty()) {
+                    best = Optional.of(next);
+                }
+            }
+        }
+        return best.orElseThrow();
+    }
+
+    private double zoom(Scene scene) {
+        return free.zoom(scene.arrangement().bounds());
+    }
+
+    private FittedPicture drawn(Scene normal) {
+        LinkSet links = HardwarePicture.links(options);
+        Drawing drawing = picture.drawing(normal, options).showing(links);
+        DisplayList list = drawing.list(View.at(zoom(drawing.scene())), links);
+        for (int i = 0; i < MOST_CORRECTIONS && free.zoom(list.bounds()) < list.view().zoom(); i++) {
+            list = drawing.list(View.at(free.zoom(list.bounds()) * (1 - 0.005 * (i + 1))), links);
+        }
+        Scene scene = drawing.scene();
+        NamedBoxes names = NamedBoxes.of(scene, list);
+        List<FittedPicture.Target> targets = scene.seen(list.view()).boxes().stream().filter(box -> box.id().element().isPresent())
+                .filter(box -> box.kind() != Kind.TRAY && box.kind() != Kind.FENCE_STRIP)
+                .map(box -> new FittedPicture.Target(box.id(), box.bounds(), names.named().contains(box.id()))).toList();
+        FittedPicture fitted = FittedPicture.of(list, targets, legend, area).omitting(omitted(scene));
+        boolean hasAllNames = scene.arrangement().boxes().stream().filter(box -> ESSENTIAL.contains(box.kind()))
+                .allMatch(box -> names.identified().contains(box.id()));
+        return hasAllNames ? fitted : fitted.unreadable();
+    }
+
+    private String omitted(Scene scene) {
+        int all = hosts(own);
+        int shown = hosts(scene);
+        return shown == all ? "" : "Showing %d of %s.".formatted(shown, Count.of(all, "host"));
+    }
+
+    private static int hosts(Scene scene) {
+        return scene.arrangement().find(BoxId.ROOT).orElseThrow().box().count(Kind.HOST);
+    }
+}
