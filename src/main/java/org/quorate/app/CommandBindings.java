@@ -1,6 +1,5 @@
 package org.quorate.app;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import javafx.scene.Scene;
@@ -28,6 +27,7 @@ import org.quorate.app.inspector.InspectorPanel;
 import org.quorate.app.lesson.LessonMaker;
 import org.quorate.app.palette.QuickAdd;
 import org.quorate.app.picture.PictureCommands;
+import org.quorate.app.present.Presentation;
 import org.quorate.app.problems.ProblemsPanel;
 import org.quorate.app.shell.Notices;
 import org.quorate.app.welcome.PlanChoice;
@@ -36,7 +36,6 @@ import org.quorate.compose.ResourceType;
 import org.quorate.drawing.TitleBlock;
 import org.quorate.model.Design;
 import org.quorate.report.Review;
-import org.quorate.rules.CheckResult;
 
 /// Binds each command of a window to the part that runs it.
 final class CommandBindings {
@@ -146,8 +145,9 @@ final class CommandBindings {
 
     private void bindOutput() {
         parts.reports().bind(actions);
+        Presentation presentation = parts.modes().presentation();
         PictureCommands.Shown shown = new PictureCommands.Shown(() -> area.views().shown().picture(), area.canvas().model()::overlay,
-                () -> work.check().value().map(CheckResult::findings).orElse(List.of()));
+                parts.modes()::findings, presentation);
         new PictureCommands(work.session(), work.selection(), work.store(), shown, work.tasks(), dialogs, notices).bind(actions);
         actions.bind(Command.PRINT, () -> area.views().shown().print(dialogs, titleBlock(work.session().design(), work.store().text())));
     }

@@ -101,7 +101,8 @@ public final class DesignerWindow {
 
     /// Whether work is under way whose result will change what is shown.
     boolean isBusy() {
-        return parts.modes().all().isBusy() || !work.tasks().running().isEmpty() || work.check().isStale() || work.matrix().isStale() || work.quorum().isStale() || parts.area().panels().isBusy()
+        return parts.modes().all().isBusy() || parts.modes().presentation().isBusy()
+                || !work.tasks().running().isEmpty() || work.check().isStale() || work.matrix().isStale() || work.quorum().isStale() || parts.area().panels().isBusy()
                 || work.goals().isBusy() || parts.area().views().shown().isBusy();
     }
 
@@ -138,7 +139,9 @@ public final class DesignerWindow {
     /// Ends what goes on in the window, and hides it. The edits are saved, or the user let them go.
     void leave() {
         files.release();
-        program.settings().set(program.settings().get().withWindow(stage.getWidth(), stage.getHeight(), stage.isMaximized()));
+        if (!stage.isFullScreen()) {
+            program.settings().set(program.settings().get().withWindow(stage.getWidth(), stage.getHeight(), stage.isMaximized()));
+        }
         stage.hide();
     }
 }

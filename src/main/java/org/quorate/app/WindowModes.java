@@ -2,6 +2,7 @@ package org.quorate.app;
 
 import java.util.List;
 import java.util.Optional;
+import javafx.stage.Stage;
 import org.quorate.app.action.Command;
 import org.quorate.app.compare.CompareMode;
 import org.quorate.app.compare.Version;
@@ -12,11 +13,14 @@ import org.quorate.app.files.ReportCommand;
 import org.quorate.app.lesson.FindingsVisibility;
 import org.quorate.app.lesson.LessonMode;
 import org.quorate.app.mode.Modes;
+import org.quorate.app.present.Presentation;
 import org.quorate.app.shell.Panel;
 import org.quorate.app.view.DesignView;
 import org.quorate.app.view.Views;
 import org.quorate.app.whatif.WhatIfMode;
+import org.quorate.finding.Finding;
 import org.quorate.lesson.LessonFolder;
+import org.quorate.rules.CheckResult;
 import org.quorate.rules.Doubts;
 
 /// Creates the modes of a window, and connects them with each other.
@@ -27,6 +31,7 @@ final class WindowModes {
     private final WhatIfMode whatIf;
     private final CompareMode compare;
     private final LessonMode lesson;
+    private final Presentation presentation;
     private boolean inLesson;
     private Optional<DesignView> afterComparison = Optional.empty();
 
@@ -34,7 +39,7 @@ final class WindowModes {
     record Requests(Runnable showStartPage, ExportSaving exports, ReportCommand reports, EditCommands edits) {
     }
 
-    WindowModes(Workspace work, Program program, WorkArea area, Dialogs dialogs, Requests requests) {
+    WindowModes(Stage stage, Workspace work, Program program, WorkArea area, Dialogs dialogs, Requests requests) {
         this.work = work;
         this.area = area;
         whatIf = new WhatIfMode(work.session(), work.selection(), work.tasks(), work.actions(), area.canvas(), area.views(), area.frame(),
@@ -49,6 +54,9 @@ final class WindowModes {
                 new LessonMode.Window(area.frame(), area.canvas(), whatIf, dialogs, requests.showStartPage(), this::compareWithSolution,
                         this::showFindings, area.panels().inspector()::showLocks, requests.edits()::mayDropCut),
                 program.attempts());
+        presentation = new Presentation(work.session(), work.selection(), work.tasks(), work.actions(),
+                new Presentation.Host(stage, program.themes(), area.views(), area.canvas(), all(), whatIf, this::findings));
+        work.store().listenSwitch(presentation::forgetZoom);
         area.connectModes(whatIf::play, compare::propose);
         area.views().shownProperty().subscribe((_, view) -> {
             if (view.command() == Command.VIEW_GOALS) {
@@ -79,6 +87,14 @@ final class WindowModes {
 
     LessonMode lesson() {
         return lesson;
+    }
+
+    Presentation presentation() {
+        return presentation;
+    }
+
+    List<Finding> findings() {
+        return work.check().value().map(CheckResult::findings).orElse(List.of());
     }
 
     /// Opens a panel. What-if has its own Status panel; any other panel ends what-if, unless a lesson controls it.

@@ -23,7 +23,8 @@ record WindowParts(Stage stage, Program program, Workspace work, Dialogs dialogs
                 canvas::drawnInside,
                 canvas::paste, () -> area.views().shown().linkRemoval());
         ReportCommand reports = new ReportCommand(work.session(), work.store(), work.goals()::checker, work.tasks(), dialogs, notices);
-        WindowModes modes = new WindowModes(work, program, area, dialogs, new WindowModes.Requests(showStartPage, exports, reports, edits));
+        WindowModes modes =
+                new WindowModes(stage, work, program, area, dialogs, new WindowModes.Requests(showStartPage, exports, reports, edits));
         WindowPages pages = new WindowPages(stage, work, area.frame(), modes.all(), designShown);
         return new WindowParts(stage, program, work, dialogs, notices, area, edits, reports, modes, pages);
     }

@@ -36,9 +36,9 @@ final class HardwareFitting {
     /// These must be identifiable, or the picture is unreadable.
     private static final Set<Kind> ESSENTIAL = EnumSet.of(Kind.SITE, Kind.RACK, Kind.SWITCH, Kind.HOST);
     /// The layouts that are tried, as multiples of the area's shape.
-    private static final List<Double> SHAPES = List.of(1.0, 1.3, 0.8);
+    private static final List<Double> SHAPES = List.of(1.0, 1.3, 0.8, 1.7);
     private static final List<Integer> HOSTS_PER_COLUMN = List.of(Proportions.WINDOW.cabledPerColumn(), 2);
-    /// Another layout must be this much larger, because readers know the first one.
+    /// Another layout must be this much larger than the design's own, which readers know, unless that would be folded.
     private static final double WORTHWHILE = 1.1;
     /// Lines and marks reach beyond the boxes, so the first zoom can be too large.
     private static final int MOST_CORRECTIONS = 3;
@@ -102,7 +102,9 @@ final class HardwareFitting {
                 }
                 Arrangement arrangement = Packing.arrange(boxes, new Proportions(shape * factor, perColumn));
                 Scene next = new Scene(design.withDiagram(Diagram.EMPTY), facts, arrangement, List.of());
-                if (best.filter(scene -> zoom(scene) * WORTHWHILE > zoom(next)).isEmpty()) {
+                boolean isKnown = best.equals(first) && best.filter(scene -> Level.at(zoom(scene)).compareTo(Level.NAMES) >= 0).isPresent();
+                double gain = isKnown ? WORTHWHILE : 1;
+                if (best.filter(scene -> zoom(scene) * gain >= zoom(next)).isEmpty()) {
                     best = Optional.of(next);
                 }
             }

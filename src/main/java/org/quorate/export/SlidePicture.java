@@ -48,9 +48,9 @@ public record SlidePicture(ViewPicture view, String caption, String detail, bool
             throw new IllegalArgumentException("This view does not fit a slide. Even when it is folded, its names would be missing or "
                     + "smaller than %.0f pixels. Select a part of the design, or export an ordinary picture.".formatted(LEAST_TEXT * SCALE));
         }
-        List<String> notes = new ArrayList<>(List.of(caption.isBlank() ? "" : design.title(), fitted.omitted(), detail));
+        List<String> notes = new ArrayList<>(List.of(caption.isBlank() ? "" : design.title() + ".", fitted.omitted(), detail));
         notes.removeIf(String::isBlank);
-        sketch.text(PAGE.x(), PAGE.bottom(), String.join(" · ", notes), Sketch.TEXT, Token.MUTED, PAGE.right());
+        sketch.text(PAGE.x(), PAGE.bottom(), String.join(" ", notes), Sketch.TEXT, Token.MUTED, PAGE.right());
         List<Group> groups = new ArrayList<>(fitted.groups());
         groups.add(sketch.group("slide", title, Group.Layer.MARKS, PAGE));
         return new Drawn(new DisplayList(View.at(1), PAGE, groups), "Slide: " + title);

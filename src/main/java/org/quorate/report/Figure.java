@@ -59,6 +59,7 @@ final class Figure {
         }
     }
 
+    /// Returns the diagram, which begins page 2, and then the details for the end of the report.
     static List<Html> of(Review review) {
         Picture whole = Picture.of(review, 1);
         Room room = room(whole);
@@ -72,7 +73,7 @@ final class Figure {
                                                 .formatted(left)))
                                 .stream().toList(),
                         undrawn(review))
-                .styled(style(room));
+                .styled(room.equals(ACROSS) ? "figure keep wide new alone" : "figure keep new");
         return Stream.concat(Stream.of(diagram), shown.equals(whole) ? Stream.empty() : places(review, room.scale(whole))).toList();
     }
 

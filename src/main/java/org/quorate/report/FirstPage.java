@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.quorate.text.Count;
 
-/// Shares printed page 1 between its tables. The rows that do not fit are continued after the last table.
+/// Shares printed page 1 between its tables. The rows that do not fit are continued after the diagram.
 final class FirstPage {
 
     /// Heights in mm, as in `report.css`. That of the page leaves a reserve, because lines are only estimated.
@@ -20,8 +20,12 @@ final class FirstPage {
     private FirstPage() {
     }
 
+    /// @param page      page 1
+    /// @param continued the rows that it has no room for
+    record Parts(Html page, Html continued) {}
+
     /// @param top the title and the verdict
-    static List<Html> of(List<Html> top, List<Section> sections) {
+    static Parts of(List<Html> top, List<Section> sections) {
         int[] shown = rowsThatFit(top, sections);
         List<Html> page = new ArrayList<>(top);
         List<Html> continued = new ArrayList<>();
@@ -40,7 +44,7 @@ final class FirstPage {
                 continued.add(table.slice(shown[i], table.size()).html(section.style()));
             }
         }
-        return List.of(Html.of("section", page).styled("first"), Html.of("div", continued));
+        return new Parts(Html.of("section", page).styled("first"), Html.of("div", continued));
     }
 
     /// The tables get one row each in turn. The first row is always shown.

@@ -109,7 +109,7 @@ public enum Command {
     GRID(VIEW, NONE, "Grid", "mdi2g-grid", "Shortcut+Quote"),
     LEGEND(VIEW, NONE, "Legend", ""),
     FULL_SCREEN(VIEW, NONE, "Full screen", "", "F11"),
-    PRESENTATION_SIZE(VIEW, NONE, "Larger text for presentations", "", "Shift+F11"),
+    PRESENT(VIEW, NONE, "Present", "mdi2p-presentation", "Shift+F11"),
     THEME_LIGHT(VIEW, Submenu.THEME, "Light", ""),
     THEME_DARK(VIEW, Submenu.THEME, "Dark", ""),
     THEME_HIGH_CONTRAST(VIEW, Submenu.THEME, "High contrast", ""),

@@ -19,7 +19,7 @@ final class MacKeys {
             case SELECT_NONE -> keys("Ctrl+Shortcut+A");
             case MINIMAP -> keys("Ctrl+Shortcut+M");
             case FULL_SCREEN -> keys("Ctrl+Shortcut+F");
-            case PRESENTATION_SIZE -> keys("Ctrl+Shortcut+P");
+            case PRESENT -> keys("Ctrl+Shortcut+P");
             case LOCK -> keys("Ctrl+Shortcut+L");
             case QUICK_ADD -> keys("Shortcut+K");
             case OVERLAY_NONE, OVERLAY_POWER, OVERLAY_NETWORK, OVERLAY_FENCING, OVERLAY_QUORUM, OVERLAY_PLACEMENT, OVERLAY_SERVICES,

@@ -42,7 +42,7 @@ public final class MenuLayout {
         return menu("View", items(VIEW_HARDWARE, VIEW_CLUSTER, VIEW_SERVICES, VIEW_TABLE, VIEW_GOALS), line(),
                 items(ZOOM_IN, ZOOM_OUT, ZOOM_100, FIT, FIT_SELECTION), line(), submenu(Submenu.LAY_OUT),
                 submenu("Diagram", FOLD, EXPAND_LANES, COLLAPSE_LANES, RELEASE_LINE, MINIMAP, GRID, SNAP, LEGEND), submenu(Submenu.PANELS),
-                items(SIDE_PANELS), line(), items(FULL_SCREEN, PRESENTATION_SIZE), submenu(Submenu.THEME));
+                items(SIDE_PANELS), line(), items(FULL_SCREEN, PRESENT), submenu(Submenu.THEME));
     }
 
     private static Group cluster() {

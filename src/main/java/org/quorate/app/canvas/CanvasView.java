@@ -15,8 +15,6 @@ import javafx.geometry.Insets;
 import javafx.scene.Cursor;
 import javafx.scene.canvas.Canvas;
 import javafx.scene.layout.Region;
-import javafx.scene.transform.Affine;
-import javafx.scene.transform.Scale;
 import org.quorate.agents.AgentDescriptions;
 import org.quorate.agents.AgentTrait;
 import org.quorate.app.action.Actions;
@@ -87,7 +85,6 @@ public final class CanvasView extends Region implements DesignView {
     private Drawing lit;
     private Optional<Set<BoxId>> lights = Optional.empty();
     private boolean fitted;
-    private Affine enlarged = new Affine();
     /// what stands in the place of the canvas
     private Optional<Lens> lent = Optional.empty();
     private final Lens own = new Lens() {
@@ -327,7 +324,8 @@ public final class CanvasView extends Region implements DesignView {
     protected void layoutChildren() {
         double width = Math.max(1, getWidth());
         double height = Math.max(1, getHeight());
-        size(width, height);
+        canvas.setWidth(width);
+        canvas.setHeight(height);
         signs.resizeRelocate(0, 0, width, height);
         beginning.update(model.isEmpty(), width, height);
         model.resize(width, height);
@@ -339,22 +337,6 @@ public final class CanvasView extends Region implements DesignView {
         paint();
         minimap.update(drawing, colours, scale(), width, height, foot);
         hint.update(drawing, pointer.at().flatMap(at -> model.hit(at.getX(), at.getY()).stream().findFirst()));
-    }
-
-    /// The canvas has the pixels that it takes in the window, also where the view is enlarged, so that writing stays sharp.
-    private void size(double width, double height) {
-        double larger = enlargement();
-        if (canvas.getWidth() != width * larger || canvas.getHeight() != height * larger || larger != enlarged.getMxx()) {
-            canvas.setWidth(width * larger);
-            canvas.setHeight(height * larger);
-            canvas.getTransforms().setAll(new Scale(1 / larger, 1 / larger));
-            enlarged = new Affine(new Scale(larger, larger));
-            canvas.getGraphicsContext2D().setTransform(enlarged);
-        }
-    }
-
-    private double enlargement() {
-        return getLocalToSceneTransform().getMxx();
     }
 
     /// A design that has just been opened is shown whole.
@@ -380,7 +362,7 @@ public final class CanvasView extends Region implements DesignView {
     }
 
     private double scale() {
-        return getScene() == null || getScene().getWindow() == null ? 1 : getScene().getWindow().getOutputScaleX() * enlargement();
+        return getScene() == null || getScene().getWindow() == null ? 1 : getScene().getWindow().getOutputScaleX();
     }
 
     private void paint() {

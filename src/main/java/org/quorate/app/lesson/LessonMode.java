@@ -23,6 +23,7 @@ import org.quorate.app.document.Selection;
 import org.quorate.app.files.DesignStore;
 import org.quorate.app.files.Opened;
 import org.quorate.app.mode.Mode;
+import org.quorate.app.mode.Playback;
 import org.quorate.app.shell.WindowFrame;
 import org.quorate.app.stack.StackPanel;
 import org.quorate.app.status.StatusItems;
@@ -126,6 +127,11 @@ public final class LessonMode implements Mode {
         return lesson.map(open -> open.course.lesson().title() + " – Lesson");
     }
 
+    @Override
+    public Optional<Playback> playback() {
+        return lesson.map(open -> new LessonPlayback(open.course, open.enactment.timeline()));
+    }
+
     /// What the status bar says in the place of its verdicts on the design.
     @Override
     public List<StatusItems.Line> status() {
@@ -185,6 +191,7 @@ public final class LessonMode implements Mode {
         new LessonKeys(course, panel, enactment);
         window.frame().setLeft(panel);
         course.listen(() -> follow(open));
+        course.listen(() -> listeners.forEach(Runnable::run));
         follow(open);
         panel.takeFocus();
         if (isSolving(open) && !session.design().topology().equals(ready.material().start().topology())) {

@@ -120,9 +120,9 @@ final class LessonPanel extends BorderPane {
         restart.setId("lesson-restart");
         leave.setMinWidth(USE_PREF_SIZE);
         restart.setMinWidth(USE_PREF_SIZE);
-        Label larger = Labels.of("Larger text: " + KeyNames.of(Command.PRESENTATION_SIZE), "muted");
-        HBox foot = new HBox(leave, restart, new Spacer(), larger);
-        larger.visibleProperty().bind(widthProperty().greaterThan(FOOT_FITS));
+        Label present = Labels.of("Present: " + KeyNames.of(Command.PRESENT), "muted");
+        HBox foot = new HBox(leave, restart, new Spacer(), present);
+        present.visibleProperty().bind(widthProperty().greaterThan(FOOT_FITS));
         foot.getStyleClass().add("lesson-foot");
         return foot;
     }

@@ -27,4 +27,9 @@ public interface Mode {
     default Optional<String> documentName() {
         return Optional.empty();
     }
+
+    /// The steps that a presentation plays while the mode is on.
+    default Optional<Playback> playback() {
+        return Optional.empty();
+    }
 }

@@ -31,6 +31,10 @@ public record Modes(List<Mode> all) {
         return active().flatMap(mode -> mode.titleSuffix().stream()).findFirst();
     }
 
+    public Optional<Playback> playback() {
+        return active().findFirst().flatMap(Mode::playback);
+    }
+
     public Optional<String> documentName() {
         return active().flatMap(mode -> mode.documentName().stream()).findFirst();
     }

@@ -18,7 +18,7 @@ import org.quorate.model.ElementId;
 /// Asks what a picture shows, and how.
 final class PictureChoice extends GridPane {
 
-    private static final double WIDTH = 300;
+    private static final double WIDTH = 270;
 
     private final ComboBox<PictureFormat> format = box("picture-format", List.of(PictureFormat.values()), PictureFormat::title);
     private final ComboBox<Boolean> selected;
@@ -29,6 +29,7 @@ final class PictureChoice extends GridPane {
     private final ComboBox<Double> scale = box("picture-scale", List.of(0.2, 0.4, 0.6, 1.0, 2.0, 3.0),
             size -> Math.round(size * 100) + " %" + (size < 1 ? ", less detail" : ""));
     private final CheckBox legend = new CheckBox("Title and legend below the diagram");
+    private final CheckBox slide = new CheckBox("16:9 slide with readable names");
 
     /// @param present what the window shows, which is proposed
     /// @param hardware whether the view is Hardware, which alone has overlays and an editable format
@@ -48,8 +49,27 @@ final class PictureChoice extends GridPane {
         addRow(2, new Label("Overlay"), overlay);
         addRow(3, new Label("Colours"), colours);
         addRow(4, new Label("Size"), scale);
-        add(legend, 1, 5);
-        scale.disableProperty().bind(format.valueProperty().map(chosen -> !chosen.hasSize()));
+        add(slide, 1, 5);
+        add(legend, 1, 6);
+        slide.setId("picture-slide");
+        slide.disableProperty().bind(format.valueProperty().map(chosen -> !chosen.hasSize()));
+        scale.disableProperty().bind(slide.disableProperty().or(slide.selectedProperty()));
+    }
+
+    /// Proposes a slide, which needs its room for the diagram.
+    void proposeSlide() {
+        slide.setSelected(true);
+        legend.setSelected(false);
+    }
+
+    boolean isSlide() {
+        return slide.isSelected() && format().hasSize();
+    }
+
+    /// Calls a listener after each change.
+    void listen(Runnable listener) {
+        List.of(format, selected, overlay, colours, scale).forEach(box -> box.valueProperty().subscribe(listener));
+        List.of(slide, legend).forEach(box -> box.selectedProperty().subscribe(listener));
     }
 
     private static <T> ComboBox<T> box(String id, List<T> values, Function<T, String> title) {

@@ -70,6 +70,9 @@ public final class SettingsFile {
         // the released command that the Goals view replaces
         Optional.ofNullable(properties.getProperty("key.weak-points")).flatMap(SettingsFile::keys)
                 .ifPresent(set -> keys.put(Command.VIEW_GOALS, set));
+        // and the one that Present replaces
+        Optional.ofNullable(properties.getProperty("key.presentation-size")).flatMap(SettingsFile::keys)
+                .ifPresent(set -> keys.put(Command.PRESENT, set));
         for (Command command : Command.values()) {
             Optional.ofNullable(properties.getProperty("key." + command.id())).flatMap(SettingsFile::keys).ifPresent(set -> keys.put(command, set));
         }

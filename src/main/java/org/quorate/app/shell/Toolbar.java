@@ -32,7 +32,7 @@ public final class Toolbar extends HBox {
         section(buttons(Command.NEW, Command.OPEN, Command.SAVE));
         section(buttons(Command.UNDO, Command.REDO));
         getChildren().addAll(views, new Spacer());
-        for (Command command : List.of(Command.WHAT_IF_MODE, Command.EXPORT, Command.COMMAND_PALETTE)) {
+        for (Command command : List.of(Command.WHAT_IF_MODE, Command.PRESENT, Command.EXPORT, Command.COMMAND_PALETTE)) {
             actions.find(command).map(Toolbar::worded).ifPresent(getChildren()::add);
         }
         widthProperty().subscribe(width -> {

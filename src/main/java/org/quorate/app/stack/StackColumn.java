@@ -11,7 +11,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.app.kind.Kind;
 import org.quorate.app.kind.Kinds;
-import org.quorate.model.Element;
+import org.quorate.app.words.RoleWords;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Resource;
@@ -49,12 +49,7 @@ record StackColumn(Node node, Optional<String> holder, List<Box> resources, Stri
     }
 
     static StackColumn of(Node node, Facts facts, Placement placement) {
-        return new StackColumn(node, holder(node, facts, placement), boxes(node, facts, placement), machine(node, facts, placement));
-    }
-
-    /// Where the connection of a remote node runs, or the VM of a guest node; empty: a cluster node, or nowhere.
-    static Optional<String> holder(Node node, Facts facts, Placement placement) {
-        return node.isClusterNode() ? Optional.empty() : facts.topology().find(node.element()).map(Element::name).flatMap(placement::node);
+        return new StackColumn(node, RoleWords.holder(node, facts, placement), boxes(node, facts, placement), machine(node, facts, placement));
     }
 
     private static List<Box> boxes(Node node, Facts facts, Placement placement) {
@@ -97,10 +92,10 @@ record StackColumn(Node node, Optional<String> holder, List<Box> resources, Stri
         return node.machine().flatMap(facts.topology()::find).map(machine -> switch (machine) {
             case Host host -> "host " + host.name() + (host.watchdog().isPresent() ? ", watchdog" : "");
             case VirtualMachine _ when node.kind() == Node.Kind.GUEST ->
-                    holder(node, facts, placement).map(host -> "VM on " + host).orElse("stopped VM");
+                    RoleWords.holder(node, facts, placement).map(host -> "VM on " + host).orElse("stopped VM");
             case VirtualMachine vm -> "VM " + vm.name();
             default -> machine.name();
         }).orElse(node.kind() == Node.Kind.GUEST
-                ? holder(node, facts, placement).map(host -> "VM on " + host).orElse("stopped VM") : "host unknown");
+                ? RoleWords.holder(node, facts, placement).map(host -> "VM on " + host).orElse("stopped VM") : "host unknown");
     }
 }

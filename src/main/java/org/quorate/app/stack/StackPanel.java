@@ -28,6 +28,7 @@ import org.quorate.app.kind.Kinds;
 import org.quorate.app.shell.Panel;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
+import org.quorate.app.words.RoleWords;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.simulate.Placement;
@@ -141,7 +142,7 @@ public final class StackPanel implements Panel {
         bar.getStyleClass().addAll("kind-bar", kind.style());
         head.getChildren().setAll(bar, Kinds.icon(kind, 26), new VBox(name, role));
         name.setText(view.map(each -> each.selected().name()).orElse("No nodes yet"));
-        role.setText(view.map(each -> role(each.selected())).orElse("Drag a cluster node onto the canvas."));
+        role.setText(view.map(each -> RoleWords.of(each.selected(), facts, placement)).orElse("Drag a cluster node onto the canvas."));
         told.getChildren().clear();
         view.ifPresent(each -> {
             diagram.show(each, facts.links().count(), room);
@@ -157,15 +158,6 @@ public final class StackPanel implements Panel {
                         .filter(node -> node.element().equals(element.id()) || node.machine().filter(element.id()::equals).isPresent())
                         .findFirst(),
                 placement.node(element.name()).flatMap(facts.nodes()::find)).flatMap(Optional::stream)).findFirst();
-    }
-
-    private String role(Node node) {
-        String where = StackColumn.holder(node, session.facts(), placement)
-                .map(holder -> node.kind() == Node.Kind.GUEST ? " on " + holder : " connected through " + holder).orElse("");
-        String kind = node.kind().term();
-        String start = Character.toUpperCase(kind.charAt(0)) + kind.substring(1) + where;
-        return node.isClusterNode() ? start + ": has a vote, can be the DC and can fence other nodes."
-                : start + ": runs resources, but has no vote, cannot be the DC and cannot fence other nodes.";
     }
 
     private void tell(StackView view, Facts facts) {

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Node.Kind;
+import org.quorate.app.words.RoleWords;
 import org.quorate.simulate.Placement;
 
 /// The nodes that are shown side by side: the selected one, the cluster node that holds its connection, and an example of each kind that is
@@ -68,7 +69,7 @@ record StackView(List<StackColumn> columns, Node selected) {
         }
 
         private Optional<Node> holder(Node node) {
-            return StackColumn.holder(node, facts, placement).flatMap(facts.nodes()::find);
+            return RoleWords.holder(node, facts, placement).flatMap(facts.nodes()::find);
         }
     }
 

@@ -26,6 +26,7 @@ import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Meaning;
 import org.quorate.app.document.Selection;
 import org.quorate.app.mode.Mode;
+import org.quorate.app.mode.Playback;
 import org.quorate.app.monitor.Prediction;
 import org.quorate.app.monitor.StatusPanel;
 import org.quorate.app.shell.Panel;
@@ -46,10 +47,10 @@ import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.app.whatif.scenarios.ScenarioEdits;
 import org.quorate.app.whatif.scenarios.ScenariosPanel;
 import org.quorate.app.whatif.timeline.TimelineBar;
+import org.quorate.drawing.ShownDevices;
 import org.quorate.drawing.StandingsReading;
 import org.quorate.finding.Finding;
 import org.quorate.lab.LabPlan;
-import org.quorate.drawing.ShownDevices;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Rect;
 import org.quorate.model.Design;
@@ -213,6 +214,16 @@ public final class WhatIfMode implements Mode {
         set(true);
         scenarios.play(scenario);
         actions.refresh();
+    }
+
+    /// Sets whether a new failure is shown from its first step, instead of its result.
+    public void startAtFirstStep(boolean wanted) {
+        playthrough.startAtFirstStep(wanted);
+    }
+
+    @Override
+    public Optional<Playback> playback() {
+        return lab.isPresent() ? Optional.empty() : Optional.of(timeline);
     }
 
     /// Whether it says what would prevent that what is tried ends badly.

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Locale;
 import javax.imageio.ImageIO;
+import org.quorate.drawing.Palette;
 import org.quorate.drawing.Token;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.svg.SvgExporter;
@@ -28,8 +29,27 @@ public final class Picture {
 
     /// @throws IllegalArgumentException if it would be too large; the message says what to do
     public static byte[] png(Design design, ExportOptions options) {
+        return png(svg(design, options), options.look().scale(), options.look().palette());
+    }
+
+    /// A reduced PNG, with the size of the full one.
+    @SuppressWarnings("ArrayRecordComponent") // The bytes are only handed over.
+    public record Thumbnail(byte[] png, long fullWidth, long fullHeight) {}
+
+    /// Draws the same picture into a number of pixels.
+    public static Thumbnail thumbnail(Design design, ExportOptions options, int width, int height) {
+        Element svg = svg(design, options);
+        Rectangle2D view = Svg.view(svg);
         double scale = options.look().scale();
-        Element svg = Svg.parsed(new SvgExporter().export(design, options).text()).getDocumentElement();
+        byte[] png = png(svg, Math.min(width / view.getWidth(), height / view.getHeight()), options.look().palette());
+        return new Thumbnail(png, Math.round(view.getWidth() * scale), Math.round(view.getHeight() * scale));
+    }
+
+    private static Element svg(Design design, ExportOptions options) {
+        return Svg.parsed(new SvgExporter().export(design, options).text()).getDocumentElement();
+    }
+
+    private static byte[] png(Element svg, double scale, Palette palette) {
         Rectangle2D view = Svg.view(svg);
         long width = Math.max(1, Math.round(view.getWidth() * scale));
         long height = Math.max(1, Math.round(view.getHeight() * scale));
@@ -40,7 +60,7 @@ public final class Picture {
         BufferedImage image = new BufferedImage((int) width, (int) height, BufferedImage.TYPE_INT_RGB);
         Graphics2D surface = image.createGraphics();
         // the drawing may end within the last row or column of pixels
-        surface.setColor(Color.decode(options.look().palette().color(Token.CANVAS).hex()));
+        surface.setColor(Color.decode(palette.color(Token.CANVAS).hex()));
         surface.fillRect(0, 0, image.getWidth(), image.getHeight());
         surface.scale(scale, scale);
         surface.translate(-view.getX(), -view.getY());
@@ -57,7 +77,7 @@ public final class Picture {
 
     /// One page, as large as the drawing, which stays sharp in any size.
     public static byte[] pdf(Design design, ExportOptions options) {
-        Element svg = Svg.parsed(new SvgExporter().export(design, options).text()).getDocumentElement();
+        Element svg = svg(design, options);
         Rectangle2D view = Svg.view(svg);
         double scale = Math.min(options.look().scale(), LONGEST_PAGE / Math.max(view.getWidth(), view.getHeight()));
         Document page = Svg.parsed(String.format(Locale.ROOT, """

@@ -32,16 +32,15 @@ public final class ListCanvas extends Region {
 
     /// The settings that affect every pixel.
     ///
-    /// @param larger the enlargement of the window's content, for presentations
     /// @param output device pixels per pixel of the window
-    private record Look(double zoom, Colours colours, double larger, double output) {
+    private record Look(double zoom, Colours colours, double output) {
 
         double pixels(double world) {
-            return world * zoom * larger;
+            return world * zoom;
         }
 
         Viewport showing(Rect area) {
-            return new Viewport(zoom, area.x() / pixels(1), area.y() / pixels(1), area.width() / larger, area.height() / larger);
+            return new Viewport(zoom, area.x() / pixels(1), area.y() / pixels(1), area.width(), area.height());
         }
     }
 
@@ -58,10 +57,10 @@ public final class ListCanvas extends Region {
     /// @param feedback  shapes that are painted last, such as the line of a drag
     public void paint(List<Group> list, List<Shape> feedback, Viewport viewport, Colours colours) {
         double output = getScene() == null || getScene().getWindow() == null ? 1 : getScene().getWindow().getRenderScaleX();
-        Look next = new Look(viewport.zoom(), colours, getLocalToSceneTransform().getMxx(), output);
+        Look next = new Look(viewport.zoom(), colours, output);
         double left = Math.rint(next.pixels(viewport.left()) * output) / output;
         double top = Math.rint(next.pixels(viewport.top()) * output) / output;
-        Rect area = aligned(new Rect(left, top, viewport.width() * next.larger(), viewport.height() * next.larger()));
+        Rect area = aligned(new Rect(left, top, viewport.width(), viewport.height()));
         List<Rect> stale = new ArrayList<>(Uncovered.parts(area, next.equals(look) ? List.of(painted) : List.of()));
         if (!list.equals(groups) || !feedback.equals(above)) {
             Viewport all = next.showing(area);
@@ -69,8 +68,8 @@ public final class ListCanvas extends Region {
             index = list.equals(groups) ? index : new SpatialIndex<>(list, Group::bounds);
             above = feedback;
             Damage.between(before, layers(all), all).filter(_ -> next.equals(look)).map(Damage::area)
-                    .ifPresent(part -> stale.add(aligned(new Rect(area.x() + part.x() * next.larger(), area.y() + part.y() * next.larger(),
-                            part.width() * next.larger(), part.height() * next.larger()))));
+                    .ifPresent(part -> stale.add(aligned(new Rect(area.x() + part.x(), area.y() + part.y(),
+                            part.width(), part.height()))));
         }
         groups = list;
         look = next;
@@ -78,8 +77,8 @@ public final class ListCanvas extends Region {
         resize(viewport.width(), viewport.height());
         clip.setWidth(viewport.width());
         clip.setHeight(viewport.height());
-        tiles.show(area, left, top, next.larger());
-        double scale = Math.rint(output * STEP) / STEP * next.larger();
+        tiles.show(area, left, top);
+        double scale = Math.rint(output * STEP) / STEP;
         stale.forEach(part -> tiles.paint(part,
                 (painter, piece) -> painter.paint(seen(next.showing(piece)), above, next.showing(piece), colours, scale)));
     }

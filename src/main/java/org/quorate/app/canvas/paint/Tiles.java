@@ -9,7 +9,6 @@ import javafx.scene.Group;
 import javafx.scene.Node;
 import javafx.scene.canvas.Canvas;
 import javafx.scene.canvas.GraphicsContext;
-import javafx.scene.transform.Scale;
 import org.quorate.layout.Rect;
 
 /// Covers the visible area of an unbounded plane with square canvases. A tile keeps its pixels until it leaves the area.
@@ -20,18 +19,15 @@ final class Tiles {
     private static final int PITCH = SIDE - ListCanvas.STEP;
 
     private final Group node = new Group();
-    private final Scale shrinking = new Scale();
     private final Map<Rect, Tile> shown = new HashMap<>();
     private final Deque<Tile> spare = new ArrayDeque<>();
     private Rect area = new Rect(0, 0, 0, 0);
-    private double larger = 1;
 
     private record Tile(Canvas canvas, ListPainter painter) {
     }
 
     Tiles() {
         node.setManaged(false);
-        node.getTransforms().add(shrinking);
     }
 
     Node node() {
@@ -39,13 +35,8 @@ final class Tiles {
     }
 
     /// Covers an area, and moves a point of the plane to the origin of the node.
-    ///
-    /// @param enlargement the scale of the node's parent, which the node undoes so that text stays sharp
-    void show(Rect visible, double left, double top, double enlargement) {
+    void show(Rect visible, double left, double top) {
         area = visible;
-        larger = enlargement;
-        shrinking.setX(1 / larger);
-        shrinking.setY(1 / larger);
         shown.entrySet().removeIf(each -> !each.getKey().overlaps(area) && spare.add(each.getValue()));
         for (long y = first(area.y()); y < area.bottom(); y += PITCH) {
             for (long x = first(area.x()); x < area.right(); x += PITCH) {
@@ -81,7 +72,7 @@ final class Tiles {
                 gc.beginPath();
                 gc.rect(x, y, piece.width(), piece.height());
                 gc.clip();
-                gc.setTransform(larger, 0, 0, larger, x, y);
+                gc.setTransform(1, 0, 0, 1, x, y);
                 painting.accept(tile.painter, piece);
                 gc.restore();
             }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,7 @@ public final class Playthrough {
     private List<List<CutFlow>> cutFlows = List.of();
     private Optional<Rolling> rolling = Optional.empty();
     private int now;
+    private boolean startsAtFirstStep;
     private Optional<TimelineStep.Kind> covered = Optional.empty();
 
     public Playthrough(DesignSession session, Tasks tasks) {
@@ -187,12 +189,22 @@ public final class Playthrough {
         return plays.isBusy();
     }
 
-    /// Plays other events, from the whole cluster running on. Shows their result.
+    /// Sets whether new events are shown from their first step, instead of their result.
+    public void startAtFirstStep(boolean wanted) {
+        startsAtFirstStep = wanted;
+    }
+
+    /// Plays other events, from the whole cluster running on.
     public void play(List<List<Event>> wanted) {
+        play(wanted, () -> 0);
+    }
+
+    /// @param first the moment at which the new events begin
+    private void play(List<List<Event>> wanted, IntSupplier first) {
         // how the cluster stands is an instant of its own, at which nothing happens
         Stream<List<Event>> beginning = startsDegraded() ? Stream.of(List.of()) : Stream.empty();
         instants = Stream.concat(beginning, wanted.stream().filter(events -> !events.isEmpty()).map(List::copyOf)).toList();
-        run(() -> look(moments().size() - 1));
+        run(() -> look(startsAtFirstStep ? first.getAsInt() : moments().size() - 1));
     }
 
     /// Plays the same events in a design that has changed. The same moment is looked at.
@@ -283,7 +295,7 @@ public final class Playthrough {
         } else {
             next.add(List.of(event));
         }
-        play(next);
+        play(next, this::beginning);
     }
 
     public void remove(int instant, Event event) {

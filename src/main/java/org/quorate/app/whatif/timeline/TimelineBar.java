@@ -21,14 +21,16 @@ import javafx.scene.layout.VBox;
 import javafx.util.Duration;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.app.control.Buttons;
+import org.quorate.app.mode.Playback;
 import org.quorate.app.whatif.play.ImpactSummary;
 import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.drawing.StandingsReading;
+import org.quorate.app.mode.Caption;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
 
 /// The steps of what happens with their estimated times; stepped, played and replayed. Playing goes from step to step: nothing travels.
-public final class TimelineBar extends VBox {
+public final class TimelineBar extends VBox implements Playback {
 
     private static final Duration PACE = Duration.seconds(1.5);
 
@@ -71,7 +73,7 @@ public final class TimelineBar extends VBox {
         ownRow.setAlignment(Pos.CENTER_LEFT);
         told.getStyleClass().add("timeline-told");
         HBox.setHgrow(told, Priority.ALWAYS);
-        HBox head = new HBox(Buttons.icon("timeline-first", "mdi2s-skip-backward", "Go to start", () -> playthrough.look(0)),
+        HBox head = new HBox(Buttons.icon("timeline-first", "mdi2s-skip-backward", "Go to start", this::start),
                 Buttons.icon("timeline-back", "mdi2s-step-backward", "Step back", () -> step(-1)), play, step, last, time, told);
         head.getStyleClass().add("timeline-head");
         HBox.setHgrow(lanes, Priority.ALWAYS);
@@ -130,10 +132,54 @@ public final class TimelineBar extends VBox {
         event.consume();
     }
 
+    /// The present step, and after the last one the answer.
+    @Override
+    public Caption caption() {
+        if (!hasSteps()) {
+            return new Caption("What-if: click an object to fail it, or type its name and press Enter.", "The design is not changed.");
+        }
+        return playthrough.summary().filter(_ -> isAtEnd()).map(summary -> new Caption(summary.verdict(), presentStep()))
+                .orElseGet(() -> new Caption(words.getText(), position() + "."));
+    }
+
+    /// Returns the number, the time and the words of the present step.
+    public String presentStep() {
+        return position() + ": " + words.getText();
+    }
+
+    private String position() {
+        return "%s, at about %s".formatted(number(), time.getText());
+    }
+
+    private String number() {
+        return "Step " + (playthrough.now() + 1) + (body.getChildren().size() == 1 ? " of " + playthrough.moments().size() : "");
+    }
+
+    @Override
+    public boolean hasSteps() {
+        return !playthrough.moments().isEmpty();
+    }
+
+    public boolean isAtEnd() {
+        return playthrough.isAtEnd();
+    }
+
+    @Override
+    public boolean isPlaying() {
+        return clock.getStatus() == Animation.Status.RUNNING;
+    }
+
+    @Override
+    public void start() {
+        playthrough.look(0);
+    }
+
+    @Override
     public void step(int by) {
         playthrough.look(playthrough.now() + by);
     }
 
+    @Override
     public void end() {
         playthrough.look(playthrough.moments().size() - 1);
     }
@@ -143,8 +189,9 @@ public final class TimelineBar extends VBox {
         clock.playFromStart();
     }
 
+    @Override
     public void playOrPause() {
-        if (clock.getStatus() == Animation.Status.RUNNING) {
+        if (isPlaying()) {
             clock.stop();
         } else if (playthrough.isAtEnd()) {
             replay();
@@ -196,7 +243,7 @@ public final class TimelineBar extends VBox {
     }
 
     private String detail(Playthrough.Moment moment) {
-        List<String> parts = new ArrayList<>(List.of("Step " + (playthrough.now() + 1) + (body.getChildren().size() == 1 ? " of " + playthrough.moments().size() : "")));
+        List<String> parts = new ArrayList<>(List.of(number()));
         if (moment.step().kind() != TimelineStep.Kind.EVENT) {
             parts.add("Ends at about %s, at the latest at %s".formatted(StandingsReading.clock(moment.time()),
                     StandingsReading.clock(moment.bound())));
