@@ -46,7 +46,8 @@ public record SlidePicture(ViewPicture view, String caption, String detail, bool
         FittedPicture fitted = fit(design, facts, options, new PictureArea(room, LEAST_TEXT, frames));
         if (!fitted.isReadable()) {
             throw new IllegalArgumentException("This view does not fit a slide. Even when it is folded, its names would be missing or "
-                    + "smaller than %.0f pixels. Select a part of the design, or export an ordinary picture.".formatted(LEAST_TEXT * SCALE));
+                    + "smaller than %.0f pixels. Select a part of the design, or export an ordinary picture."
+                            .formatted(LEAST_TEXT * SCALE));
         }
         List<String> notes = new ArrayList<>(List.of(caption.isBlank() ? "" : design.title() + ".", fitted.omitted(), detail));
         notes.removeIf(String::isBlank);

@@ -81,4 +81,14 @@ class ExportPictureTest {
         assertThat(Answer.to("export", "src/test/resources/workloads/postgresql-paf.crm", "--format", "svg", "--view", "goals").out())
                 .contains(">assumed: no corosync.conf<");
     }
+
+    @Test
+    void aSlideHasItsOwnSizeInEveryView() {
+        for (String view : List.of("hardware", "cluster", "services", "goals")) {
+            assertThat(Answer.to("export", SAMPLE, "--format", "svg", "--view", view, "--slide").out())
+                    .contains("width=\"1920\" height=\"1080\"");
+        }
+        assertThat(Answer.to("export", SAMPLE, "--format", "drawio", "--slide").code()).isEqualTo(2);
+        assertThat(Answer.to("export", SAMPLE, "--format", "png", "--slide", "--scale", "0.5").code()).isEqualTo(2);
+    }
 }

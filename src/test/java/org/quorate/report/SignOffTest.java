@@ -186,6 +186,10 @@ class SignOffTest {
         try (PDDocument pdf = Loader.loadPDF(ReportText.pdf(review))) {
             assertThat(firstPage(pdf)).contains("Not ready", "more rows follow", "Required decisions", "The licence of servicea");
             assertThat(new PDFTextStripper().getText(pdf)).contains("(continued)", "The licence of servicef");
+            PDFTextStripper second = new PDFTextStripper();
+            second.setStartPage(2);
+            second.setEndPage(2);
+            assertThat(second.getText(pdf)).as("the diagram comes before the other rows").contains("Diagram", "node1");
         }
     }
 

@@ -2,11 +2,11 @@ package org.quorate.app.lesson;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.quorate.app.mode.Caption;
 import org.quorate.app.mode.Playback;
 import org.quorate.app.whatif.timeline.TimelineBar;
-import org.quorate.lesson.Step;
-import org.quorate.app.mode.Caption;
 import org.quorate.lesson.Question;
+import org.quorate.lesson.Step;
 import org.quorate.text.Markdown;
 
 /// A lesson in a presentation. Stepping forward answers a question, plays what follows, and goes on to the lesson's next step.

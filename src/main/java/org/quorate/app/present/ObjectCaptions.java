@@ -31,7 +31,8 @@ record ObjectCaptions(Facts facts, Placement placement) {
                 .filter(each -> each.machine().equals(Optional.of(element.id()))).findFirst();
         if (resource.isPresent()) {
             String role = RoleWords.capitalised(MachineRole.OPAQUE.term()) + where(resource.get());
-            return new Caption("%s · %s: has no vote and is no node. The cluster does not see its services.".formatted(element.name(), role),
+            return new Caption(
+                    "%s · %s: has no vote and is no node. The cluster does not see its services.".formatted(element.name(), role),
                     "The cluster starts, stops and moves the VM as resource %s. Fencing: only with its host."
                             .formatted(resource.get().name()));
         }

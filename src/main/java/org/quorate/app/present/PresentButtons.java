@@ -3,6 +3,7 @@ package org.quorate.app.present;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import javafx.geometry.Side;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContextMenu;
@@ -12,7 +13,6 @@ import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.control.Buttons;
 import org.quorate.app.mode.Playback;
-import javafx.geometry.Side;
 import org.quorate.model.Scenario;
 
 /// The buttons of a presentation. Tab reaches each, and the diagram has the keyboard again afterwards.

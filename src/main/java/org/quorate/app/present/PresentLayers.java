@@ -34,7 +34,8 @@ public final class PresentLayers extends StackPane {
     }
 
     void uncover() {
-        boolean willShrink = stage.isFullScreen() && !wasFullScreen && (getWidth() != content.getWidth() || getHeight() != content.getHeight());
+        boolean willShrink =
+                stage.isFullScreen() && !wasFullScreen && (getWidth() != content.getWidth() || getHeight() != content.getHeight());
         getChildren().retainAll(content);
         content.setVisible(true);
         content.setManaged(!willShrink);

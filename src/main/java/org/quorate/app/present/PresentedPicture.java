@@ -37,9 +37,11 @@ record PresentedPicture(FittedPicture fitted, List<Rect> marked, List<ElementId>
         if (!selected.isEmpty() && request.area().frames() && targets(whole, selected).stream().noneMatch(Target::isNamed)) {
             fitted = view.fit(request.design(), facts, request.options().withSelect(List.copyOf(selected)), request.area());
         }
-        Optional<Caption> explanation = request.selection().reversed().stream().flatMap(id -> facts.topology().find(id).stream()).findFirst()
-                .map(element -> new ObjectCaptions(facts, Placement.estimate(facts)).of(element));
-        return new PresentedPicture(fitted, targets(fitted, selected).stream().map(Target::bounds).toList(), stops(whole, facts), explanation);
+        Optional<Caption> explanation =
+                request.selection().reversed().stream().flatMap(id -> facts.topology().find(id).stream()).findFirst()
+                        .map(element -> new ObjectCaptions(facts, Placement.estimate(facts)).of(element));
+        return new PresentedPicture(fitted, targets(fitted, selected).stream().map(Target::bounds).toList(), stops(whole, facts),
+                explanation);
     }
 
     /// The diagrams draw a node as its machine.

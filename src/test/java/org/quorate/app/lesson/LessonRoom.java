@@ -12,16 +12,16 @@ import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 
 /// What tests of lessons do in the window.
-final class LessonRoom {
+public final class LessonRoom {
 
     private final TestWindow window;
 
-    LessonRoom(TestWindow window) {
+    public LessonRoom(TestWindow window) {
         this.window = window;
     }
 
     /// Opens a lesson from the menu.
-    void open(String name) throws TimeoutException {
+    public void open(String name) throws TimeoutException {
         Frames.after(() -> {
             Menu lessons = menu();
             Event.fireEvent(lessons, new Event(Menu.ON_SHOWING));

@@ -9,7 +9,9 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
+import javafx.scene.control.Label;
 import javafx.scene.image.Image;
+import javafx.scene.image.ImageView;
 import javafx.scene.input.Clipboard;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,9 +20,11 @@ import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
+import org.quorate.app.task.Tasks;
 import org.quorate.drawing.Overlay;
 import org.quorate.drawing.Palette;
 import org.quorate.export.ExportOptions;
+import org.quorate.export.SlidePicture;
 import org.quorate.model.ElementId;
 
 /// Pictures out of the window.
@@ -39,6 +43,20 @@ class PictureCommandsTest {
         window.run(Command.EXPORT_PICTURE);
         Frames.until(() -> Files.exists(file));
         assertThat(new Image(file.toUri().toString()).getWidth()).isGreaterThan(300);
+    }
+
+    @Test
+    void thePreviewShowsThePictureAndItsSize(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        PicturePreview[] preview = new PicturePreview[1];
+        Frames.after(() -> {
+            preview[0] = new PicturePreview(new Tasks(Runnable::run, Runnable::run));
+            preview[0].show(window.design(), SlidePicture.options(ExportOptions.DEFAULT, "", "", true), PictureFormat.PNG);
+        });
+
+        Image image = ((ImageView) preview[0].lookup("#picture-preview")).getImage();
+        assertThat(image.getWidth() / image.getHeight()).isEqualTo(16.0 / 9);
+        assertThat(((Label) preview[0].lookup("#picture-note")).getText()).isEqualTo("1920 × 1080 pixels");
     }
 
     @Test

@@ -62,4 +62,11 @@ class SettingsFileTest {
         assertThat(Places.of(OperatingSystem.LINUX, Map.of("XDG_CONFIG_HOME", "/c", "XDG_STATE_HOME", "relative"), user))
                 .isEqualTo(new Places(Path.of("/c/quorate"), Path.of("/home/u/.local/state/quorate")));
     }
+
+    @Test
+    void theKeyOfTheEnlargedModeStartsPresent() throws Exception {
+        Path file = Files.writeString(home.resolve("settings"), "key.presentation-size=F12\n");
+
+        assertThat(new SettingsFile(file).get().keys()).containsEntry(Command.PRESENT, List.of(KeyCombination.valueOf("F12")));
+    }
 }
