@@ -25,7 +25,6 @@ import org.quorate.app.files.FileCommands;
 import org.quorate.app.finder.Finder;
 import org.quorate.app.inspector.InspectorPanel;
 import org.quorate.app.lesson.LessonMaker;
-import org.quorate.app.palette.QuickAdd;
 import org.quorate.app.picture.PictureCommands;
 import org.quorate.app.present.Presentation;
 import org.quorate.app.problems.ProblemsPanel;
@@ -67,7 +66,7 @@ final class CommandBindings {
     void bind(Finder finder, StackPane layers) {
         actions.prepareWith(this::prepare);
         bindFiles();
-        bindEditing(finder);
+        bindEditing();
         bindType(Command.MAKE_CLONE, ResourceType.CLONE);
         bindType(Command.MAKE_PROMOTABLE, ResourceType.PROMOTABLE);
         bindType(Command.MAKE_SINGLE, ResourceType.SINGLE);
@@ -77,10 +76,8 @@ final class CommandBindings {
                 files.commands()::begin).bind(layers);
         bindOutput();
         bindModes();
-        SearchTargets targets = new SearchTargets(parts, files::openLesson);
-        actions.bind(Command.COMMAND_PALETTE, () -> finder.open(targets.fieldsAndLessons(), targets.rulesAndAgents()));
+        new SearchTargets(parts, files::openLesson).bind(finder);
         new WindowCommands(parts.stage(), parts.program(), actions, dialogs).bind(area.frame(), parts.modes()::openPanel, area.panels(),
-                finder,
                 notices);
     }
 
@@ -107,11 +104,11 @@ final class CommandBindings {
         actions.bind(Command.NEW_FROM_TEMPLATE, () -> new TemplateChoice(dialogs).ask().ifPresent(commands::begin));
     }
 
-    private void bindEditing(Finder finder) {
+    private void bindEditing() {
         EditCommands edits = parts.edits();
         CanvasView canvas = area.canvas();
         ProblemsPanel problems = area.panels().problems();
-        edits.bind(actions);
+        edits.bind(actions, files.commands()::importPasted);
         edits.hasComments(() -> work.store().present().comments());
         canvas.model().spare(edits::beforeCut);
         work.store().listen(() -> edits.isKeptIn(work.store().path()));
@@ -120,7 +117,8 @@ final class CommandBindings {
         work.session().sayAssumed(assumed -> notices.say(assumed + " You can change this in the inspector."));
         new Wizards(work.session(), dialogs).bind(actions);
         new MachineCommands(work.session(), work.selection(), notices).bind(actions);
-        actions.bind(Command.PASTE_COMMANDS, () -> new CommandsDialog(work.session(), work.tasks()).show(dialogs));
+        actions.bind(Command.PASTE_COMMANDS,
+                () -> new CommandsDialog(work.session(), work.tasks()).show(dialogs, files.commands()::importPasted));
         new LayoutCommands(work.session(), work.tasks(), dialogs, canvas.model()).bind(actions);
         actions.bind(Command.APPLY_FIX, Handler.when(problems::hasRemedy, problems::remedy));
         area.views().bind(actions);
@@ -130,9 +128,6 @@ final class CommandBindings {
         });
         actions.bind(Command.RENAME,
                 Handler.when(() -> !work.selection().isEmpty(), () -> work.selection().primary().ifPresent(area::rename)));
-        actions.bind(Command.QUICK_ADD,
-                () -> finder.insert(QuickAdd.entries(area.paletteTarget(), area.views().shown().command() == Command.VIEW_SERVICES),
-                        text -> QuickAdd.typed(text, area.paletteTarget())));
     }
 
     private void bindType(Command command, ResourceType type) {

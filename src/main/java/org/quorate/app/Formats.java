@@ -1,5 +1,9 @@
 package org.quorate.app;
 
+import static org.quorate.app.preview.Format.Extent.DESIGN;
+import static org.quorate.app.preview.Format.Extent.DESIGN_OR_SELECTION;
+import static org.quorate.app.preview.Format.Extent.SELECTION;
+
 import java.util.List;
 import org.quorate.app.files.DesignStore;
 import org.quorate.app.preview.DesignFileText;
@@ -13,20 +17,32 @@ import org.quorate.export.formats.Exporters;
 /// The formats that the preview offers.
 final class Formats {
 
+    private static final List<String> PCS = List.of("pcs-0.10", "pcs-0.11", "pcs-0.12");
+    private static final List<String> PACEMAKER = List.of("pacemaker-2.0", "pacemaker-2.1", "pacemaker-3.0");
+
     private Formats() {
     }
 
     static List<Format> all(DesignStore store) {
+        Exporter pcs = exporter("pcs");
+        Exporter cib = exporter("cib");
+        List<Style> scripts = List.of(Style.CHANGES_SINCE_IMPORT, Style.GUARDED, Style.GUARDED_FROM_CIB, Style.CHANGES);
         return List.of(
-                new Format("pcs script", exporter("pcs"), List.of("pcs-0.10", "pcs-0.11", "pcs-0.12"), List.of(Style.values()), ".sh", Highlight.SHELL, true),
-                new Format("deployment steps", new DeploymentExporter(store::text), List.of(), List.of(), "", Highlight.SHELL, false),
-                new Format("host script", exporter("hosts"), List.of(), List.of(), "-hosts.sh", Highlight.SHELL, false),
-                new Format("CIB", exporter("cib"), List.of("pacemaker-2.0", "pacemaker-2.1", "pacemaker-3.0"), List.of(), ".xml", Highlight.XML, true),
-                new Format("crmsh", exporter("crmsh"), List.of("pacemaker-2.0", "pacemaker-2.1", "pacemaker-3.0"), List.of(), ".crm", Highlight.SHELL, true),
-                new Format("Ansible", exporter("ansible"), List.of("pcs-0.10", "pcs-0.11", "pcs-0.12"), List.of(), ".yml", Highlight.YAML, false),
-                new Format("corosync.conf", exporter("corosync"), List.of(), List.of(), ".conf", Highlight.COROSYNC, false),
-                new Format("network flows", exporter("flows"), List.of(), List.of(), ".csv", Highlight.CSV, false),
-                new Format("design file", new DesignFileText(store::text), List.of(), List.of(), ".yaml", Highlight.YAML, false));
+                new Format("commands", "Commands to read", pcs, PCS, List.of(Style.PLAIN), ".sh", Highlight.SHELL, DESIGN_OR_SELECTION),
+                new Format("script", "Script for a running cluster", pcs, PCS, scripts, ".sh", Highlight.SHELL, DESIGN),
+                whole("deployment", "Deployment folder", new DeploymentExporter(store::text), "", Highlight.SHELL),
+                new Format("cib", "CIB", cib, PACEMAKER, List.of(), ".xml", Highlight.XML, DESIGN),
+                new Format("fragment", "CIB fragment of the selection", cib, PACEMAKER, List.of(), ".xml", Highlight.XML, SELECTION),
+                whole("corosync", "corosync.conf", exporter("corosync"), ".conf", Highlight.COROSYNC),
+                new Format("crmsh", "crmsh", exporter("crmsh"), PACEMAKER, List.of(), ".crm", Highlight.SHELL, DESIGN_OR_SELECTION),
+                new Format("ansible", "Ansible", exporter("ansible"), PCS, List.of(), ".yml", Highlight.YAML, DESIGN),
+                whole("hosts", "Host script", exporter("hosts"), "-hosts.sh", Highlight.SHELL),
+                whole("flows", "Network flows", exporter("flows"), ".csv", Highlight.CSV),
+                whole("design", "Design file", new DesignFileText(store::text), ".yaml", Highlight.YAML));
+    }
+
+    private static Format whole(String id, String title, Exporter exporter, String fileEnding, Highlight highlight) {
+        return new Format(id, title, exporter, List.of(), List.of(), fileEnding, highlight, DESIGN);
     }
 
     private static Exporter exporter(String format) {

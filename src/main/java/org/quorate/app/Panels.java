@@ -64,7 +64,7 @@ record Panels(PalettePanel palette, OutlinePanel outline, InspectorPanel inspect
                 new InspectorPanel(work.session(), work.selection(), work.check(), work.tasks(), requests.why(), guardedFix, requests.go(),
                         work.actions(), requests.highlight(), work.goals()),
                 new PreviewPanel(work.session(), work.selection(), work.check(), work.goals(), work.store(), Formats.all(work.store()),
-                        work.tasks(), work.actions(), dialogs, requests.save()),
+                        work.tasks(), dialogs, requests.save()),
                 new ProblemsPanel(work.session(), work.selection(), work.check(), work.checker(), work.tasks(), work.actions(),
                         new ProblemsPanel.Requests(requests.go(), requests.reveal(), requests.room(), requests.field(), requests.remedy(),
                                 requests.goalData())),

@@ -2,7 +2,9 @@ package org.quorate.app;
 
 import java.io.File;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import javafx.scene.Scene;
 import javafx.scene.input.KeyCode;
@@ -10,7 +12,6 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.input.TransferMode;
 import org.quorate.app.action.Action;
 import org.quorate.app.action.Actions;
-import org.quorate.app.action.MenuLayout;
 import org.quorate.app.grid.EditableGrid;
 import org.quorate.platform.OperatingSystem;
 
@@ -20,19 +21,23 @@ final class SceneInput {
     private SceneInput() {
     }
 
-    /// A menu item has its command's first key; the scene has the rest. On macOS the scene has all keys, because the system menu
-    /// gets none from a combo box. A key that the scene consumes does not reach that menu.
-    static void furtherKeys(Scene scene, Actions actions, OperatingSystem system) {
-        for (Action action : actions.all()) {
-            int inMenu = system != OperatingSystem.MACOS && MenuLayout.hasItem(action.command()) ? 1 : 0;
-            Runnable run = () -> {
-                if (action.enabledProperty().get()) {
-                    action.run();
-                }
-            };
-            action.keys().subscribe((before, _) -> before.forEach(key -> scene.getAccelerators().remove(key, run)));
-            action.keys().subscribe(now -> now.stream().skip(inMenu).forEach(key -> scene.getAccelerators().put(key, run)));
-        }
+    /// Gives the scene all keys: many commands have no menu item, and the system menu of macOS gets no keys from a combo box. A key that
+    /// the scene consumes does not reach that menu.
+    static void commandKeys(Scene scene, Actions actions) {
+        Map<Action, Runnable> runs = new LinkedHashMap<>();
+        actions.all().forEach(action -> runs.put(action, () -> {
+            if (action.enabledProperty().get()) {
+                action.run();
+            }
+        }));
+        Runnable register =
+                () -> runs.forEach((action, run) -> action.keys().getValue().forEach(key -> scene.getAccelerators().put(key, run)));
+        register.run();
+        runs.forEach((action, run) -> action.keys().subscribe((before, _) -> {
+            before.forEach(key -> scene.getAccelerators().remove(key, run));
+            // When its key changes, a menu item can remove or overwrite the entry of another command.
+            register.run();
+        }));
     }
 
     /// Fields would take Insert and Alt+Enter, lists F2, and an exported text Alt with a digit, though they have no use for them.

@@ -2,10 +2,15 @@ package org.quorate.app;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
+import org.quorate.app.action.Topic;
 import org.quorate.app.finder.Entry;
+import org.quorate.app.finder.Finder;
 import org.quorate.app.finder.InspectorField;
 import org.quorate.app.finder.Synonyms;
 import org.quorate.app.lesson.LessonsMenu;
@@ -16,18 +21,53 @@ import org.quorate.lesson.Lessons;
 import org.quorate.model.ElementId;
 import org.quorate.rules.RulePage;
 
-/// Supplies what "Find or run" offers besides commands and objects.
+/// Supplies what "Find or run" offers. Its three keys open the same search, and differ only in what comes first.
 record SearchTargets(WindowParts parts, Consumer<LessonFolder> openLesson) {
 
-    List<Entry> fieldsAndLessons() {
-        Stream<Entry> fields = Stream.of(InspectorField.values()).filter(_ -> isEnabled(Command.PROPERTIES))
-                .flatMap(field -> field(field).stream());
-        return Stream.concat(fields, Lessons.all().stream().map(this::lesson)).toList();
+    void bind(Finder finder) {
+        Actions actions = parts.work().actions();
+        actions.bind(Command.COMMAND_PALETTE, () -> finder.open(
+                List.of(joined(finder.commands(_ -> true), finder.objects(), fieldsAndLessons()), joined(rules(), agents())), this::typed));
+        actions.bind(Command.FIND, () -> finder.open(
+                List.of(finder.objects().toList(), joined(finder.commands(_ -> true), fieldsAndLessons()), joined(rules(), agents())),
+                this::typed));
+        actions.bind(Command.QUICK_ADD, () -> finder.open(additionsFirst(finder), this::typed));
     }
 
-    List<Entry> rulesAndAgents() {
-        Stream<Entry> agents = isEnabled(Command.INSERT_SERVICE) ? QuickAdd.services(parts.area().paletteTarget()) : Stream.empty();
-        return Stream.concat(parts.program().rules().pages().stream().map(this::rule), agents).toList();
+    private List<List<Entry>> additionsFirst(Finder finder) {
+        boolean resourcesFirst = parts.area().views().shown().command() == Command.VIEW_SERVICES;
+        List<Entry> pieces = QuickAdd.entries(parts.area().paletteTarget(), resourcesFirst);
+        Set<String> inPalette = pieces.stream().map(Entry::text).collect(Collectors.toSet());
+        Stream<Entry> additions = finder.commands(SearchTargets::adds).filter(entry -> !inPalette.contains(entry.text()));
+        return List.of(joined(pieces.stream(), additions),
+                joined(finder.commands(command -> !adds(command)), finder.objects(), fieldsAndLessons()), rules().toList());
+    }
+
+    private static boolean adds(Command command) {
+        return command.topic() == Topic.INSERT && command != Command.QUICK_ADD || command == Command.FENCE_ALL || command == Command.CABLE;
+    }
+
+    @SafeVarargs
+    private static List<Entry> joined(Stream<Entry>... streams) {
+        return Stream.of(streams).flatMap(each -> each).toList();
+    }
+
+    private Optional<Entry> typed(String text) {
+        return isEnabled(Command.INSERT_SERVICE) ? QuickAdd.typed(text, parts.area().paletteTarget()) : Optional.empty();
+    }
+
+    private Stream<Entry> fieldsAndLessons() {
+        Stream<Entry> fields = Stream.of(InspectorField.values()).filter(_ -> isEnabled(Command.PROPERTIES))
+                .flatMap(field -> field(field).stream());
+        return Stream.concat(fields, Lessons.all().stream().map(this::lesson));
+    }
+
+    private Stream<Entry> rules() {
+        return parts.program().rules().pages().stream().map(this::rule);
+    }
+
+    private Stream<Entry> agents() {
+        return isEnabled(Command.INSERT_SERVICE) ? QuickAdd.services(parts.area().paletteTarget()) : Stream.empty();
     }
 
     private boolean isEnabled(Command command) {

@@ -14,7 +14,6 @@ import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
 import org.quorate.app.dialog.Dialogs;
-import org.quorate.app.finder.Finder;
 import org.quorate.app.settings.Preferences;
 import org.quorate.app.shell.Notices;
 import org.quorate.app.shell.Panel;
@@ -38,9 +37,9 @@ final class WindowCommands {
     }
 
     /// @param open shows a panel and gives it the keyboard
-    void bind(WindowFrame frame, Consumer<Panel> open, Panels panels, Finder finder, Notices notices) {
+    void bind(WindowFrame frame, Consumer<Panel> open, Panels panels, Notices notices) {
         Map<Command, Panel> byCommand = new EnumMap<>(Map.of(Command.PANEL_PALETTE, panels.palette(), Command.PANEL_OUTLINE, panels.outline(),
-                Command.PANEL_INSPECTOR, panels.inspector(), Command.PANEL_PROBLEMS, panels.problems(), Command.PANEL_EXPORT, panels.preview(),
+                Command.PANEL_INSPECTOR, panels.inspector(), Command.PANEL_PROBLEMS, panels.problems(), Command.EXPORT, panels.preview(),
                 Command.PANEL_FENCING, panels.fencing(), Command.PANEL_QUORUM, panels.quorum(), Command.PANEL_HISTORY, panels.history()));
         byCommand.putAll(Map.of(Command.PANEL_STATUS, panels.status(), Command.PANEL_STACK, panels.stack()));
         byCommand.forEach((command, panel) -> actions.bind(command, () -> open.accept(panel)));
@@ -48,10 +47,7 @@ final class WindowCommands {
         frame.sideFoldedProperty().subscribe((_, _) -> actions.refresh());
         actions.bind(Command.NEXT_PANEL, () -> frame.walk(1, notices.questions()));
         actions.bind(Command.PREVIOUS_PANEL, () -> frame.walk(-1, notices.questions()));
-        actions.bind(Command.EXPORT, () -> {
-            open.accept(panels.preview());
-            panels.preview().saveIfWhole();
-        });
+        panels.preview().rememberIn(program.settings());
         actions.bind(Command.NEXT_PROBLEM, () -> {
             open.accept(panels.problems());
             panels.problems().step(1);
@@ -60,7 +56,6 @@ final class WindowCommands {
             open.accept(panels.problems());
             panels.problems().step(-1);
         });
-        actions.bind(Command.FIND, finder::find);
         bindWindow();
         bindThemes();
     }

@@ -186,7 +186,7 @@ final class WindowFiles implements FileCommands.Watcher {
     }
 
     @Override
-    public void keptCopy(String message) {
+    public void say(String message) {
         parts.notices().say(message);
     }
 

@@ -66,7 +66,7 @@ final class WindowScene {
         // The scene's fill is painted for each frame, so a background of the root would paint it twice.
         top.setStyle("-fx-background-color: null");
         scene.fillProperty().bind(themes.themeProperty().map(theme -> new Colours(theme.palette()).of(Token.PANEL)));
-        SceneInput.furtherKeys(scene, actions, system);
+        SceneInput.commandKeys(scene, actions);
         SceneInput.keysThatTypeNothing(scene, system);
         AltGraph.guard(parts.stage(), system);
         SceneInput.dropFiles(scene, files::open);

@@ -52,7 +52,7 @@ final class WorkArea {
         canvas = new CanvasView(work.session(), work.selection(), program.themes(), work.tasks());
         TableContext tables =
                 new TableContext(work.session(), work.selection(), work.actions(), work.tasks(), dialogs, this::showInspector,
-                        program.spreadsheets(work, dialogs), new CsvExport(work.store(), dialogs, notices));
+                        new CsvExport(work.store(), dialogs, notices));
         cluster = new ClusterView(work.session(), work.selection(), program.themes(), work.tasks(), work.actions());
         TablesView table = new TablesView(tables, TableTabs.of(tables), canvas);
         GoalsView goals = new GoalsView(work.session(), work.tasks(), work.goals(), dialogs,

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.MissingFiles;
 import org.quorate.analysis.RecordedReplicas;
 import org.quorate.cli.output.DiffReport;
 import org.quorate.cli.output.ImportSummary;
@@ -106,7 +108,7 @@ final class ImportCommand implements Callable<Integer> {
         if (!usesTimes) {
             recorded(texts).offer(design).ifPresent(offer -> say(offer + " To use them in predictions, import again with --times."));
         }
-        ImportSummary.missingData(design).forEach(this::say);
+        MissingFiles.of(Facts.of(design.topology())).forEach(this::say);
         return ExitCode.FINE;
     }
 

@@ -4,9 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.quorate.compose.hosts.MachineColumn;
 import org.quorate.compose.hosts.MachineField;
-import org.quorate.compose.hosts.MachineKind;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
 import org.quorate.spreadsheet.Sheet.Line;
@@ -40,12 +38,6 @@ public record ColumnMapping(Sheet sheet, List<Target> targets) {
 
     public boolean hasNames() {
         return position(MachineField.NAME) >= 0;
-    }
-
-    /// Whether machines of a kind have all assigned columns. A site can describe both kinds.
-    public boolean suits(MachineKind kind) {
-        return targets.stream().flatMap(target -> target.column().stream()).map(MachineColumn::field)
-                .allMatch(field -> field == MachineField.SITE || kind.fields().contains(field));
     }
 
     private IntStream all() {

@@ -5,6 +5,7 @@ import static javafx.scene.input.KeyCode.TAB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
@@ -74,6 +75,7 @@ class CableItTest {
     @Test
     void plansTwoBuildingsInOneDialog(TestWindow window) throws Exception {
         try (TutorialUser screen = new TutorialUser(window)) {
+            screen.choose(List.of("File", "New…"), null);
             screen.click(Command.PLAN.text(), null);
             screen.type("2", "Sites", false);
             screen.type("2", "Racks", false);

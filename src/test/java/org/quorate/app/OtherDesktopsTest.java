@@ -51,7 +51,7 @@ class OtherDesktopsTest {
             scene = new Scene(new VBox(field));
             new Stage().setScene(scene);
             scene.getRoot().applyCss();
-            SceneInput.furtherKeys(scene, actions, OperatingSystem.MACOS);
+            SceneInput.commandKeys(scene, actions);
         });
     }
 

@@ -135,7 +135,7 @@ class TwoRoomsTest {
     }
 
     private static void plan(TrialUser user) throws TimeoutException {
-        user.click("Plan racks and nodes…");
+        user.press("Shortcut+Alt+N");
         // name, sites, racks, feeds; then the number and first address of cluster, remote and guest nodes
         user.type(TAB, "rooms", "2", "2", "2", "3", "10.20.0.11", "4", "10.20.0.61", "6", "10.20.0.101");
         user.clickOn("plan-second-link");
@@ -226,9 +226,10 @@ class TwoRoomsTest {
 
     private static void export(TrialUser user) throws TimeoutException {
         user.pressAndName("Shortcut+S", "rooms.yaml");
-        user.pressAndName("Shortcut+Shift+E", "rooms.sh");
-        user.chooseFromList("export-format", "CIB");
-        user.clickOn("export-part");
+        user.press("Shortcut+Shift+E");
+        user.clickOn("export-script");
+        user.clickAndName("Save…", "rooms.sh");
+        user.chooseFromList("export-format", "CIB fragment of the selection");
         user.clickAndName("Save…", "remotes.xml");
     }
 

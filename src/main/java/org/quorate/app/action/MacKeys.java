@@ -20,11 +20,12 @@ final class MacKeys {
             case MINIMAP -> keys("Ctrl+Shortcut+M");
             case FULL_SCREEN -> keys("Ctrl+Shortcut+F");
             case PRESENT -> keys("Ctrl+Shortcut+P");
+            case EXPORT -> keys("Shortcut+Shift+E", "Ctrl+Shift+5");
             case LOCK -> keys("Ctrl+Shortcut+L");
             case QUICK_ADD -> keys("Shortcut+K");
             case OVERLAY_NONE, OVERLAY_POWER, OVERLAY_NETWORK, OVERLAY_FENCING, OVERLAY_QUORUM, OVERLAY_PLACEMENT, OVERLAY_SERVICES,
                     OVERLAY_FINDINGS -> withModifiers("Ctrl+Shortcut+", usual);
-            case PANEL_PALETTE, PANEL_OUTLINE, PANEL_INSPECTOR, PANEL_PROBLEMS, PANEL_EXPORT, PANEL_FENCING, PANEL_QUORUM,
+            case PANEL_PALETTE, PANEL_OUTLINE, PANEL_INSPECTOR, PANEL_PROBLEMS, PANEL_FENCING, PANEL_QUORUM,
                     PANEL_HISTORY -> withModifiers("Ctrl+Shift+", usual);
             case CENTRE_ACROSS, CENTRE_DOWN, DISTRIBUTE_ACROSS, DISTRIBUTE_DOWN -> withModifiers("Shift+Alt+Shortcut+", usual);
             default -> usual;

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /// Lists the menus of the menu bar. A command that the palette, a panel or the view switch offers has no menu item; its keys and the
 /// search still run it.
-public final class MenuLayout {
+final class MenuLayout {
 
     /// A row of a menu.
     sealed interface Row {}
@@ -21,10 +21,6 @@ public final class MenuLayout {
     static final List<Group> MENUS = List.of(file(), edit(), view(), cluster(), whatIf(), help());
 
     private MenuLayout() {
-    }
-
-    public static boolean hasItem(Command command) {
-        return MENUS.stream().flatMap(MenuLayout::commands).anyMatch(command::equals);
     }
 
     private static Group file() {
@@ -46,7 +42,7 @@ public final class MenuLayout {
     }
 
     private static Group cluster() {
-        return menu("Cluster", items(CHECK), line(), items(CABLE, FENCE_ALL, NUMBER_ADDRESSES, INSERT_WORKLOAD), line(),
+        return menu("Cluster", items(CHECK), line(), items(CABLE, FENCE_ALL, NUMBER_ADDRESSES), line(),
                 items(COLOCATE_SELECTED, ORDER_SELECTED, GROUP_SELECTED, TAG_SELECTED), line(),
                 items(MAKE_CLONE, MAKE_PROMOTABLE, MAKE_SINGLE, MAKE_VM, MAKE_HOST));
     }
@@ -79,13 +75,5 @@ public final class MenuLayout {
 
     private static List<Row> submenu(Submenu submenu) {
         return submenu(submenu.title(), submenu.commands().toArray(Command[]::new));
-    }
-
-    private static Stream<Command> commands(Row row) {
-        return switch (row) {
-            case Item item -> Stream.of(item.command());
-            case Line _ -> Stream.empty();
-            case Group group -> group.rows().stream().flatMap(MenuLayout::commands);
-        };
     }
 }

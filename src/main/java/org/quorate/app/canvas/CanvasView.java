@@ -461,7 +461,6 @@ public final class CanvasView extends Region implements DesignView {
     @Override
     public void bind(Actions actions) {
         new CanvasCommands(this, model, new LinkSearch(this, choices)::open, duplication -> duplicating.accept(duplication)).bind(actions);
-        beginning.bind(actions);
         pointer.menu(new CanvasMenu(this, actions));
         model.listen(() -> {
             if (actions.get(Command.CONNECT).onProperty().get() != model.isConnecting()) {

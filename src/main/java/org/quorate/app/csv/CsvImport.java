@@ -10,7 +10,6 @@ import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.dialog.FileProblems;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.task.Tasks;
-import org.quorate.compose.hosts.MachineKind;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.edit.Edit;
@@ -22,18 +21,9 @@ import org.quorate.spreadsheet.TableChoices;
 /// Reads a CSV file or a workbook, lets the user map its columns and review the changes, and commits them as one step.
 public record CsvImport(DesignSession session, Dialogs dialogs, Tasks tasks, SavedMappings mappings) {
 
-    private static final List<Dialogs.FileKind> KINDS =
-            List.of(new Dialogs.FileKind("Spreadsheets", List.of("*.xlsx", "*.xlsm", "*.csv", "*.tsv", "*.txt")),
-                    new Dialogs.FileKind("All files", List.of("*")));
-
-    /// Asks for the file.
-    public Optional<Path> choose(Optional<Path> folder) {
-        return dialogs.openFiles("Import a spreadsheet of hosts and VMs", KINDS, folder).stream().findFirst();
-    }
-
-    /// @param kind of the rows of a single table, unless its columns or cells show it
-    public void merge(Path file, MachineKind kind) {
-        read(file, tables -> review(file, tables, session.design(), kind).ifPresent(session::commit), () -> {});
+    /// Adds the file's hosts and VMs to the design.
+    public void merge(Path file) {
+        read(file, tables -> review(file, tables, session.design()).ifPresent(session::commit), () -> {});
     }
 
     /// Creates a new design from the file.
@@ -42,7 +32,7 @@ public record CsvImport(DesignSession session, Dialogs dialogs, Tasks tasks, Sav
     /// @param ended learns whether the table was imported
     public void open(Path file, Runnable begin, Consumer<Boolean> ended) {
         read(file, tables -> {
-            Optional<Edit> edit = review(file, tables, Design.EMPTY, MachineKind.HOST);
+            Optional<Edit> edit = review(file, tables, Design.EMPTY);
             edit.ifPresent(accepted -> {
                 begin.run();
                 session.commit(accepted);
@@ -62,10 +52,8 @@ public record CsvImport(DesignSession session, Dialogs dialogs, Tasks tasks, Sav
         return SheetSelection.of(Spreadsheet.read(file, Set.of()).sheets().stream().map(ColumnMapping::of).toList());
     }
 
-    private Optional<Edit> review(Path file, List<TableChoices> read, Design design, MachineKind kind) {
+    private Optional<Edit> review(Path file, List<TableChoices> proposed, Design design) {
         String name = String.valueOf(file.getFileName());
-        boolean assumesVms = kind == MachineKind.VM && read.size() == 1 && read.getFirst().mapping().suits(kind);
-        List<TableChoices> proposed = assumesVms ? List.of(read.getFirst().withKind(Optional.of(kind))) : read;
         ImportPane pane = new ImportPane(proposed, mappings.applyTo(proposed), design, tasks);
         boolean confirmed = confirm(name, pane);
         mappings.save(proposed, pane.tables());

@@ -3,6 +3,7 @@ package org.quorate.app.edit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import javafx.application.Platform;
 import javafx.scene.TraversalDirection;
 import javafx.scene.control.Button;
@@ -14,6 +15,7 @@ import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.VBox;
+import org.quorate.app.action.Command;
 import org.quorate.app.control.Labels;
 import org.quorate.app.control.WrappedCell;
 import org.quorate.app.dialog.Dialogs;
@@ -64,18 +66,20 @@ public final class CommandsDialog {
         return Optional.ofNullable(Clipboard.getSystemClipboard().getString()).filter(PastedCommands::areIn);
     }
 
-    public void show(Dialogs dialogs) {
+    /// @param pastedCluster imports a text as a cluster, or else runs its second argument
+    public void show(Dialogs dialogs, BiConsumer<String, Runnable> pastedCluster) {
         commands.setText(clipboardCommands().orElse(""));
         showPreview(CommandsPreview.of(commands.getText(), session.design()));
         commands.textProperty().subscribe((_, text) -> {
             Design design = session.design();
             reading.run(() -> CommandsPreview.of(text, design), this::showPreview);
         });
-        while (dialogs.confirm("Apply pcs or crm commands to this design", content, "Apply")) {
+        while (dialogs.confirm(Command.PASTE_COMMANDS.title(), content, "Apply")) {
             // The preview can be older than the text.
             CommandsPreview result = CommandsPreview.of(commands.getText(), session.design());
             if (!result.changes().isEmpty()) {
-                session.commit(Edit.of("Paste commands", _ -> result.commands().design()));
+                Edit edit = Edit.of("Paste commands", _ -> result.commands().design());
+                pastedCluster.accept(commands.getText(), () -> session.commit(edit));
                 break;
             }
             showPreview(result);

@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -83,7 +85,8 @@ public final class EditCommands {
         selection.restore();
     }
 
-    public void bind(Actions actions) {
+    /// @param pastedCluster imports a text as a cluster, or else runs its second argument
+    public void bind(Actions actions, BiConsumer<String, Runnable> pastedCluster) {
         actions.bind(Command.UNDO, Handler.when(() -> session.undoLabel().isPresent(), () -> travel(session::undo))
                 .named(() -> session.undoLabel().map(label -> "Undo " + label)));
         actions.bind(Command.REDO, Handler.when(() -> session.redoLabel().isPresent(), () -> travel(session::redo))
@@ -91,13 +94,13 @@ public final class EditCommands {
         actions.bind(Command.DELETE, Handler.when(() -> !selection.isEmpty(), this::delete));
         actions.bind(Command.CUT, Handler.when(() -> !selection.isEmpty(), this::cut));
         actions.bind(Command.COPY, Handler.when(() -> !selection.isEmpty(), this::copy));
-        actions.bind(Command.PASTE, () -> {
+        actions.bind(Command.PASTE, () -> pastedCluster.accept(Objects.requireNonNullElse(Clipboard.getSystemClipboard().getString(), ""), () -> {
             if (CommandsDialog.clipboardCommands().isPresent()) {
                 actions.run(Command.PASTE_COMMANDS);
             } else {
                 paste();
             }
-        });
+        }));
         actions.bind(Command.PROPERTIES, selection::clear);
         session.listen((_, _) -> List.of(NOT_COPIED, NOT_MOVED, GONE, DELETED).forEach(notices::close));
     }

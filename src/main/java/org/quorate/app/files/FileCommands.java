@@ -5,23 +5,30 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.quorate.analysis.MissingFiles;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
 import org.quorate.app.csv.CsvImport;
+import org.quorate.app.dialog.CommandChoice;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.dialog.FileProblems;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.task.Tasks;
-import org.quorate.compose.hosts.MachineKind;
 import org.quorate.finding.FileProblem;
 import org.quorate.importing.Imported;
 import org.quorate.importing.Merged;
 import org.quorate.importing.RecordedTimes;
+import org.quorate.importing.source.PastedCommands;
 import org.quorate.importing.source.RunningCluster;
+import org.quorate.importing.source.Source;
+import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.edit.Edit;
 import org.quorate.platform.DesignNames;
@@ -42,6 +49,11 @@ public final class FileCommands {
     private static final String TRY_AGAIN = "Try again";
     private static final List<Dialogs.FileKind> DESIGNS = List.of(new Dialogs.FileKind("Designs", DesignNames.patterns(OperatingSystem.current())),
             new Dialogs.FileKind("All files", List.of("*")));
+    private static final Map<Command, String> IMPORT_CHOICES = Map.of(
+            Command.IMPORT_FILES, "CIB, corosync.conf, pcs or crm text, archive or spreadsheet",
+            Command.IMPORT_FOLDER, "a cluster's files, or an unpacked support archive",
+            Command.IMPORT_RUNNING, "reads one node over SSH, and changes nothing");
+    private static final String PASTED = "The pasted text";
 
     private final DesignSession session;
     private final DesignStore store;
@@ -50,6 +62,7 @@ public final class FileCommands {
     private final RunningCluster running;
     private final CsvImport spreadsheets;
     private final Watcher watcher;
+    private BooleanSupplier mayMerge = () -> true;
 
     /// Hears what becomes of files.
     public interface Watcher {
@@ -75,8 +88,8 @@ public final class FileCommands {
         /// A design file was opened or saved.
         void used(Path file);
 
-        /// Saving kept a numbered copy of a file.
-        void keptCopy(String message);
+        /// Shows a passing note, for example that saving kept a numbered copy of a file.
+        void say(String message);
 
         /// A design file was opened.
         void opened();
@@ -109,11 +122,14 @@ public final class FileCommands {
 
     public void bind(Actions actions) {
         actions.bind(Command.NEW_EMPTY, () -> begin(Design.EMPTY));
-        actions.bind(Command.OPEN, () -> choose("Open a design", FileReading.KINDS));
-        actions.bind(Command.IMPORT, () -> choose("Import a cluster: its CIB and corosync.conf, or a support archive", FileReading.KINDS));
+        actions.bind(Command.OPEN, () -> choose("Open", this::open));
+        actions.bind(Command.IMPORT, () -> new CommandChoice(actions, dialogs).ask(Command.Submenu.IMPORT, IMPORT_CHOICES));
+        actions.bind(Command.IMPORT_FILES, () -> choose(Command.IMPORT_FILES.title(), this::importFiles));
+        actions.bind(Command.IMPORT_FOLDER,
+                () -> dialogs.chooseFolder(Command.IMPORT_FOLDER.title(), store.folder()).map(List::of).ifPresent(this::importFiles));
         actions.bind(Command.IMPORT_RUNNING, this::importRunning);
-        actions.bind(Command.IMPORT_SPREADSHEET, () -> spreadsheets.choose(store.folder()).ifPresent(this::importSpreadsheet));
-        actions.bind(Command.IMPORT_INTO, this::importInto);
+        actions.bind(Command.IMPORT_INTO, () -> choose(Command.IMPORT_INTO.title(), this::importInto));
+        mayMerge = actions.get(Command.IMPORT_INTO).enabledProperty()::get;
         actions.bind(Command.SAVE, () -> save());
         actions.bind(Command.SAVE_AS, () -> saveAs());
         actions.bind(Command.SAVE_COPY, this::saveCopy);
@@ -242,39 +258,85 @@ public final class FileCommands {
         read.path().ifPresent(watcher::used);
         read.path().ifPresent(_ -> watcher.opened());
         read.found().ifPresent(found -> offerTimes(found, read.design()));
+        String unknown = read.found().isPresent() ? String.join("\n", MissingFiles.of(session.facts())) : "";
         if (!read.remarks().isEmpty()) {
-            dialogs.tell((read.found().filter(found -> found.names().size() > 1).isPresent() ? "The cluster" : name) + " was opened with warnings.", FileProblems.list(read.remarks()));
+            dialogs.tell((read.found().filter(found -> found.names().size() > 1).isPresent() ? "The cluster" : name) + " was opened with warnings.",
+                    (unknown + "\n\n" + FileProblems.list(read.remarks())).strip());
+        } else if (!unknown.isEmpty()) {
+            watcher.say(unknown);
         }
     }
 
     private void importRunning() {
-        dialogs.ask("Import a running cluster", "SSH address of one cluster node, such as node1 or root@node1 (with sudo: ssh+sudo:node1)", "Import").ifPresent(node -> {
+        dialogs.ask(Command.IMPORT_RUNNING.title(), "SSH address of one cluster node, such as node1 or root@node1 (with sudo: ssh+sudo:node1)", "Import").ifPresent(node -> {
             String name = RunningCluster.named(node);
-            tasks.run("Importing from " + node, progress -> FileReading.cluster(List.of(running.source(name, progress::isCancelled))), imported -> place(node, Found.on(name, imported)),
+            tasks.run("Importing from " + node, progress -> FileReading.cluster(List.of(running.source(name, progress::isCancelled))), imported -> {
+                Found found = Found.on(name, imported);
+                place(node, () -> openImported(node, found), () -> merge(node, found));
+            },
                     failure -> refused(node, failure));
         });
     }
 
-    /// Asks whether a cluster is a design of its own, where there is one already.
-    private void place(String name, Found found) {
-        String own = "Open as new design";
-        String into = "Merge into this design";
-        String verb = session.design().topology().elements().size() == 0 ? own
-                : dialogs.choose("How do you want to import the cluster from " + name + "?", "If you merge, Quorate first shows the differences and lets you accept or reject each one.",
-                        List.of(own, into, "Cancel"));
-        if (verb.equals(into)) {
-            merge(name, found);
-        } else if (verb.equals(own) && mayLeave()) {
+    /// Imports a cluster that is pasted into an empty window, as if the text were a file.
+    ///
+    /// @param otherwise runs if the window has a design, the text is no cluster, or its commands name no cluster node
+    public void importPasted(String text, Runnable otherwise) {
+        Optional<Source> source = isEmpty() && store.path().isEmpty() ? FileReading.pasted(text) : Optional.empty();
+        if (source.isEmpty()) {
+            otherwise.run();
+            return;
+        }
+        boolean isCommands = PastedCommands.areIn(text);
+        tasks.run("Importing the pasted text", _ -> FileReading.cluster(List.of(source.get())), imported -> {
+            if (isCommands && imported.design().topology().all(ClusterNode.class).findAny().isEmpty()) {
+                otherwise.run();
+            } else {
+                openImported(PASTED, Found.on(FileReading.PASTED, imported));
+            }
+        }, failure -> {
+            if (isCommands) {
+                otherwise.run();
+            } else {
+                refused(PASTED, failure);
+            }
+        });
+    }
+
+    private boolean isEmpty() {
+        return session.design().topology().elements().size() == 0;
+    }
+
+    private void openImported(String name, Found found) {
+        if (mayLeave()) {
             show(name, Opened.imported(found));
         }
     }
 
-    private void importSpreadsheet(Path file) {
-        if (session.design().equals(Design.EMPTY) && store.path().isEmpty()) {
-            watcher.opening(file.getFileName().toString());
-            openSpreadsheet(file, () -> { });
-        } else {
-            spreadsheets.merge(file, MachineKind.HOST);
+    /// Asks whether a cluster is a design of its own, where there is one already.
+    private void place(String name, Runnable open, Runnable merge) {
+        String own = "Open as new design";
+        String into = "Merge into this design";
+        String verb = isEmpty() || !mayMerge.getAsBoolean() ? own
+                : dialogs.choose("How do you want to import the cluster from " + name + "?", "If you merge, Quorate first shows the differences and lets you accept or reject each one.",
+                        List.of(own, into, "Cancel"));
+        if (verb.equals(into)) {
+            merge.run();
+        } else if (verb.equals(own)) {
+            open.run();
+        }
+    }
+
+    /// A spreadsheet adds its hosts to the open design; for a cluster, the user decides.
+    private void importFiles(List<Path> files) {
+        Path first = files.getFirst();
+        if (!FileReading.containsTable(files)) {
+            place(String.valueOf(first.getFileName()), () -> open(files), () -> importInto(files));
+        } else if (mayMerge.getAsBoolean() && (!session.design().equals(Design.EMPTY) || store.path().isPresent())) {
+            spreadsheets.merge(first);
+        } else if (mayLeave()) {
+            watcher.opening(first.getFileName().toString());
+            openSpreadsheet(first, () -> { });
         }
     }
 
@@ -287,11 +349,10 @@ public final class FileCommands {
         });
     }
 
-    private void importInto() {
-        List<Path> files = dialogs.openFiles("Import into this design: a CIB, a corosync.conf, both, or a host table", FileReading.KINDS, store.folder());
-        if (FileReading.isTable(files)) {
-            spreadsheets.merge(files.getFirst(), MachineKind.HOST);
-        } else if (!files.isEmpty()) {
+    private void importInto(List<Path> files) {
+        if (FileReading.containsTable(files)) {
+            spreadsheets.merge(files.getFirst());
+        } else {
             String name = files.getFirst().getFileName().toString();
             tasks.run("Reading " + name, progress -> FileReading.cluster(files), imported -> merge(name, Found.in(files, imported)), failure -> refused(name, failure));
         }
@@ -349,13 +410,13 @@ public final class FileCommands {
     }
 
     private String why(Exception failure) {
-        return FileProblems.of(failure) + (session.design().topology().elements().size() == 0 ? "" : "\n\nThe open design is unchanged.");
+        return FileProblems.of(failure) + (isEmpty() ? "" : "\n\nThe open design is unchanged.");
     }
 
-    private void choose(String title, List<Dialogs.FileKind> kinds) {
-        List<Path> files = dialogs.openFiles(title, kinds, store.folder());
+    private void choose(String title, Consumer<List<Path>> then) {
+        List<Path> files = dialogs.openFiles(title, FileReading.KINDS, store.folder());
         if (!files.isEmpty()) {
-            open(files);
+            then.accept(files);
         }
     }
 
@@ -367,7 +428,7 @@ public final class FileCommands {
         target("Save a copy").ifPresent(file -> {
             try {
                 store.storePositions();
-                store.saveCopy(file).ifPresent(watcher::keptCopy);
+                store.saveCopy(file).ifPresent(watcher::say);
             } catch (IOException failed) {
                 dialogs.tell(file.getFileName() + " could not be saved.", String.valueOf(failed.getMessage()));
             }
@@ -413,7 +474,7 @@ public final class FileCommands {
     private boolean replace(Path file) {
         try {
             store.storePositions();
-            store.save(file).ifPresent(watcher::keptCopy);
+            store.save(file).ifPresent(watcher::say);
             watcher.used(file);
             return true;
         } catch (IOException failed) {

@@ -1,6 +1,8 @@
 package org.quorate.app.files;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,6 +13,7 @@ import java.util.stream.Stream;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.UnusableFileException;
+import org.quorate.importing.Form;
 import org.quorate.importing.Imported;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;
@@ -24,9 +27,12 @@ public final class FileReading {
 
     /// What can be opened.
     public static final List<Dialogs.FileKind> KINDS = List.of(
-            new Dialogs.FileKind("Designs and cluster files", Stream.concat(DesignNames.patterns(OperatingSystem.current()).stream(),
-                    Stream.of("*.bak", "*.xml", "*.conf", "*.txt", "*.xlsx", "*.csv", "*.tsv", "*.tar*", "*.tgz", "*.txz", "*.zip")).toList()),
+            new Dialogs.FileKind("Designs, cluster files and spreadsheets", Stream.concat(DesignNames.patterns(OperatingSystem.current()).stream(),
+                    Stream.of("*.bak", "*.xml", "*.conf", "*.txt", "*.crm", "*.sh", "*.json", "*.xlsx", "*.xlsm", "*.csv", "*.tsv", "*.tar*", "*.tgz", "*.txz", "*.zip")).toList()),
             new Dialogs.FileKind("All files", List.of("*")));
+
+    /// The name of pasted text, where a file's name would be.
+    static final String PASTED = "pasted text";
 
     private FileReading() {
     }
@@ -46,10 +52,25 @@ public final class FileReading {
 
     /// Whether the files are one host table. Only a file that is named like a table is read for that.
     static boolean isTable(List<Path> files) {
+        return files.size() == 1 && Spreadsheet.hasSheetName(files.getFirst()) && containsTable(files);
+    }
+
+    /// The same for a file of any name.
+    static boolean containsTable(List<Path> files) {
         try {
-            return files.size() == 1 && Spreadsheet.hasSheetName(files.getFirst()) && Spreadsheet.isSheet(files.getFirst());
+            return files.size() == 1 && Spreadsheet.isSheet(files.getFirst());
         } catch (IOException unreadable) {
             return false;
+        }
+    }
+
+    /// The cluster files in a text; empty if it has none.
+    static Optional<Source> pasted(String text) {
+        try {
+            Source source = Source.read(PASTED, new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
+            return Optional.of(source).filter(_ -> source.files().stream().anyMatch(file -> Form.of(file.text()).isOfCluster()));
+        } catch (IOException | UnusableFileException noCluster) {
+            return Optional.empty();
         }
     }
 

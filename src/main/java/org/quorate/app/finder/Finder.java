@@ -1,13 +1,12 @@
 package org.quorate.app.finder;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -25,7 +24,6 @@ import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.app.action.Action;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
-import org.quorate.app.action.Topic;
 import org.quorate.app.control.Labels;
 import org.quorate.app.control.WrappedCell;
 import org.quorate.app.document.DesignSession;
@@ -47,8 +45,7 @@ public final class Finder {
     private final TextField field = new TextField();
     private final ListView<Entry> list = new ListView<>();
     private final VBox box = new VBox(field, list);
-    private List<Entry> entries = List.of();
-    private List<Entry> reference = List.of();
+    private List<List<Entry>> entries = List.of();
     private Function<String, Optional<Entry>> typed = _ -> Optional.empty();
     private @Nullable Node before;
 
@@ -66,6 +63,7 @@ public final class Finder {
         box.setMaxSize(560, Region.USE_PREF_SIZE);
         StackPane.setAlignment(box, Pos.TOP_CENTER);
         field.setId("finder-field");
+        field.setPromptText("Find an object, command, setting or rule, or something to add");
         list.setId("finder-list");
         list.setPrefHeight(320);
         list.setPlaceholder(Labels.of("No matches. Try fewer words.", "muted", "empty-state"));
@@ -81,53 +79,14 @@ public final class Finder {
         });
     }
 
-    /// Shows objects and commands.
+    /// Opens the search.
     ///
-    /// @param others    are searched together with them
-    /// @param reference is searched too, but its matches come last, so that they never hide an object or a command
-    public void open(List<Entry> others, List<Entry> reference) {
-        open("Find an object, command, setting or rule", Stream.of(commands(_ -> true), objects(), others.stream()).flatMap(each -> each));
-        this.reference = reference;
-    }
-
-    /// Shows what can be put into the design, and what else the menu Insert does.
-    ///
+    /// @param groups  all are searched, but a match in a later group never hides one in an earlier group; the first is listed at once
     /// @param forText the entry for the typed text itself, if there is one
-    public void insert(List<Entry> pieces, Function<String, Optional<Entry>> forText) {
-        Set<String> known = pieces.stream().map(Entry::text).collect(Collectors.toSet());
-        Stream<Entry> others = commands(command -> command.topic() == Topic.INSERT && command != Command.QUICK_ADD || command == Command.FENCE_ALL
-                || command == Command.CABLE)
-                .filter(entry -> !known.contains(entry.text()));
-        open("Type an object type, a resource agent or systemd:UNIT", Stream.concat(pieces.stream(), others));
+    public void open(List<List<Entry>> groups, Function<String, Optional<Entry>> forText) {
+        entries = groups;
         typed = forText;
-    }
-
-    /// Shows objects only.
-    public void find() {
-        open("Find an object", objects());
-    }
-
-    private Stream<Entry> commands(Predicate<Command> wanted) {
-        return actions.all().stream().filter(action -> wanted.test(action.command()) && action.enabledProperty().get()).map(Finder::entry);
-    }
-
-    /// A host and what it is in the cluster have one name and are one object on the canvas.
-    private Stream<Entry> objects() {
-        Map<List<String>, Entry> objects = new LinkedHashMap<>();
-        session.design().topology().elements().forEach(element -> {
-            Kind kind = Kinds.of(element, session.facts());
-            objects.putIfAbsent(List.of(element.name(), kind.word()), new Entry(element.name(), kind.word(), Synonyms.of(element), kind.icon(),
-                    () -> go.accept(element.id()), () -> add.accept(element.id())));
-        });
-        return objects.values().stream();
-    }
-
-    private void open(String prompt, Stream<Entry> found) {
-        entries = found.toList();
-        typed = _ -> Optional.empty();
-        reference = List.of();
-        before = layer.getScene().getFocusOwner();
-        field.setPromptText(prompt);
+        before = layer.getChildren().contains(box) ? before : layer.getScene().getFocusOwner();
         field.clear();
         if (!layer.getChildren().contains(box)) {
             layer.getChildren().add(box);
@@ -138,6 +97,22 @@ public final class Finder {
         field.requestFocus();
     }
 
+    /// Lists those of the wanted commands that can run now.
+    public Stream<Entry> commands(Predicate<Command> wanted) {
+        return actions.all().stream().filter(action -> wanted.test(action.command()) && action.enabledProperty().get()).map(Finder::entry);
+    }
+
+    /// A host and what it is in the cluster have one name and are one object on the canvas.
+    public Stream<Entry> objects() {
+        Map<List<String>, Entry> objects = new LinkedHashMap<>();
+        session.design().topology().elements().forEach(element -> {
+            Kind kind = Kinds.of(element, session.facts());
+            objects.putIfAbsent(List.of(element.name(), kind.word()), new Entry(element.name(), kind.word(), Synonyms.of(element), kind.icon(),
+                    () -> go.accept(element.id()), () -> add.accept(element.id())));
+        });
+        return objects.values().stream();
+    }
+
     private static Entry entry(Action action) {
         String key = action.keyText().isEmpty() ? action.command().topic().title() : action.keyText();
         String text = action.command().submenu() == Command.Submenu.NONE ? action.textProperty().get() : action.command().fullText();
@@ -145,11 +120,10 @@ public final class Finder {
     }
 
     private void show() {
-        list.getItems().setAll(Entry.matching(entries, field.getText()));
-        typed.apply(field.getText()).ifPresent(list.getItems()::addFirst);
-        if (!field.getText().isBlank()) {
-            list.getItems().addAll(Entry.matching(reference, field.getText()));
-        }
+        String text = field.getText();
+        List<Entry> found = new ArrayList<>(typed.apply(text).stream().toList());
+        entries.stream().limit(text.isBlank() ? 1 : entries.size()).forEach(group -> found.addAll(Entry.matching(group, text)));
+        list.getItems().setAll(found);
         list.getSelectionModel().selectFirst();
     }
 

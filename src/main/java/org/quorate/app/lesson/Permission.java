@@ -17,7 +17,8 @@ final class Permission {
 
     private static final Set<Command> HARMLESS =
             EnumSet.of(Command.NEW, Command.NEW_EMPTY, Command.NEW_CLUSTER, Command.PLAN, Command.NEW_FROM_TEMPLATE, Command.OPEN,
-                    Command.IMPORT, Command.NEW_WINDOW, Command.CLOSE, Command.QUIT, Command.PREFERENCES, Command.NEXT_PANEL,
+                    Command.IMPORT, Command.IMPORT_FILES, Command.IMPORT_FOLDER,
+                    Command.NEW_WINDOW, Command.CLOSE, Command.QUIT, Command.PREFERENCES, Command.NEXT_PANEL,
                     Command.PREVIOUS_PANEL);
 
     /// overlays that say how it would end
@@ -27,7 +28,7 @@ final class Permission {
     private static final Map<Lesson.Panel, Set<Command>> TELLING = Map.of(
             Lesson.Panel.PROBLEMS,
             EnumSet.of(Command.PANEL_PROBLEMS, Command.NEXT_PROBLEM, Command.PREVIOUS_PROBLEM, Command.OVERLAY_FINDINGS,
-                    Command.PANEL_EXPORT, Command.EXPORT, Command.REPORT, Command.VIEW_GOALS),
+                    Command.EXPORT, Command.REPORT, Command.VIEW_GOALS),
             Lesson.Panel.WEAK_POINTS, EnumSet.of(Command.VIEW_GOALS, Command.SWEEP_PAIRS, Command.WHAT_IF_MODE, Command.FAIL_SELECTION),
             Lesson.Panel.FENCING_MATRIX, EnumSet.of(Command.PANEL_FENCING),
             Lesson.Panel.QUORUM, EnumSet.of(Command.PANEL_QUORUM, Command.OVERLAY_QUORUM));

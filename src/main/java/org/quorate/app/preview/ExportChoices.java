@@ -13,7 +13,6 @@ import javafx.scene.control.Control;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
 import org.jspecify.annotations.NullMarked;
-import org.quorate.app.control.ChoiceWords;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
 import org.quorate.app.files.DesignStore;
@@ -21,7 +20,7 @@ import org.quorate.app.files.Opened;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 
-/// Offers the format, version, style and extent of an export.
+/// Offers the version, style and extent of the chosen format.
 @NullMarked
 final class ExportChoices extends FlowPane {
 
@@ -30,35 +29,32 @@ final class ExportChoices extends FlowPane {
     private final DesignSession session;
     private final Selection selection;
     private final DesignStore store;
-    private final ComboBox<Format> format = new ComboBox<>();
+    private final ObservableValue<Format> format;
     private final ComboBox<String> target = new ComboBox<>();
     private final ComboBox<Style> style = new ComboBox<>();
-    private final CheckBox part = new CheckBox("Selection only (fragment)");
+    private final CheckBox part = new CheckBox("Selection only");
     private final ObjectProperty<ExportRequest> request = new SimpleObjectProperty<>();
     private boolean isListing;
 
-    /// Starts with the first format.
-    ExportChoices(DesignSession session, Selection selection, List<Format> formats, DesignStore store) {
+    ExportChoices(DesignSession session, Selection selection, ObservableValue<Format> format, DesignStore store) {
         super(8, 6);
         this.session = session;
         this.selection = selection;
         this.store = store;
-        format.setId("export-format");
-        format.getItems().setAll(formats);
-        format.setConverter(new ChoiceWords<>(Format::title));
-        format.setValue(formats.getFirst());
+        this.format = format;
         target.setId("export-target");
         target.setTooltip(new Tooltip("The version of pcs or Pacemaker to export for"));
         style.setId("export-style");
+        style.setAccessibleText("Contents of the script");
         part.setId("export-part");
         part.setTooltip(new Tooltip("Export only the selected objects and their dependencies"));
-        for (Control choice : List.of(format, target, style, part)) {
+        for (Control choice : List.of(style, target, part)) {
             choice.setMinWidth(USE_PREF_SIZE);
             choice.managedProperty().bind(choice.visibleProperty());
             getChildren().add(choice);
         }
         listOptions();
-        format.valueProperty().subscribe((_, _) -> listOptions());
+        format.subscribe((_, _) -> listOptions());
         target.valueProperty().subscribe((_, _) -> publish());
         style.valueProperty().subscribe((_, _) -> publish());
         part.setOnAction(_ -> publish());
@@ -85,8 +81,12 @@ final class ExportChoices extends FlowPane {
         } else if (session.saved().isEmpty()) {
             styles.remove(Style.CHANGES);
         }
+        boolean isNewImport = styles.contains(Style.CHANGES_SINCE_IMPORT) && !style.getItems().contains(Style.CHANGES_SINCE_IMPORT);
         list(style, styles);
-        style.setVisible(!styles.isEmpty());
+        if (isNewImport) {
+            style.setValue(Style.CHANGES_SINCE_IMPORT);
+        }
+        style.setVisible(styles.size() > 1);
         publish();
     }
 
@@ -107,9 +107,9 @@ final class ExportChoices extends FlowPane {
         }
         Format chosen = format.getValue();
         Optional<Style> chosenStyle = Optional.ofNullable(style.getValue());
-        boolean hasParts = chosen.hasParts() && chosenStyle.filter(Style::isChangeScript).isEmpty();
-        part.setVisible(hasParts);
-        List<ElementId> objects = hasParts && part.isSelected() ? List.copyOf(selection.whole()) : List.of();
+        part.setVisible(chosen.extent() == Format.Extent.DESIGN_OR_SELECTION);
+        boolean isPart = chosen.extent() == Format.Extent.SELECTION || part.isVisible() && part.isSelected();
+        List<ElementId> objects = isPart ? List.copyOf(selection.whole()) : List.of();
         request.set(new ExportRequest(chosen, Optional.ofNullable(target.getValue()).filter(chosen.targets()::contains), chosenStyle,
                 objects, chosenStyle.flatMap(this::baseline)));
     }

@@ -70,7 +70,7 @@ final class ExportNotices extends VBox {
             lines.add("Risks during the change: " + shortened(exported.hazards().stream().map(Hazard::told).toList()));
         }
         interruptions.setText(String.join(" ", exported.interruptions()));
-        boolean isComplete = lines.isEmpty() && leftOut.isEmpty() && exported.interruptions().isEmpty()
+        boolean isComplete = lines.isEmpty() && leftOut.isEmpty() && exported.interruptions().isEmpty() && !request.lacksSelection()
                 && (request.baseline().isPresent() || !request.isChangeScript());
         lines.add(request.isChangeScript() ? changes(request, exported.whole(), leftOut) : contents(request, leftOut));
         showExtent(String.join("\n", lines), isComplete, Stream.concat(warnings.stream(), leftOut.stream()).toList());
@@ -85,6 +85,9 @@ final class ExportNotices extends VBox {
     }
 
     private static String contents(ExportRequest request, List<String> leftOut) {
+        if (request.lacksSelection()) {
+            return "Select the objects to export, such as a guest node.";
+        }
         String missing = (leftOut.size() > 1 ? leftOut.size() + " items are converted or not exported: " : "") + shortened(leftOut);
         if (!request.part().isEmpty()) {
             return ("This export contains only the selected objects and their dependencies. " + missing).strip();
@@ -94,7 +97,7 @@ final class ExportNotices extends VBox {
 
     private static String changes(ExportRequest request, ExportResult script, List<String> manual) {
         if (request.baseline().isEmpty()) {
-            return "There is no saved version to compare with. Use Tools > Compare to create a change script from any version.";
+            return "There is no saved version to compare with. Use File > Compare versions to create a change script from any version.";
         }
         String since = request.startsFromImport() ? "since the import." : "since the last save.";
         if (script.text().isEmpty()) {

@@ -2,6 +2,8 @@ package org.quorate.app.preview;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.quorate.agents.RuntimeValues;
 import org.quorate.diff.Hazard;
@@ -36,6 +38,30 @@ record ExportRequest(Format format, Optional<String> target, Optional<Style> sty
     record Exported(ExportResult whole, ExportResult shown, List<Hazard> hazards, Optional<String> caution,
             Optional<Deployment> deployment, List<String> interruptions) {}
 
+    /// A call of pcs, or of the function through which a script calls it.
+    private static final Pattern COMMAND = Pattern.compile("\\s+(pcs |new\\(\\)|new |new_cib).*");
+
+    /// Says what a main export is and does; empty for the other formats.
+    String explanation() {
+        if (format.isDeployment()) {
+            return "Numbered steps and their scripts, from freshly installed machines to a running cluster.";
+        }
+        return style.filter(_ -> part.isEmpty()).map(Style::explanation).orElse("");
+    }
+
+    boolean lacksSelection() {
+        return format.extent() == Format.Extent.SELECTION && part.isEmpty();
+    }
+
+    /// The line at which the preview opens, counted from 0: a pcs script's first command, below its header.
+    int openingLine(String text) {
+        if (style.isEmpty() || !part.isEmpty()) {
+            return 0;
+        }
+        List<String> lines = text.lines().toList();
+        return IntStream.range(0, lines.size()).filter(line -> COMMAND.matcher(lines.get(line)).matches()).findFirst().orElse(0);
+    }
+
     boolean isChangeScript() {
         return style.filter(Style::isChangeScript).isPresent();
     }
@@ -52,6 +78,10 @@ record ExportRequest(Format format, Optional<String> target, Optional<Style> sty
     ///
     /// @param header options with the errors and the goal verdict that a script lists in its header
     Exported export(Design design, ExportOptions header) {
+        if (lacksSelection()) {
+            ExportResult nothing = new ExportResult("", List.of(), List.of());
+            return new Exported(nothing, nothing, List.of(), Optional.empty(), Optional.empty(), List.of());
+        }
         ExportOptions targeted = target.map(header::withTarget).orElse(header);
         ExportOptions options = part.isEmpty() ? targeted : targeted.withSelect(Needs.of(design.topology(), part));
         if (isChangeScript()) {

@@ -6,13 +6,19 @@ import org.quorate.export.deployment.DeploymentExporter;
 
 /// A format that the preview offers.
 ///
+/// @param id         by which the settings remember it
 /// @param title      as the choice says it
 /// @param targets    the versions that it can be made for; empty: it has none
 /// @param styles     in which it can be written, the default first; empty: it has none
 /// @param fileEnding with the dot
 /// @param highlight  how its text is coloured
-/// @param hasParts   whether it can be written of some objects alone
-public record Format(String title, Exporter exporter, List<String> targets, List<Style> styles, String fileEnding, Highlight highlight, boolean hasParts) {
+public record Format(String id, String title, Exporter exporter, List<String> targets, List<Style> styles, String fileEnding,
+        Highlight highlight, Extent extent) {
+
+    /// Which objects a format exports.
+    public enum Extent {
+        DESIGN, DESIGN_OR_SELECTION, SELECTION
+    }
 
     public Format {
         targets = List.copyOf(targets);
@@ -30,5 +36,10 @@ public record Format(String title, Exporter exporter, List<String> targets, List
 
     boolean isScript() {
         return fileEnding.endsWith(".sh");
+    }
+
+    /// Whether it has a button of its own: the pcs exports and the deployment folder.
+    boolean isMain() {
+        return !styles.isEmpty() || isDeployment();
     }
 }

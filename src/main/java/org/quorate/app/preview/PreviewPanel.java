@@ -1,6 +1,5 @@
 package org.quorate.app.preview;
 
-import atlantafx.base.controls.Spacer;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,10 +14,9 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.fxmisc.flowless.VirtualizedScrollPane;
 import org.kordamp.ikonli.javafx.FontIcon;
-import org.quorate.app.action.Actions;
-import org.quorate.app.action.Command;
 import org.quorate.app.control.Buttons;
 import org.quorate.app.control.Copied;
+import org.quorate.app.control.Labels;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.document.Derived;
 import org.quorate.app.document.DesignSession;
@@ -27,6 +25,7 @@ import org.quorate.app.document.Meaning;
 import org.quorate.app.document.Selection;
 import org.quorate.app.files.DesignStore;
 import org.quorate.app.preview.ExportRequest.Exported;
+import org.quorate.app.settings.SettingsFile;
 import org.quorate.app.shell.Painted;
 import org.quorate.app.shell.Panel;
 import org.quorate.app.task.Tasks;
@@ -63,37 +62,36 @@ public final class PreviewPanel implements Panel {
     private final Derived<Meaning, CheckResult> check;
     private final GoalTask goals;
     private final Derived<Meaning, Exported> result;
+    private final FormatChoice format;
     private final ExportChoices choices;
+    private final Label explanation = Labels.wrapped("", "muted");
     private final ExportNotices notices = new ExportNotices();
     private final ToggleButton linked = new ToggleButton(null, new FontIcon("mdi2l-link-variant"));
-    private final Label state = new Label();
     /// made when the panel is first shown
     private Optional<ScriptView> script = Optional.empty();
     private final StepsView steps = new StepsView();
     private final Button saveButton = saveButton();
     private final VBox content;
-    private final Actions actions;
     private final Dialogs dialogs;
     private final Saving save;
     private volatile ExportRequest request;
     private volatile List<String> errors = List.of();
     private volatile List<String> verdict = List.of();
     private boolean saving;
-    private boolean wholeOnly;
 
     /// @param formats at least one, the default first
     /// @param check   its errors are told
     /// @param save    asks for a file and writes the text to it
     public PreviewPanel(DesignSession session, Selection selection, Derived<Meaning, CheckResult> check, GoalTask goals,
-            DesignStore store, List<Format> formats, Tasks tasks, Actions actions, Dialogs dialogs, Saving save) {
+            DesignStore store, List<Format> formats, Tasks tasks, Dialogs dialogs, Saving save) {
         this.session = session;
         this.selection = selection;
         this.check = check;
         this.goals = goals;
-        this.actions = actions;
         this.dialogs = dialogs;
         this.save = save;
-        choices = new ExportChoices(session, selection, formats, store);
+        format = new FormatChoice(formats);
+        choices = new ExportChoices(session, selection, format.chosen(), store);
         request = choices.request().getValue();
         content = new VBox();
         result = new Derived<>(session, design -> request.format().isDesignFile() ? new Meaning(design, session.facts()) : session.meaning(), this::export,
@@ -107,6 +105,11 @@ public final class PreviewPanel implements Panel {
         goals.listen(this::followGoals);
         content.sceneProperty().subscribe(() -> saving = false);
         selection.listen(this::mark);
+    }
+
+    /// Opens on the format that was chosen last, also after a restart.
+    public void rememberIn(SettingsFile settings) {
+        format.rememberIn(settings);
     }
 
     /// An export without a verdict omits missed goals, so that it is the same before and after their search.
@@ -185,17 +188,6 @@ public final class PreviewPanel implements Panel {
 
     /// Asks for a file and writes the text of the present design, as soon as that text and its warnings are on the screen.
     private void save() {
-        wholeOnly = false;
-        beginSaving();
-    }
-
-    /// The same, unless the text leaves something out: the file dialog would cover what it says of that.
-    public void saveIfWhole() {
-        wholeOnly = true;
-        beginSaving();
-    }
-
-    private void beginSaving() {
         saving = content.getScene() != null && (result.isStale() || result.failure().isEmpty());
         saveOnceShown();
     }
@@ -213,9 +205,7 @@ public final class PreviewPanel implements Panel {
     }
 
     private void write(Exported text) {
-        if (wholeOnly && (!text.whole().leftOut().isEmpty() || !request.part().isEmpty())) {
-            saveButton.requestFocus();
-        } else if (text.deployment().isPresent()) {
+        if (text.deployment().isPresent()) {
             save.saveFolder(request.fileName(session.design()), text.deployment().get(), errors);
         } else if (Unsafe.isAllowed(text.hazards(), dialogs)) {
             save.save(new Save(request.fileName(session.design()), text.whole().text(), request.format().isScript(), errors));
@@ -240,7 +230,6 @@ public final class PreviewPanel implements Panel {
     }
 
     private void show() {
-        state.setText(result.isStale() ? "computing" : "");
         script.ifPresent(view -> view.setStale(result.isStale()));
         Optional<RuntimeException> failure = result.failure();
         if (failure.isPresent()) {
@@ -254,7 +243,7 @@ public final class PreviewPanel implements Panel {
     }
 
     private void show(Exported exported) {
-        script.ifPresent(view -> view.show(exported.shown(), request.format().highlight()));
+        script.ifPresent(view -> view.show(exported.shown(), request.format().highlight(), request.openingLine(exported.shown().text())));
         steps.show(exported.deployment().map(Deployment::steps).orElse(List.of()));
         notices.show(request, exported);
         mark();
@@ -270,30 +259,30 @@ public final class PreviewPanel implements Panel {
         linked.setTooltip(new Tooltip("Highlight the lines of the selected objects"));
         linked.setAccessibleText("Highlight the lines of the selected objects");
         linked.setOnAction(event -> mark());
-        state.getStyleClass().add("muted");
         Button copy = Buttons.of("Copy", "mdi2c-content-copy", this::copy);
         copy.setMinWidth(Region.USE_PREF_SIZE);
-        Button report = commandButton("Report…", Command.REPORT);
-        Button picture = commandButton("Picture…", Command.EXPORT_PICTURE);
-        HBox how = new HBox(linked, report, picture, state, new Spacer(), copy, saveButton);
-        List.of(choices, how).forEach(line -> line.getStyleClass().add("preview-line"));
-        VBox head = new VBox(choices, how);
+        copy.setId("export-copy");
+        explanation.setId("export-explanation");
+        explanation.setMinHeight(Region.USE_PREF_SIZE);
+        explanation.textProperty().bind(choices.request().map(ExportRequest::explanation));
+        explanation.visibleProperty().bind(explanation.textProperty().isNotEmpty());
+        explanation.managedProperty().bind(explanation.visibleProperty());
+        linked.disableProperty().bind(format.chosen().map(Format::isDeployment));
+        List.of(copy, saveButton).forEach(button -> button.disableProperty().bind(choices.request().map(ExportRequest::lacksSelection)));
+        HBox.setHgrow(choices, Priority.ALWAYS);
+        HBox how = new HBox(choices, linked, copy, saveButton);
+        how.getStyleClass().add("preview-line");
+        VBox head = new VBox(format, explanation, how);
         head.getStyleClass().add("preview-head");
         return head;
     }
 
-    private Button commandButton(String text, Command command) {
-        Button button = Buttons.of(text, command.icon().orElseThrow(), () -> actions.run(command));
-        button.setId("preview-" + command.id());
-        button.disableProperty().bind(actions.get(command).enabledProperty().not());
-        return button;
-    }
-
     private void choose(ExportRequest chosen) {
+        if (!chosen.format().equals(request.format()) || !chosen.style().equals(request.style())) {
+            script.ifPresent(ScriptView::forgetPlace);
+        }
         request = chosen;
         followErrors();
-        saveButton.setText(chosen.format().isDeployment() ? "Save folder…" : "Save…");
-        linked.setDisable(chosen.format().isDeployment());
         result.refresh();
     }
 

@@ -30,6 +30,7 @@ public final class ScriptView extends CodeArea {
     private Highlight coloured = Highlight.SHELL;
     private final Function<String, Optional<Node>> sign;
     private int top;
+    private int opening;
     private boolean clicked;
     /// whether what is marked was chosen by a click in the text
     private boolean pointed;
@@ -72,8 +73,14 @@ public final class ScriptView extends CodeArea {
 
     /// Stays at the line where the caret is, unless the text is of another kind.
     public void show(ExportResult result, Highlight highlight) {
+        show(result, highlight, 0);
+    }
+
+    /// @param start the line to show, counted from 0, unless the user has put the caret elsewhere
+    void show(ExportResult result, Highlight highlight, int start) {
         if (!result.text().equals(shown.text())) {
-            int line = highlight == coloured ? getCurrentParagraph() : 0;
+            int line = highlight == coloured && getCurrentParagraph() != opening ? getCurrentParagraph() : start;
+            opening = start;
             replaceText(result.text());
             StyleSpansBuilder<Collection<String>> styles = new StyleSpansBuilder<>();
             highlight.spans(result.text()).forEach(span -> styles.add(span.style().isEmpty() ? List.of() : List.of(span.style()), span.length()));
@@ -86,6 +93,11 @@ public final class ScriptView extends CodeArea {
         }
         coloured = highlight;
         shown = result;
+    }
+
+    /// Lets the next text open at its own start.
+    void forgetPlace() {
+        opening = getCurrentParagraph();
     }
 
     void setStale(boolean stale) {

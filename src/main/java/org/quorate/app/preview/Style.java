@@ -3,24 +3,30 @@ package org.quorate.app.preview;
 import java.util.Locale;
 import org.quorate.export.ExportOptions;
 
-/// In which way a script says the same.
+/// The kinds of pcs script.
 public enum Style {
 
-    /// shows a plan, asks, and changes the cluster in one step
-    GUARDED("Script that shows a plan and asks first"),
-    /// the same, from one embedded CIB instead of pcs commands
-    GUARDED_FROM_CIB("Script that asks first, with embedded CIB"),
-    /// nothing but commands
-    PLAIN("Commands only, without checks"),
-    /// the commands that change the imported cluster into the design
-    CHANGES_SINCE_IMPORT("Only the changes since the import"),
-    /// the commands alone that lead from what was last saved to what is on the screen
-    CHANGES("Only the changes since the last save");
+    GUARDED("Whole design",
+            "Compares the whole design with the cluster, shows a plan, and applies the differences. On new hosts, it first creates "
+                    + "the cluster."),
+    GUARDED_FROM_CIB("Whole design as a CIB",
+            "Like the script for the whole design, but it contains one CIB instead of a pcs command for each object."),
+    PLAIN("Plain commands", "Plain pcs commands for a new, empty cluster, without a plan. 'new' runs pcs on a copy of the CIB."),
+    CHANGES_SINCE_IMPORT("Changes since import",
+            "A change script: only your changes since the import. The cluster must still be as it was imported."),
+    CHANGES("Changes since last save",
+            "A change script: only your changes since the last save. The cluster must match the saved design.");
 
     private final String title;
+    private final String explanation;
 
-    Style(String title) {
+    Style(String title, String explanation) {
         this.title = title;
+        this.explanation = explanation;
+    }
+
+    String explanation() {
+        return explanation;
     }
 
     boolean isChangeScript() {

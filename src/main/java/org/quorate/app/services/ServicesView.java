@@ -40,7 +40,7 @@ public final class ServicesView extends DiagramView<ServicesDiagram> {
 
     private final ServicesModel model;
     private final Button first = new Button("Add a resource");
-    private final Button workload = new Button("Add a workload");
+    private final Button workload = new Button(Command.INSERT_WORKLOAD.text());
     private final Label emptyText = Labels.of("", "muted");
     private final VBox empty = new VBox(12, emptyText, first, workload);
     private final ServicesEditing editing;

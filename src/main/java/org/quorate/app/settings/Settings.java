@@ -13,11 +13,13 @@ import org.quorate.app.theme.Theme;
 /// @param scale  how large everything is, 1 as it was drawn; 0: as the desktop has it
 /// @param recent design files, the latest first
 /// @param keys   those that the user has set
-public record Settings(Theme theme, double scale, double width, double height, boolean maximised, List<Path> recent, Map<Command, List<KeyCombination>> keys) {
+/// @param export the id of the format that the Export panel opens on; empty: its first
+public record Settings(Theme theme, double scale, double width, double height, boolean maximised, List<Path> recent, Map<Command, List<KeyCombination>> keys,
+        String export) {
 
     private static final int RECENT = 12;
 
-    public static final Settings DEFAULT = new Settings(Theme.LIGHT, 0, 1600, 1000, false, List.of(), Map.of());
+    public static final Settings DEFAULT = new Settings(Theme.LIGHT, 0, 1600, 1000, false, List.of(), Map.of(), "");
 
     public Settings {
         recent = List.copyOf(recent);
@@ -25,23 +27,27 @@ public record Settings(Theme theme, double scale, double width, double height, b
     }
 
     public Settings withTheme(Theme newTheme) {
-        return new Settings(newTheme, scale, width, height, maximised, recent, keys);
+        return new Settings(newTheme, scale, width, height, maximised, recent, keys, export);
     }
 
     public Settings withScale(double newScale) {
-        return new Settings(theme, newScale, width, height, maximised, recent, keys);
+        return new Settings(theme, newScale, width, height, maximised, recent, keys, export);
     }
 
     public Settings withWindow(double newWidth, double newHeight, boolean nowMaximised) {
-        return new Settings(theme, scale, newWidth, newHeight, nowMaximised, recent, keys);
+        return new Settings(theme, scale, newWidth, newHeight, nowMaximised, recent, keys, export);
     }
 
     public Settings withRecent(List<Path> files) {
-        return new Settings(theme, scale, width, height, maximised, files, keys);
+        return new Settings(theme, scale, width, height, maximised, files, keys, export);
     }
 
     public Settings withKeys(Map<Command, List<KeyCombination>> newKeys) {
-        return new Settings(theme, scale, width, height, maximised, recent, newKeys);
+        return new Settings(theme, scale, width, height, maximised, recent, newKeys, export);
+    }
+
+    public Settings withExport(String format) {
+        return new Settings(theme, scale, width, height, maximised, recent, keys, format);
     }
 
     /// With a file at the head of the list.

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.stream.Stream;
 import javafx.scene.input.KeyCodeCombination;
 import javafx.scene.input.KeyCombination;
 import org.quorate.app.action.Command;
@@ -20,6 +21,9 @@ import org.quorate.app.theme.Theme;
 
 /// The settings in a file. What cannot be read has its default: settings never keep the program from starting.
 public final class SettingsFile {
+
+    /// The ids of released commands that are now part of another one, which also gets their keys.
+    private static final Map<String, Command> MERGED = Map.of("panel-export", Command.EXPORT, "import-spreadsheet", Command.IMPORT_FILES);
 
     private final Path file;
     private Settings settings;
@@ -61,7 +65,8 @@ public final class SettingsFile {
         }
         return new Settings(Theme.parse(properties.getProperty("theme", "")).orElse(Theme.LIGHT), number(properties, "scale").filter(scale -> scale >= 0.5 && scale <= 4).orElse(0.0),
                 number(properties, "width").orElse(Settings.DEFAULT.width()),
-                number(properties, "height").orElse(Settings.DEFAULT.height()), Boolean.parseBoolean(properties.getProperty("maximised")), recent, keys(properties));
+                number(properties, "height").orElse(Settings.DEFAULT.height()), Boolean.parseBoolean(properties.getProperty("maximised")), recent, keys(properties),
+                properties.getProperty("export", ""));
     }
 
     /// `key.save-as=Ctrl+Alt+S`; several keys stand after each other, and a command without a key has nothing there.
@@ -76,6 +81,10 @@ public final class SettingsFile {
         for (Command command : Command.values()) {
             Optional.ofNullable(properties.getProperty("key." + command.id())).flatMap(SettingsFile::keys).ifPresent(set -> keys.put(command, set));
         }
+        MERGED.forEach((id, successor) -> Optional.ofNullable(properties.getProperty("key." + id)).flatMap(SettingsFile::keys).ifPresent(set -> {
+            List<KeyCombination> own = keys.getOrDefault(successor, successor.keys().stream().limit(1).toList());
+            keys.put(successor, Stream.concat(own.stream(), set.stream()).distinct().toList());
+        }));
         return keys;
     }
 
@@ -102,6 +111,7 @@ public final class SettingsFile {
         properties.setProperty("theme", next.theme().name());
         properties.setProperty("scale", Double.toString(next.scale()));
         next.keys().forEach((command, keys) -> properties.setProperty("key." + command.id(), String.join(" ", keys.stream().map(KeyCombination::getName).toList())));
+        properties.setProperty("export", next.export());
         properties.setProperty("width", Double.toString(next.width()));
         properties.setProperty("height", Double.toString(next.height()));
         properties.setProperty("maximised", Boolean.toString(next.maximised()));

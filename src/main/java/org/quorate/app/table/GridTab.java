@@ -59,7 +59,6 @@ public final class GridTab implements TableTab {
     private final Map<Part, Sheet> sheets = new HashMap<>();
     private final Map<Part, ToggleButton> segments = new HashMap<>();
     private final List<Node> controls = new ArrayList<>();
-    private final List<Node> editing = new ArrayList<>();
     private final TextField filter;
     private final StackPane content = new StackPane() {
         @Override
@@ -113,13 +112,6 @@ public final class GridTab implements TableTab {
         return this;
     }
 
-    /// Adds a control that what-if disables.
-    GridTab withEditingControl(Node control) {
-        editing.add(control);
-        controls.add(control);
-        return this;
-    }
-
     GridTab withExport() {
         Button button = context.export().button(this::partId, () -> CsvText.rows(visible()),
                 () -> parts.stream().map(each -> new XlsxWriter.Page(each.title(), CsvText.rows(sheet(each).table()))).toList());
@@ -170,7 +162,6 @@ public final class GridTab implements TableTab {
     @Override
     public void probe(Optional<Probe> now) {
         probe = now;
-        editing.forEach(control -> control.setDisable(now.isPresent()));
         mark();
     }
 

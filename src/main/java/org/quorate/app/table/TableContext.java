@@ -2,7 +2,6 @@ package org.quorate.app.table;
 
 import org.quorate.app.action.Actions;
 import org.quorate.app.csv.CsvExport;
-import org.quorate.app.csv.CsvImport;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
@@ -12,4 +11,4 @@ import org.quorate.app.task.Tasks;
 ///
 /// @param inspect shows the inspector without giving it the focus
 public record TableContext(DesignSession session, Selection selection, Actions actions, Tasks tasks, Dialogs dialogs, Runnable inspect,
-        CsvImport spreadsheets, CsvExport export) {}
+        CsvExport export) {}

@@ -1,14 +1,10 @@
 package org.quorate.app.table;
 
 import java.util.List;
-import javafx.scene.control.Button;
 import org.quorate.analysis.Facts;
 import org.quorate.app.action.Command;
-import org.quorate.app.control.Buttons;
-import org.quorate.app.control.Hints;
 import org.quorate.app.table.GridTab.Part;
 import org.quorate.app.words.Summary;
-import org.quorate.compose.hosts.MachineKind;
 import org.quorate.compose.hosts.MachineTable;
 import org.quorate.compose.resources.ResourceTable;
 import org.quorate.compose.table.ConstraintTable;
@@ -25,12 +21,7 @@ public final class TableTabs {
         GridTab machines = new GridTab("machines", "Hosts and VMs", context,
                 List.of(new Part("hosts", "Hosts", MachineTable::hosts), new Part("vms", "VMs", MachineTable::vms)))
                 .withButton(Command.FILL_DOWN);
-        Button importing = Buttons.of("Import table", "mdi2i-import", () -> context.spreadsheets().choose(context.export().store().folder())
-                .ifPresent(
-                        file -> context.spreadsheets().merge(file, machines.partId().equals("vms") ? MachineKind.VM : MachineKind.HOST)));
-        Hints.on(importing, "Import a spreadsheet (.xlsx or CSV)");
-        importing.setId("import-csv");
-        return List.of(machines.withEditingControl(importing).withExport(),
+        return List.of(machines.withExport(),
                 single("resources", "Resources", context, (design, _) -> new ResourceTable(design)).withButton(Command.FILL_DOWN)
                         .withExport(),
                 single("constraints", "Constraints", context, new Constraints()).withExport(),

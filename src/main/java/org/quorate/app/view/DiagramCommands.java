@@ -11,7 +11,7 @@ import org.quorate.app.canvas.Lens;
 /// Replaces the zoom and legend commands of Hardware while a diagram is shown, and disables manual layout.
 public record DiagramCommands(DiagramView<?> view, Actions actions) {
 
-    /// @param arranging the commands of the Arrange menu that work in the view
+    /// @param arranging the layout commands that work in the view
     public void bind(Set<Command> arranging) {
         Lens lens = view.lens();
         replace(Command.ZOOM_IN, Handler.always(() -> lens.look(lens.viewport().zoomedTo(lens.viewport().step(true)))));

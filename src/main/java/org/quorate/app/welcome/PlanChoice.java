@@ -8,6 +8,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
+import org.quorate.app.action.Command;
 import org.quorate.app.control.Icons;
 import org.quorate.app.control.LabelledChoice;
 import org.quorate.app.control.Labels;
@@ -59,7 +60,7 @@ public final class PlanChoice {
         VBox content = new VBox(14, Labels.wrapped("Describe the cluster. You can change everything on the canvas later.", "muted"),
                 new HBox(28, form, outcome));
         look();
-        while (dialogs.confirm("Plan racks and nodes", content, DRAW)) {
+        while (dialogs.confirm(Command.PLAN.title(), content, DRAW)) {
             try {
                 return Optional.of(Distributions.applied(PlannedCluster.of(plan()), distribution.getValue()));
             } catch (IllegalArgumentException refused) {

@@ -23,6 +23,7 @@ import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
+import org.quorate.app.action.KeyNames;
 import org.quorate.app.control.Buttons;
 import org.quorate.app.control.Copied;
 import org.quorate.app.control.Icons;
@@ -176,7 +177,7 @@ public final class WelcomePage extends ScrollPane {
         commands.getStyleClass().add("welcome-commands");
         Label drop = Labels.of("Drop both files here", "strong");
         drop.setGraphic(new FontIcon("mdi2t-tray-arrow-down"));
-        VBox target = new VBox(drop, Labels.of("or a support archive", "muted"));
+        VBox target = new VBox(drop, Labels.of("or a support archive, or paste a cluster (%s)".formatted(KeyNames.of(Command.PASTE)), "muted"));
         target.getStyleClass().add("welcome-drop");
         Button choose = start(Command.IMPORT, "a cluster or a spreadsheet", false);
         choose.getStyleClass().add("flat");

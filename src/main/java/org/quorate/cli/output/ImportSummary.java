@@ -1,12 +1,10 @@
 package org.quorate.cli.output;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Gap;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
@@ -39,24 +37,5 @@ public final class ImportSummary {
         Map<ObjectChange.Kind, Long> counts = changes.stream().collect(Collectors.groupingBy(ObjectChange::kind, Collectors.counting()));
         return "Updated %s: %d added, %d changed, %d removed.".formatted(file, counts.getOrDefault(ObjectChange.Kind.ADDED, 0L),
                 counts.getOrDefault(ObjectChange.Kind.CHANGED, 0L), counts.getOrDefault(ObjectChange.Kind.REMOVED, 0L));
-    }
-
-    /// Lists the data that predictions need and the design lacks, with one line for each source that has such data.
-    public static List<String> missingData(Design design) {
-        Map<String, List<String>> bySource = Facts.of(design.topology()).gaps().stream().collect(
-                Collectors.groupingBy(ImportSummary::advice, LinkedHashMap::new, Collectors.mapping(Gap::option, Collectors.toList())));
-        bySource.remove("");
-        return bySource.entrySet().stream().map(entry -> "Not known: %s. %s".formatted(Names.listed(entry.getValue()), entry.getKey()))
-                .toList();
-    }
-
-    private static String advice(Gap gap) {
-        return switch (gap.option()) {
-            case "SBD_DEVICE", "SBD_WATCHDOG_TIMEOUT" -> "Also import /etc/sysconfig/sbd (or /etc/default/sbd) from a node.";
-            case "msgwait" -> "Also import the output of 'sbd -d DISK dump' from a node.";
-            case "two_node", "auto_tie_breaker", "token" -> "Also import /etc/corosync/corosync.conf.";
-            case Gap.FENCE_DEVICES -> "Also import the CIB.";
-            default -> "";
-        };
     }
 }

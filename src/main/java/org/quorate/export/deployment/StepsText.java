@@ -2,6 +2,7 @@ package org.quorate.export.deployment;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.quorate.export.pcs.command.PcsPlan;
 import org.quorate.export.pcs.command.ShellQuoting;
 import org.quorate.finding.LeftOut;
 import org.quorate.text.WordWrap;
@@ -16,7 +17,7 @@ final class StepsText {
     }
 
     static String of(String cluster, List<DeploymentStep> steps, List<String> errors, DeploymentFiles files) {
-        List<String> lines = new ArrayList<>(List.of(("Deployment of the cluster " + ShellQuoting.comment(cluster)).strip(),
+        List<String> lines = new ArrayList<>(List.of("Deployment of the " + PcsPlan.phrase(ShellQuoting.comment(cluster)),
                 Deployment.CAUTION, "Run one command at a time, and stop if it fails."));
         addList(lines, "Errors in the design:", errors);
         addList(lines, "Warnings:", files.warnings());

@@ -30,7 +30,6 @@ import org.quorate.app.action.Command;
 import org.quorate.app.canvas.state.Viewport;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
-import org.quorate.app.preview.Highlight;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.theme.Theme;
 import org.quorate.app.theme.Themes;
@@ -246,8 +245,7 @@ class CanvasViewTest {
         assertThat(node(robot, "#canvas-empty").isVisible()).isFalse();
         WaitForAsyncUtils.asyncFx(() -> session.replace(Design.EMPTY, true));
         Frames.pass();
-        assertThat(robot.lookup("#canvas-empty .button").queryLabeled().getText()).isEqualTo("Plan racks and nodes…");
-        assertThat(robot.lookup("#canvas-empty .label").queryLabeled().getText()).startsWith("Or drag a cluster node here");
+        assertThat(robot.lookup("#canvas-empty .label").queryLabeled().getText()).startsWith("Drag a cluster node here");
     }
 
     @Test

@@ -64,7 +64,7 @@ class CsvImportTest {
             ((ComboBox<?>) form.getContent().lookup("#csv-role-0")).getSelectionModel().selectFirst();
         });
         window.dialogs().willAnswer("Cancel");
-        window.run(Command.IMPORT_SPREADSHEET);
+        window.run(Command.IMPORT_FILES);
         window.settle();
 
         window.dialogs().willOpen(file);
@@ -73,7 +73,7 @@ class CsvImportTest {
             ((CheckBox) pane.lookup("#csv-all-rows")).fire();
         });
         window.dialogs().willAnswer("Import");
-        window.run(Command.IMPORT_SPREADSHEET);
+        window.run(Command.IMPORT_FILES);
         window.settle();
 
         assertThat(window.design().topology().all(ClusterNode.class)).extracting(Element::name).contains("node1", "db1")

@@ -23,10 +23,10 @@ class DeploymentPanelTest {
     @Test
     void theKeyboardSavesTheFolderAndCopiesTheLastCommand(TestWindow window) throws Exception {
         window.open(TestWindow.threeNodes());
-        window.run(Command.PANEL_EXPORT);
+        window.run(Command.EXPORT);
         KeyEvent shiftTab = new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.TAB, true, false, false, false);
-        moveFocus(window, "#export-format", () -> Frames.after(() -> window.stage().getScene().getFocusOwner().fireEvent(shiftTab)));
-        window.tap(KeyCode.DOWN);
+        moveFocus(window, "#export-deployment", () -> Frames.after(() -> window.stage().getScene().getFocusOwner().fireEvent(shiftTab)));
+        window.tap(KeyCode.SPACE);
         Frames.until(() -> window.lookup(".deployment-step").tryQuery().isPresent());
         assertThat(window.labels("#export-caution")).singleElement().asString().contains("new cluster");
         window.dialogs().willChoose(window.home());
@@ -49,7 +49,8 @@ class DeploymentPanelTest {
     @Test
     void errorsWarningsAndOmissionsAreShown(TestWindow window) throws Exception {
         window.open(Designs.cluster().nodes(2).resource("vip", "ocf:heartbeat:IPaddr2").design());
-        choose(window, "deployment");
+        window.run(Command.EXPORT);
+        window.fire("#export-deployment");
         Frames.until(() -> window.lookup(".deployment-step").tryQuery().isPresent());
         Frames.until(() -> window.lookup("#export-errors").query().isVisible());
         assertThat(window.labels("#export-complete")).singleElement().asString().contains("1 warning", "vip", "an address");

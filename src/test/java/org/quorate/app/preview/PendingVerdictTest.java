@@ -68,9 +68,10 @@ class PendingVerdictTest implements PreviewPanel.Saving {
                 Platform::runLater, Platform::runLater, Duration.ZERO, new SimpleBooleanProperty(true));
         GoalTask goals =
                 new GoalTask(session, new Tasks(searches::add, Platform::runLater), check, _ -> checker, () -> false, each -> each);
-        Format format = new Format(exporter.format(), exporter, List.of(), List.of(), ".txt", Highlight.SHELL, false);
+        Format format =
+                new Format("only", exporter.format(), exporter, List.of(), List.of(), ".txt", Highlight.SHELL, Format.Extent.DESIGN);
         PreviewPanel panel = new PreviewPanel(session, new Selection(session), check, goals, new DesignStore(session), List.of(format),
-                new Tasks(Platform::runLater, Platform::runLater), window.actions(), window.dialogs(), this);
+                new Tasks(Platform::runLater, Platform::runLater), window.dialogs(), this);
         Stage stage = new Stage();
         shown.set(stage);
         stage.setScene(new Scene(panel.content()));

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import javafx.geometry.Bounds;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
@@ -19,8 +20,10 @@ import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
 import org.quorate.app.canvas.gesture.Spots;
+import org.quorate.app.settings.SettingsFile;
 import org.quorate.designfile.DesignText;
 import org.quorate.export.ExportOptions;
+import org.quorate.export.pcs.PcsExporter;
 import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
@@ -73,8 +76,9 @@ class PreviewPanelTest {
                   resources: [{primitive: watch, agent: "ocf:shop:probe"}]
                 """).design());
         window.openPanel("export");
-        Frames.until(() -> script(window).contains("ocf:shop:probe"));
-        assertThat(script(window)).contains("door-state");
+        window.fire("#export-script");
+        window.settle();
+        assertThat(script(window)).contains("ocf:shop:probe", "door-state");
     }
 
     @Test
@@ -83,6 +87,7 @@ class PreviewPanelTest {
         Path file = window.home().resolve("other.sh");
         window.dialogs().willChoose(file);
         window.run(Command.EXPORT);
+        window.fire("#export-save");
         Frames.until(() -> Files.exists(file));
         assertThat(window.dialogs().proposed()).isEqualTo("web-shop-2.sh");
     }
@@ -93,21 +98,67 @@ class PreviewPanelTest {
         Path file = window.home().resolve("cluster.sh");
         window.dialogs().willChoose(file);
         window.run(Command.EXPORT);
+        window.fire("#export-save");
         Frames.until(() -> Files.exists(file));
         assertThat(file).content().contains("guest1");
     }
 
     @Test
-    void theCommandStopsAtATextThatLeavesSomethingOut(TestWindow window) throws Exception {
+    void exportSaysWhatIsLeftOutAndSavesOnlyOnDemand(TestWindow window) throws Exception {
         window.open(Designs.cluster().nodes(3).fenceEach().design());
         Path file = window.home().resolve("cluster.sh");
         window.dialogs().willChoose(file);
         window.run(Command.EXPORT);
-        Frames.until(() -> window.stage().getScene().getFocusOwner() == window.lookup("#export-save").query());
+        window.settle();
         assertThat(window.labels("#export-complete")).singleElement().asString().contains("give node1, node2 and node3 an address");
         assertThat(file).doesNotExist();
         window.fire("#export-save");
         Frames.until(() -> Files.exists(file));
+    }
+
+    @Test
+    void bothPcsScriptsOpenAtTheirFirstCommand(TestWindow window) throws Exception {
+        window.open(Changes.cluster(TestWindow.threeNodes(), cluster -> cluster.withName("cluster")));
+        window.run(Command.EXPORT);
+        CodeArea text = window.lookup("#script").queryAs(CodeArea.class);
+        for (String choice : List.of("#export-commands", "#export-script", "#export-commands")) {
+            window.fire(choice);
+            window.settle();
+            Frames.pass();
+            assertThat(text.getText(text.firstVisibleParToAllParIndex())).as(choice).contains("pcs host auth");
+            assertThat(text.getText()).doesNotContain("he cluster cluster");
+        }
+        assertThat(window.labels("#export-explanation")).singleElement().asString().contains("new, empty cluster");
+    }
+
+    @Test
+    void theChoiceOutlastsARestart(TestWindow window) {
+        window.run(Command.EXPORT);
+        window.fire("#export-deployment");
+
+        List<Format> formats = Stream.of("commands", "deployment").map(id -> new Format(id, id, new PcsExporter(),
+                List.of(), List.of(Style.PLAIN), ".sh", Highlight.SHELL, Format.Extent.DESIGN)).toList();
+        Frames.after(() -> {
+            FormatChoice restarted = new FormatChoice(formats);
+            restarted.rememberIn(new SettingsFile(window.home().resolve("settings")));
+            assertThat(restarted.chosen().getValue().id()).isEqualTo("deployment");
+        });
+    }
+
+    @Test
+    void aFragmentAsksForASelectionAndContainsOnlyThatGuest(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        window.run(Command.EXPORT);
+        ComboBox<Format> format = window.lookup("#export-format").queryComboBox();
+        Frames.after(() -> format.setValue(format.getItems().get(1)));
+        window.settle();
+        assertThat(script(window)).isEmpty();
+        assertThat(window.labels("#export-complete")).singleElement().asString().startsWith("Select the objects");
+        assertThat(window.lookup("#export-save").queryButton().isDisabled()).isTrue();
+
+        window.select(window.design().topology().named(VirtualMachine.class, "guest2").orElseThrow().id());
+        window.settle();
+        assertThat(script(window)).contains("name=\"remote-node\"", "vm-guest2").doesNotContain("vm-guest1");
     }
 
     @Test
@@ -145,8 +196,8 @@ class PreviewPanelTest {
         window.openPanel("export");
         ComboBox<Format> format = window.lookup("#export-format").queryComboBox();
         Label caution = window.lookup("#export-caution").queryAs(Label.class);
-        Format crmsh = format.getItems().get(4);
-        Format cib = format.getItems().get(3);
+        Format crmsh = format.getItems().get(3);
+        Format cib = format.getItems().getFirst();
 
         Frames.after(() -> format.setValue(crmsh));
         Frames.until(() -> script(window).contains("primitive web"));
@@ -158,11 +209,9 @@ class PreviewPanelTest {
         assertThat(caution.isVisible()).isFalse();
 
         window.select(Designs.id("web"));
-        window.fire("#export-part");
+        Frames.after(() -> format.setValue(format.getItems().get(1)));
         Frames.until(() -> !script(window).contains("other"));
         assertThat(caution.getText()).contains("merges by ID and removes nothing");
-        window.fire("#export-part");
-        Frames.after(() -> format.setValue(format.getItems().getFirst()));
     }
 
     @Test
@@ -170,6 +219,7 @@ class PreviewPanelTest {
         Design design = Designs.cluster().nodes(2).design();
         window.open(design.withInfo(Components.with(design.info(), "pcs", Optional.of("0.12"))));
         window.openPanel("export");
+        window.fire("#export-script");
         ComboBox<String> target = window.lookup("#export-target").queryComboBox();
         Frames.until(() -> script(window).contains("\nPCS=0.12\n"));
         assertThat(target.getValue()).isEqualTo("Version set in the design");
@@ -184,6 +234,7 @@ class PreviewPanelTest {
     void anUnsafeChangeIsSavedOnlyOnDemand(TestWindow window) throws Exception {
         window.open(Designs.cluster().nodes(3).links(1).fenceEach().design());
         window.openPanel("export");
+        window.fire("#export-script");
         ComboBox<Style> style = window.lookup("#export-style").queryComboBox();
         Frames.after(() -> style.setValue(Style.CHANGES));
         window.commit(Edit.remove("Delete", List.of(Designs.id("fence-node3"))));
@@ -207,9 +258,9 @@ class PreviewPanelTest {
     void itIsWrittenInTheStyleThatIsChosen(TestWindow window) throws Exception {
         window.open(Designs.cluster().nodes(2).fenceEach().resource("db").resource("web").design());
         window.openPanel("export");
-        ComboBox<Style> style = window.lookup("#export-style").queryComboBox();
-        Frames.after(() -> style.setValue(Style.PLAIN));
         Frames.until(() -> script(window).contains("build [CIB] | push"));
+        window.fire("#export-script");
+        ComboBox<Style> style = window.lookup("#export-style").queryComboBox();
         Frames.after(() -> style.setValue(Style.CHANGES));
         Frames.until(() -> script(window).isEmpty());
         assertThat(window.labels("#export-complete")).containsExactly("No changes since the last save.");
@@ -270,6 +321,7 @@ class PreviewPanelTest {
     void noScriptOfChangesBeginsAtWhatWasNeverSaved(TestWindow window) throws Exception {
         Frames.after(() -> window.session().replace(Designs.cluster().nodes(2).resource("db").design(), false));
         window.openPanel("export");
+        window.fire("#export-script");
         ComboBox<Style> style = window.lookup("#export-style").queryComboBox();
         Frames.after(() -> style.setValue(Style.CHANGES));
         Frames.until(() -> script(window).isEmpty()
@@ -285,9 +337,9 @@ class PreviewPanelTest {
                 """));
         Frames.until(() -> window.design().topology().named(Primitive.class, "db").isPresent());
         window.openPanel("export");
+        window.fire("#export-script");
         ComboBox<Style> style = window.lookup("#export-style").queryComboBox();
         assertThat(style.getItems()).contains(Style.CHANGES_SINCE_IMPORT).doesNotContain(Style.CHANGES);
-        Frames.after(() -> style.setValue(Style.CHANGES_SINCE_IMPORT));
         Frames.until(() -> window.labels("#export-complete").contains("No changes since the import."));
 
         window.commit(Edit.remove("Delete", List.of(window.design().topology().named(Primitive.class, "db").orElseThrow().id())));
@@ -296,6 +348,5 @@ class PreviewPanelTest {
 
         assertThat(script(window)).contains("resource remove db");
         assertThat(style.getItems()).contains(Style.CHANGES);
-        assertThat(window.lookup("#preview-report").queryButton().isDisabled()).isFalse();
     }
 }

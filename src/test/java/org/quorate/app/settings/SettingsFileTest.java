@@ -30,6 +30,13 @@ class SettingsFileTest {
     }
 
     @Test
+    void theKeysOfAMergedCommandRunItsSuccessor() throws IOException {
+        Path file = Files.writeString(home.resolve("settings.properties"), "key.panel-export=F3\nkey.import-spreadsheet=F4");
+        assertThat(new SettingsFile(file).get().keys()).isEqualTo(Map.of(Command.IMPORT_FILES, List.of(KeyCombination.valueOf("F4")),
+                Command.EXPORT, List.of(Command.EXPORT.keys().getFirst(), KeyCombination.valueOf("F3"))));
+    }
+
+    @Test
     void anUnreadableFileIsNoReasonNotToStart() throws IOException {
         Path file = Files.writeString(home.resolve("settings.properties"), "theme=\\u00zz\nwidth=wide");
         assertThat(new SettingsFile(file).get()).isEqualTo(Settings.DEFAULT);

@@ -121,7 +121,7 @@ class TablesViewTest {
         Files.writeString(file, Files.readString(file).replace(",64,", ",32,"));
         window.dialogs().willOpen(file);
         window.dialogs().willAgree();
-        window.fire("#import-csv");
+        window.run(Command.IMPORT_FILES);
         Frames.until(() -> !window.session().isUntouched());
         assertThat(window.design().topology().named(Host.class, "remote2").flatMap(Host::memory)).contains(32 * 1024);
     }

@@ -122,7 +122,7 @@ final class DesignForms {
                         Field.of("cibAttributes", "CIB attributes", Editors.options()).help("Attributes of the <cib> XML element, such as epoch"),
                         Field.of("unknown", "Not imported", Controls.<List<ClusterPart>>readOnly(
                                 parts -> parts.isEmpty() ? "nothing" : String.join(", ", parts.stream().map(ClusterPart::words).toList())))
-                                .help("Configuration that was missing from the imported files. Add it with File > Import into this design."),
+                                .help("Configuration that was missing from the imported files. Add it with File > Import."),
                         Field.of("sections", "CIB sections", Controls.<List<String>>readOnly(names -> names.isEmpty() ? "default" : String.join(", ", names)))
                                 .help("Sections of the imported CIB, if they differ from the default sections or order")).folded()));
     }

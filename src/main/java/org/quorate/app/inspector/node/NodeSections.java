@@ -55,7 +55,7 @@ public final class NodeSections extends VBox {
         this.actions = actions;
         this.go = go;
         asking = new Newest(tasks);
-        Button simulate = Buttons.of("Simulate this failure", "mdi2f-flask-outline", this::simulate);
+        Button simulate = Buttons.of(Command.FAIL_SELECTION.text(), "mdi2f-flask-outline", this::simulate);
         simulate.setId("node-simulate");
         failure = new FoldingSection("", new VBox(10, effects, simulate));
         setUp.setId("node-set-up-fencing");

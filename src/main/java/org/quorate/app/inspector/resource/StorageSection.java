@@ -57,7 +57,7 @@ final class StorageSection {
     private void pick(ChoiceButton below) {
         List<Volume> volumes = storage().volumes();
         if (volumes.isEmpty()) {
-            context.show(advice, List.of(new Advice("The design has no volume. Choose Insert > Shared storage.", Optional.empty())));
+            context.show(advice, List.of(new Advice("The design has no volume. Add storage from the palette.", Optional.empty())));
             return;
         }
         Picker.ofOne(volumes.stream().map(Volume::title).toList(),

@@ -25,9 +25,13 @@ public record PcsPlan(String clusterName, List<Member> nodes, Optional<Setup> se
         leftOut = List.copyOf(leftOut);
     }
 
-    /// For a sentence; an imported configuration may have no name.
+    /// For a sentence; an imported configuration may have no name, and a new one is named "cluster".
     public String cluster() {
-        return ("cluster " + clusterName).strip();
+        return phrase(clusterName);
+    }
+
+    public static String phrase(String name) {
+        return name.equals("cluster") ? name : ("cluster " + name).strip();
     }
 
     /// The reason of each command that has `--force`.

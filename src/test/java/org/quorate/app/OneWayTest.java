@@ -1,0 +1,149 @@
+package org.quorate.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javafx.scene.Node;
+import javafx.scene.Scene;
+import javafx.scene.control.Button;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.ListView;
+import javafx.scene.control.Menu;
+import javafx.scene.control.MenuBar;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyCombination;
+import javafx.scene.layout.StackPane;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.quorate.app.action.Actions;
+import org.quorate.app.action.Command;
+import org.quorate.app.action.Keys;
+import org.quorate.app.action.Menus;
+import org.quorate.app.finder.Entry;
+import org.quorate.app.finder.Finder;
+import org.quorate.model.Design;
+import org.quorate.platform.OperatingSystem;
+
+/// Each command has one name and one entry, and is reachable by its keys and by the search.
+@ExtendWith(WindowExtension.class)
+class OneWayTest {
+
+    private final List<Command> runs = new ArrayList<>();
+
+    private Actions recording(Keys keys) {
+        Actions actions = new Actions(keys);
+        Stream.of(Command.values()).forEach(command -> actions.bind(command, () -> runs.add(command)));
+        return actions;
+    }
+
+    private static List<Menu> menus(TestWindow window) {
+        return window.lookup(".menu-bar").queryAs(MenuBar.class).getMenus();
+    }
+
+    private static Stream<MenuItem> items(MenuItem item) {
+        return item instanceof Menu menu ? menu.getItems().stream().flatMap(OneWayTest::items) : Stream.of(item);
+    }
+
+    @ParameterizedTest
+    @EnumSource(OperatingSystem.class)
+    void everyCommandRunsByItsKeysWithOrWithoutAMenuItem(OperatingSystem system, TestWindow window) {
+        KeyCombination own = KeyCombination.valueOf("Shortcut+Alt+F12");
+        Keys keys = new Keys(Map.of());
+        Stream.of(Command.values()).forEach(command -> command.keys(system).stream().findFirst().ifPresent(key -> keys.set(command, key)));
+        Frames.after(() -> {
+            Actions actions = recording(keys);
+            // A system menu bar would replace that of the test's window; on macOS the scene has all keys anyway.
+            StackPane root = system == OperatingSystem.MACOS ? new StackPane() : new StackPane(new Menus(actions).bar(system));
+            Scene scene = new Scene(root);
+            root.applyCss();
+            SceneInput.commandKeys(scene, actions);
+            for (Command command : Command.values()) {
+                keys.of(command).forEach(key -> assertRuns(scene, key, command));
+            }
+            for (Command command : Command.values()) {
+                keys.set(command, own);
+                assertRuns(scene, own, command);
+            }
+        });
+    }
+
+    private void assertRuns(Scene scene, KeyCombination key, Command command) {
+        runs.clear();
+        assertThat(scene.getAccelerators()).as(command.id()).containsKey(key);
+        scene.getAccelerators().get(key).run();
+        assertThat(runs).containsExactly(command);
+    }
+
+    @Test
+    void everyCommandIsFoundByItsName(TestWindow window) {
+        Frames.after(() -> {
+            StackPane layer = (StackPane) new Scene(new StackPane()).getRoot();
+            Finder finder = new Finder(window.session(), recording(new Keys(Map.of())), _ -> {}, _ -> {}, layer);
+            finder.open(List.of(finder.commands(_ -> true).toList()), _ -> Optional.empty());
+            for (Command command : Command.values()) {
+                ((TextField) layer.lookup("#finder-field")).setText(command.title());
+                runs.clear();
+                ((ListView<?>) layer.lookup("#finder-list")).getItems().stream().limit(5).forEach(entry -> ((Entry) entry).run().run());
+                assertThat(runs).as(command.title()).contains(command);
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"COMMAND_PALETTE", "FIND", "QUICK_ADD"})
+    void eachSearchKeyFindsObjectsCommandsRulesAndAgents(Command key, TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        window.run(key);
+        for (String wanted : List.of("san-1", "Zoom to fit", "FEN-23", "nginx")) {
+            Frames.after(() -> window.lookup("#finder-field").queryAs(TextField.class).setText(wanted));
+            assertThat(window.lookup("#finder-list").<Entry>queryListView().getItems()).anyMatch(entry -> entry.text().contains(wanted));
+        }
+        window.push(KeyCode.ESCAPE);
+    }
+
+    @Test
+    void sixShortMenusListNoCommandTwice(TestWindow window) {
+        assertThat(menus(window)).extracting(Menu::getText).containsExactly("File", "Edit", "View", "Cluster", "What-if", "Help");
+        assertThat(menus(window)).allSatisfy(menu -> assertThat(menu.getItems()).as("fits 720 pixels").hasSizeLessThanOrEqualTo(22));
+        List<String> ids = menus(window).stream().flatMap(OneWayTest::items).map(MenuItem::getId).filter(id -> id != null).toList();
+        assertThat(ids).doesNotHaveDuplicates().filteredOn(id -> id.matches("menu-(new|plan|import|find|quick|command).*"))
+                .containsExactlyInAnyOrder("menu-new", "menu-new-window", "menu-import", "menu-command-palette");
+    }
+
+    @Test
+    void theToolbarUsesTheNamesOfTheCommandsAndFits1280Pixels(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        Frames.after(() -> window.stage().setWidth(1280));
+        Frames.until(() -> window.stage().getScene().getWidth() <= 1280);
+        Frames.pass();
+        for (Command command : Command.values()) {
+            for (Labeled button : window.lookup("#tool-" + command.id()).queryAllAs(Labeled.class)) {
+                assertThat(button.getText()).isIn("", command.text());
+                assertThat(button.localToScene(button.getLayoutBounds()).getMaxX()).as(command.id()).isLessThanOrEqualTo(1280);
+            }
+        }
+    }
+
+    @Test
+    void newOffersFourChoicesAndAnEmptyDesignFirst(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        List<String> choices = new ArrayList<>();
+        window.dialogs().willFill(content -> {
+            content.getChildrenUnmodifiable().stream().map(Node::getId).forEach(choices::add);
+            ((Button) content.getChildrenUnmodifiable().getFirst()).fire();
+        });
+
+        window.run(Command.NEW);
+
+        assertThat(choices).containsExactly("choice-new-empty", "choice-plan", "choice-new-cluster", "choice-new-from-template");
+        assertThat(window.design()).isEqualTo(Design.EMPTY);
+    }
+}
