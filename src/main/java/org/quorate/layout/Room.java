@@ -1,5 +1,6 @@
 package org.quorate.layout;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
@@ -15,10 +16,13 @@ import org.quorate.model.Diagram.Size;
 /// @param gapY distance that is kept above and below something new
 record Room(double left, double top, double gapX, double gapY) {
 
+    /// Boxes that were dropped by hand form a row although their tops differ by less than this.
+    private static final double ROW_TOLERANCE = 24;
+
     /// Leaves boxes where they are, but for those right of one that has grown and below it: they make room by that much.
     ///
     /// Boxes beside each other stay so by the first pass, which looks at x alone. All others are one above the other, and the
-    /// second pass keeps them so where they would meet.
+    /// second pass keeps them so where they would meet. It moves whole rows.
     ///
     /// @param before apart from each other
     /// @param now    their sizes, in the same order
@@ -41,20 +45,41 @@ record Room(double left, double top, double gapX, double gapY) {
             Size size = now.get(across[i]);
             after[across[i]] = new Rect(x, Math.max(top, box.y()), size.width(), size.height());
         }
-        int[] down = order(before, Rect::y);
-        for (int i = 0; i < down.length; i++) {
-            Rect box = after[down[i]];
-            double y = box.y();
-            for (int j = 0; j < i; j++) {
-                Rect other = after[down[j]];
-                double distance = before.get(down[i]).y() - bottom[down[j]];
-                if (distance >= 0 && box.x() < other.right() && other.x() < box.right()) {
-                    y = Math.max(y, other.bottom() + Math.min(gapY, distance));
+        List<Integer> above = new ArrayList<>();
+        for (List<Integer> row : rows(before, bottom)) {
+            double shift = 0;
+            for (int index : row) {
+                Rect box = after[index];
+                for (int upper : above) {
+                    Rect other = after[upper];
+                    double distance = before.get(index).y() - bottom[upper];
+                    if (distance >= 0 && box.x() < other.right() && other.x() < box.right()) {
+                        shift = Math.max(shift, other.bottom() + Math.min(gapY, distance) - box.y());
+                    }
                 }
             }
-            after[down[i]] = box.moved(0, y - box.y());
+            for (int index : row) {
+                after[index] = after[index].moved(0, shift);
+            }
+            above.addAll(row);
         }
         return List.of(after);
+    }
+
+    /// Groups the indexes of boxes that are beside each other at about one height, from the top.
+    private static List<List<Integer>> rows(List<Rect> boxes, double[] bottom) {
+        List<List<Integer>> rows = new ArrayList<>();
+        double limit = Double.NEGATIVE_INFINITY;
+        for (int index : order(boxes, Rect::y)) {
+            double y = boxes.get(index).y();
+            if (y >= limit) {
+                rows.add(new ArrayList<>());
+                limit = y + ROW_TOLERANCE;
+            }
+            rows.getLast().add(index);
+            limit = Math.min(limit, bottom[index]);
+        }
+        return rows;
     }
 
     /// Moves stored positions into the room and apart. Boxes that have outgrown their distances stay beside or below each other.

@@ -19,12 +19,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.MachineRole;
 import org.quorate.compose.RoleChange;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.LocationConstraint;
+import org.quorate.model.Machine;
 import org.quorate.model.Settings;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Rules;
@@ -232,7 +234,8 @@ class LessonsTest {
         Design start = large.start();
         Design design = start;
         for (String host : List.of("node17", "node18")) {
-            design = RoleChange.toRemoteNode(design, Facts.of(design.topology()), ElementId.of(host)).orElseThrow().edit().apply(design);
+            Machine machine = design.topology().find(ElementId.of(host), Machine.class).orElseThrow();
+            design = RoleChange.of(design, Facts.of(design.topology()), machine, MachineRole.REMOTE).choices().getFirst().edit().apply(design);
         }
         assertThat(new Judge(large.lesson(), start).score(design).missed()).extracting(Goal::text).containsOnly("the design has no error",
                 "QUO-20 is fixed", "RES-05 is fixed", "64 guest nodes", "node01 crashes: db44 runs on guest44",

@@ -14,7 +14,6 @@ import org.quorate.app.action.Command;
 import org.quorate.app.control.Popups;
 import org.quorate.app.fencing.FencingCommand;
 import org.quorate.compose.ContextActions;
-import org.quorate.compose.RoleChange;
 import org.quorate.model.ElementId;
 
 /// The canvas' context menu: first what is usually done with such an element in a cluster, then what can be done with any selection.
@@ -72,12 +71,6 @@ final class CanvasMenu {
             MenuItem fail = item(action);
             fail.setText("Simulate failure");
             items.add(fail);
-        });
-        RoleChange.toRemoteNode(view.model().session().design(), view.model().session().facts(), only.get()).ifPresent(offer -> {
-            MenuItem item = new MenuItem("Convert to remote node");
-            item.setId("deed-remote-instead");
-            item.setOnAction(_ -> view.model().session().commit(offer.edit()));
-            items.add(item);
         });
         return items;
     }

@@ -1,19 +1,16 @@
 package org.quorate.app.inspector;
 
 import java.util.List;
-import java.util.function.Consumer;
 import javafx.scene.layout.Region;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.inspector.editor.Editor;
 import org.quorate.app.inspector.editor.Form;
 import org.quorate.app.inspector.editor.FormContext;
 import org.quorate.app.inspector.editor.RecordEditor;
-import org.quorate.app.inspector.form.Forms;
 import org.quorate.compose.Naming;
 import org.quorate.compose.UnitAddresses;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
-import org.quorate.model.edit.Edit;
 
 /// The form of one element, or of several of one kind, in step with the session.
 final class ElementForm<R extends Record> {
@@ -23,27 +20,19 @@ final class ElementForm<R extends Record> {
     private final List<ElementId> ids;
     private final Editor<R> editor;
 
-    private ElementForm(Form<R> form, List<Element> elements, FormContext context, DesignSession session, Consumer<Edit> commit) {
+    private ElementForm(Form<R> form, List<Element> elements, FormContext context, DesignSession session) {
         this.form = form;
         this.session = session;
         ids = elements.stream().map(Element::id).toList();
         editor = RecordEditor.of(form).create(context.editing(ids),
-                change -> commit.accept(Naming.keptDescriptive(UnitAddresses.keptTogether(ElementEdits.of(form, present(), change, session.design())),
+                change -> session.commit(Naming.keptDescriptive(UnitAddresses.keptTogether(ElementEdits.of(form, present(), change, session.design())),
                         ids.stream().filter(session::isNew).toList())));
         editor.node().getStyleClass().add("element-form");
         show();
     }
 
-    @SuppressWarnings("unchecked")
-    static ElementForm<?> of(Forms forms, List<Element> elements, boolean isPart, FormContext context, DesignSession session, Consumer<Edit> commit) {
-        Class<? extends Record> type = (Class<? extends Record>) elements.getFirst().getClass();
-        Form<? extends Record> whole = forms.of(type);
-        Form<? extends Record> form = isPart ? whole.asPart() : whole;
-        return make(form, elements, context, session, commit);
-    }
-
-    private static <R extends Record> ElementForm<R> make(Form<R> form, List<Element> elements, FormContext context, DesignSession session, Consumer<Edit> commit) {
-        return new ElementForm<>(form, elements, context, session, commit);
+    static <R extends Record> ElementForm<R> of(Form<R> form, List<Element> elements, FormContext context, DesignSession session) {
+        return new ElementForm<>(form, elements, context, session);
     }
 
     Region node() {

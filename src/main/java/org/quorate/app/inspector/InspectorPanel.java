@@ -2,6 +2,7 @@ package org.quorate.app.inspector;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javafx.beans.binding.Bindings;
 import javafx.event.ActionEvent;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -41,6 +43,7 @@ import org.quorate.app.explain.WhySection;
 import org.quorate.app.fencing.FencingSummary;
 import org.quorate.app.inspector.editor.Editor;
 import org.quorate.app.inspector.editor.FoldingSection;
+import org.quorate.app.inspector.editor.Form;
 import org.quorate.app.inspector.editor.FormContext;
 import org.quorate.app.inspector.editor.RecordEditor;
 import org.quorate.app.inspector.editor.RowEditor;
@@ -65,8 +68,10 @@ import org.quorate.model.Constraint;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.Machine;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.model.edit.References;
 import org.quorate.rules.CheckResult;
 
 /// Shows what is selected and lets it be edited; without a selection, the design itself.
@@ -95,7 +100,14 @@ public final class InspectorPanel implements Panel {
     private final FencingSummary fencing;
     private final NodeSections nodeSections;
     private final DependsOnSection dependsOn;
+    private final RoleField role;
+    /// name, role and agent
+    private final VBox identity = new VBox();
+    private final VBox parameters = new VBox();
     private final VBox body = new VBox();
+    /// everything that can be edited
+    private final VBox fields = new VBox();
+    private final VBox explanations = new VBox();
     private final ScrollPane scroll = new ScrollPane();
     private final ScrollAnchor anchor;
     private final FindingsBar findings;
@@ -129,7 +141,9 @@ public final class InspectorPanel implements Panel {
         nodeSections = new NodeSections(session, tasks, actions, go);
         dependsOn = new DependsOnSection(tasks, actions, highlight, goals);
         Region slack = new Region();
-        scroll.setContent(new VBox(head, locks, fencing, resources.node(), dependsOn.node(), explanation.node(), new VBox(slack, body)));
+        role = new RoleField(session, selection);
+        fields.getChildren().addAll(identity, resources.typeNode(), parameters, resources.node(), body);
+        scroll.setContent(new VBox(head, locks, new VBox(slack, fields), fencing, dependsOn.node(), explanation.node(), explanations));
         anchor = new ScrollAnchor(scroll, slack);
         findings = new FindingsBar(remedy, why);
         content = new VBox(scroll, findings);
@@ -137,8 +151,10 @@ public final class InspectorPanel implements Panel {
         scroll.setId("inspector");
         scroll.setFitToWidth(true);
         scroll.getContent().getStyleClass().add("inspector");
-        body.getStyleClass().add("inspector-body");
-        body.addEventHandler(ActionEvent.ACTION, this::rememberFold);
+        identity.getStyleClass().add("inspector-identity");
+        List.of(fields, parameters, body, explanations).forEach(box -> box.getStyleClass().add("inspector-body"));
+        List.of(identity, parameters, body).forEach(box -> box.managedProperty().bind(Bindings.isNotEmpty(box.getChildren())));
+        fields.addEventHandler(ActionEvent.ACTION, this::rememberFold);
         lock.setId("inspector-lock");
         lock.setGraphic(new FontIcon("mdi2l-lock-outline"));
         lock.setMaxWidth(Double.MAX_VALUE);
@@ -208,13 +224,14 @@ public final class InspectorPanel implements Panel {
     ///
     /// @param component of a record, or the name of a parameter or an option
     public void focus(String component) {
-        FoldingSection.attachBodies(body);
+        FoldingSection.attachBodies(fields);
         scroll.applyCss();
-        Optional<Node> row = RowEditor.unfoldWith(body, component);
+        Optional<Node> row = RowEditor.unfoldWith(fields, component);
         scroll.applyCss();
         scroll.layout();
-        Optional<Node> field = Optional.ofNullable(resources.node().lookup("#" + component)).or(() -> Stream.of("#field-" + component, "#parameter-" + component, "#option-" + component, "#field-instanceAttributes", "#field-name")
-                .map(row.orElse(body)::lookup).filter(Objects::nonNull).findFirst());
+        Optional<Node> field = Optional.ofNullable(resources.node().lookup("#" + component))
+                .or(() -> Optional.ofNullable(resources.typeNode().lookup("#" + component))).or(() -> Stream.of("#field-" + component, "#parameter-" + component, "#option-" + component, "#field-instanceAttributes", "#field-name")
+                .map(row.orElse(fields)::lookup).filter(Objects::nonNull).findFirst());
         field.ifPresent(this::scrollTo);
         // what is missing, else what can be typed into; never the heading of a section, which Enter would fold
         Node first = field.stream().flatMap(InspectorPanel::controls).filter(control -> !control.getStyleClass().contains("section-heading"))
@@ -247,9 +264,9 @@ public final class InspectorPanel implements Panel {
 
     /// Puts the cursor into the first field that is empty and must not be, if there is one.
     public void focusNeeded() {
-        FoldingSection.attachBodies(body);
-        body.applyCss();
-        body.lookupAll(".text-input").stream().map(TextInputControl.class::cast).filter(TextEditor::isMissing).findFirst().ifPresent(field -> {
+        FoldingSection.attachBodies(fields);
+        fields.applyCss();
+        fields.lookupAll(".text-input").stream().map(TextInputControl.class::cast).filter(TextEditor::isMissing).findFirst().ifPresent(field -> {
             scrollTo(field);
             field.requestFocus();
         });
@@ -278,7 +295,7 @@ public final class InspectorPanel implements Panel {
     }
 
     private void build(List<Element> elements, List<Element> parts) {
-        body.getChildren().clear();
+        List.of(identity, parameters, body, explanations).forEach(box -> box.getChildren().clear());
         shows = new ArrayList<>();
         if (elements.isEmpty()) {
             buildDesign();
@@ -290,8 +307,7 @@ public final class InspectorPanel implements Panel {
             if (elements.size() > 1) {
                 buildDifferences(elements);
             }
-            add(elements, false);
-            parts.forEach(part -> add(List.of(part), true));
+            buildForms(elements, parts);
             if (elements.size() == 1) {
                 buildNodeSections(elements.getFirst());
                 buildMentions(elements.getFirst());
@@ -299,15 +315,14 @@ public final class InspectorPanel implements Panel {
                 buildSelected(elements);
             }
         }
-        body.lookupAll(".section").stream().filter(FoldingSection.class::isInstance).map(FoldingSection.class::cast)
+        fields.lookupAll(".section").stream().filter(FoldingSection.class::isInstance).map(FoldingSection.class::cast)
                 .forEach(section -> section.fold(folded.getOrDefault(section.getUserData(), section.isFolded())));
         anchor.release();
         scroll.setVvalue(0);
     }
 
-    /// The form of a resource is long, so the sections of its node come first.
     private void buildNodeSections(Element element) {
-        body.getChildren().add(element instanceof Primitive ? 0 : body.getChildren().size(), nodeSections);
+        explanations.getChildren().add(nodeSections);
         shows.add(() -> nodeSections.show(element.id()));
         nodeSections.show(element.id());
     }
@@ -334,9 +349,9 @@ public final class InspectorPanel implements Panel {
         rule.setWrapText(true);
         rule.setMaxWidth(Double.MAX_VALUE);
         rule.getStyleClass().addAll("card", "finding-card", "info");
-        body.getChildren().add(rule);
+        identity.getChildren().add(rule);
         if (elements.size() > MOST_LISTED) {
-            body.getChildren().add(Labels.wrapped("To edit individual values, use the Table view or select fewer objects.", "muted"));
+            identity.getChildren().add(Labels.wrapped("To edit individual values, use the Table view or select fewer objects.", "muted"));
             return;
         }
         List<Difference> differences = Difference.of(elements);
@@ -348,7 +363,7 @@ public final class InspectorPanel implements Panel {
                 shows.add(table::show);
                 tables.getChildren().add(table.node());
             }
-            body.getChildren().add(new FoldingSection("Individual values", Integer.toString(differences.size()), tables));
+            identity.getChildren().add(new FoldingSection("Individual values", Integer.toString(differences.size()), tables));
         }
     }
 
@@ -377,7 +392,7 @@ public final class InspectorPanel implements Panel {
         Label title = new Label((ofOneType.size() == 1 ? "" : ofOneType.size() + " × ") + kind.word(), Kinds.icon(kind, 16));
         title.getStyleClass().add("part-title");
         body.getChildren().add(title);
-        add(ofOneType, false);
+        add(body, formOf(ofOneType.getFirst()).only(EnumSet.allOf(Form.Kind.class)), ofOneType);
     }
 
     private void buildTally(List<Element> elements) {
@@ -391,18 +406,55 @@ public final class InspectorPanel implements Panel {
         }
     }
 
-    private void add(List<Element> elements, boolean isPart) {
-        ElementForm<?> form = ElementForm.of(forms.get(), elements, isPart, context, session, session::commit);
-        shows.add(form::show);
-        if (isPart) {
-            Element element = elements.getFirst();
-            Label title = new Label(Kinds.of(element, session.facts()).word() + " " + element.name(), Kinds.icon(Kinds.of(element, session.facts()), 16));
-            title.getStyleClass().add("part-title");
-            title.setWrapText(true);
-            shows.add(() -> session.design().topology().find(element.id()).ifPresent(present -> title.setText(Kinds.of(present, session.facts()).word() + " " + present.name())));
-            body.getChildren().add(title);
+    /// Name, role and agent come first and the agent's parameters next, also where they belong to a part of the object.
+    private void buildForms(List<Element> elements, List<Element> parts) {
+        addSections(formOf(elements.getFirst()), elements);
+        if (elements.size() == 1) {
+            buildRole(elements.getFirst());
         }
-        body.getChildren().add(form.node());
+        for (Element part : parts) {
+            body.getChildren().add(partTitle(part));
+            addSections(formOf(part).asPart(), List.of(part));
+        }
+    }
+
+    private Form<?> formOf(Element element) {
+        return forms.get().of(element.getClass().asSubclass(Record.class));
+    }
+
+    private void addSections(Form<?> form, List<Element> elements) {
+        add(identity, form.only(EnumSet.of(Form.Kind.GENERAL)), elements);
+        add(parameters, form.only(EnumSet.of(Form.Kind.PARAMETERS)), elements);
+        add(body, form.only(EnumSet.of(Form.Kind.OTHER, Form.Kind.ADVANCED)), elements);
+    }
+
+    private void add(VBox box, Form<?> form, List<Element> elements) {
+        if (!form.sections().isEmpty()) {
+            ElementForm<?> shown = ElementForm.of(form, elements, context, session);
+            shows.add(shown::show);
+            box.getChildren().add(shown.node());
+        }
+    }
+
+    private void buildRole(Element element) {
+        Optional<ElementId> machine = element instanceof Machine ? Optional.of(element.id()) : References.machine(element);
+        if (session.design().topology().find(machine, Machine.class).isPresent()) {
+            Runnable showRole = () -> session.design().topology().find(machine, Machine.class).ifPresent(role::show);
+            shows.add(showRole);
+            showRole.run();
+            identity.getChildren().add(role.row());
+        }
+    }
+
+    private Label partTitle(Element part) {
+        Label title = new Label("", Kinds.icon(Kinds.of(part, session.facts()), 16));
+        title.getStyleClass().add("part-title");
+        title.setWrapText(true);
+        Runnable showName = () -> session.design().topology().find(part.id())
+                .ifPresent(present -> title.setText(Kinds.of(present, session.facts()).word() + " " + present.name()));
+        shows.add(showName);
+        showName.run();
+        return title;
     }
 
     private void buildMentions(Element element) {
@@ -414,7 +466,7 @@ public final class InspectorPanel implements Panel {
         show.run();
         if (!rows.getChildren().isEmpty()) {
             FoldingSection section = new FoldingSection("Objects that refer to this one", rows);
-            body.getChildren().add(resources.node().isVisible() ? section.folded() : section);
+            explanations.getChildren().add(resources.node().isVisible() ? section.folded() : section);
         }
     }
 

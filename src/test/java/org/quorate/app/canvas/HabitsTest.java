@@ -88,17 +88,6 @@ class HabitsTest {
     }
 
     @Test
-    void theMenuMakesARemoteNodeOfAClusterNode() {
-        window.select(get(Host.class, "node1").id());
-        Frames.after(canvas()::requestFocus);
-        window.push(KeyCode.CONTEXT_MENU);
-        Frames.pass();
-        Frames.after(() -> items().stream().filter(item -> "deed-remote-instead".equals(item.getId())).findFirst().orElseThrow().fire());
-        window.push(KeyCode.ESCAPE);
-        assertThat(get(Primitive.class, "node1").isRemoteConnection()).isTrue();
-    }
-
-    @Test
     void aLinkIsDrawnByKeysAlone() {
         window.select(get(Primitive.class, "backup-1").id());
         window.run(Command.CONNECT);

@@ -79,7 +79,7 @@ class InspectorPanelTest {
         ElementId host = window.design().topology().named(Host.class, "node1").orElseThrow().id();
         window.select(host);
         window.settle();
-        assertThat(window.lookup(".section-heading").queryAllAs(Labeled.class)).extracting(Labeled::getText).containsOnlyOnce("General");
+        assertThat(window.labels(".inspector-identity .field-label")).containsOnlyOnce("Name");
         window.enter((TextField) window.lookup("#inspector").query().lookup("#field-name .text-field"), "lion");
         window.settle();
         assertThat(window.labels(".part-title")).containsExactly("Cluster node lion");

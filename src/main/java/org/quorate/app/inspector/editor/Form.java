@@ -3,6 +3,7 @@ package org.quorate.app.inspector.editor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
@@ -12,7 +13,6 @@ import java.util.stream.Stream;
 /// The fields of a record type, in sections.
 ///
 /// @param type     the record
-/// @param sections at least one
 /// @param words    says of a record what its row does not show; empty: nothing
 public record Form<R extends Record>(Class<R> type, List<Section> sections, Function<R, String> words) {
 
@@ -48,6 +48,11 @@ public record Form<R extends Record>(Class<R> type, List<Section> sections, Func
             return new Section(kind, title, fields, newApplies, isFolded, count);
         }
 
+        /// Marks the parameters of an agent, which the inspector shows right after it.
+        public Section asParameters() {
+            return new Section(Kind.PARAMETERS, title, fields, applies, isFolded, count);
+        }
+
         public Section folded() {
             return new Section(kind, title, fields, applies, true, count);
         }
@@ -61,7 +66,7 @@ public record Form<R extends Record>(Class<R> type, List<Section> sections, Func
         return new Form<>(type, List.of(new Section(Kind.OTHER, "", List.of(fields))));
     }
 
-    public enum Kind { GENERAL, ADVANCED, OTHER }
+    public enum Kind { GENERAL, PARAMETERS, ADVANCED, OTHER }
 
     public static Section general(Field... fields) {
         return new Section(Kind.GENERAL, "General", List.of(fields));
@@ -84,9 +89,9 @@ public record Form<R extends Record>(Class<R> type, List<Section> sections, Func
             if (section.kind() == Kind.GENERAL) {
                 Map<Boolean, List<Field>> fields = section.fields().stream()
                         .collect(Collectors.partitioningBy(field -> field.component().equals("name")));
-                fields.get(true).stream().filter(field -> !rare.contains(field)).forEach(rare::add);
+                rare.addAll(fields.get(true));
                 if (!fields.get(false).isEmpty()) {
-                    rest.add(new Section(Kind.OTHER, "", fields.get(false)).when(section.applies()));
+                    rest.add(new Section(Kind.GENERAL, "", fields.get(false)).when(section.applies()));
                 }
             } else if (section.kind() == Kind.ADVANCED) {
                 rare.addAll(section.fields());
@@ -96,6 +101,14 @@ public record Form<R extends Record>(Class<R> type, List<Section> sections, Func
         }
         rest.add(advanced(rare.toArray(Field[]::new)).folded());
         return new Form<>(type, rest, words);
+    }
+
+    /// The sections of some kinds. "General" loses its heading, because it opens the inspector.
+    public Form<R> only(Set<Kind> kinds) {
+        List<Section> kept = sections.stream().filter(section -> kinds.contains(section.kind()))
+                .map(section -> section.kind() == Kind.GENERAL ? new Section(Kind.GENERAL, "", section.fields()).when(section.applies()) : section)
+                .toList();
+        return new Form<>(type, kept, words);
     }
 
     public Stream<Field> fields() {

@@ -108,12 +108,11 @@ final class ClusterForms {
     private static Form<Primitive> primitive() {
         EditorType<List<NvSet>> parameters = KnownParameters.headed("parameter", KnownOptions::parameters, SetForms.sets(FENCE));
         return new Form<>(Primitive.class, List.of(
-                Form.general(NAME, AGENT).when(record -> !isFenceDevice(record)),
-                sets("Parameters", "instanceAttributes", parameters).when(record -> !isFenceDevice(record)),
-                sets("", "instanceAttributes", parameters).when(ClusterForms::isFenceDevice),
+                Form.general(NAME, AGENT),
+                sets("Parameters", "instanceAttributes", parameters).asParameters().when(record -> !isFenceDevice(record)),
+                sets("", "instanceAttributes", parameters).asParameters().when(ClusterForms::isFenceDevice),
                 section("Device power and network", Field.of("wiring", "", OptionalEditor.of(RecordEditor.of(wiring()), "power and network data",
                         context -> Optional.of(new Primitive.Wiring(Optional.empty(), Optional.empty(), Optional.empty()))))).when(ClusterForms::isFenceDevice),
-                Form.general(NAME, AGENT).when(ClusterForms::isFenceDevice),
                 section("Operations", Field.of("operationSet", "", SetForms.operations()))
                         .counting(record -> ((Primitive) record).operations().size()).folded(),
                 sets("Meta attributes", "metaAttributes", KnownParameters.of("meta attribute", KnownOptions::meta, SetForms.sets(META))).folded(),

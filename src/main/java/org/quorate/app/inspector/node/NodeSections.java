@@ -7,12 +7,10 @@ import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
-import javafx.scene.control.TextInputControl;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-import javafx.scene.shape.Rectangle;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.app.action.Actions;
@@ -88,7 +86,6 @@ public final class NodeSections extends VBox {
         if (node.isEmpty() || !node.map(Node::element).equals(asked.map(Node::element))) {
             setVisible(false);
             setManaged(node.isPresent());
-            releaseHeight();
         }
         asked = node;
         askedIn = Optional.of(meaning);
@@ -102,7 +99,6 @@ public final class NodeSections extends VBox {
     }
 
     private void fill(Node node, NodeSummary summary) {
-        holdHeightWhileTyping();
         setVisible(true);
         // A lesson disables these commands when their results would give its answer away.
         actions.find(Command.PANEL_FENCING).ifPresent(action -> fencing.visibleProperty().bind(action.enabledProperty()));
@@ -117,25 +113,6 @@ public final class NodeSections extends VBox {
         failure.title("If %s fails".formatted(summary.name()));
         effects.getChildren()
                 .setAll(summary.effects().stream().map(each -> new HBox(8, Icons.of(each.icon()), Labels.wrapped(each.text()))).toList());
-    }
-
-    /// Keeps the fields below in place, until the user turns to these sections or to another node.
-    private void holdHeightWhileTyping() {
-        if (isVisible() && getScene() != null && getParent().isFocusWithin() && getScene().getFocusOwner() instanceof TextInputControl field
-                && sceneToLocal(field.localToScene(0, 0)).getY() > 0) {
-            setMinHeight(getHeight());
-            setMaxHeight(getHeight());
-            setClip(new Rectangle(getScene().getWidth(), getHeight()));
-            setOnMouseMoved(_ -> releaseHeight());
-        } else {
-            releaseHeight();
-        }
-    }
-
-    private void releaseHeight() {
-        setMinHeight(USE_COMPUTED_SIZE);
-        setMaxHeight(USE_COMPUTED_SIZE);
-        setClip(null);
     }
 
     private void showPeers(List<NodeSummary.Peer> all, int limit) {

@@ -20,6 +20,7 @@ public final class ResourceControls {
 
     private final ResourceContext context;
     private final VBox node = new VBox();
+    private final VBox typeBox = new VBox();
     private Set<ElementId> builtFor = Set.of();
     private @Nullable Facts shownFacts;
     private @Nullable Sections sections;
@@ -31,8 +32,15 @@ public final class ResourceControls {
         this.context = context;
         node.setId("resource-controls");
         node.getStyleClass().addAll("form", "resource-controls");
+        typeBox.getStyleClass().addAll("form", "resource-controls");
     }
 
+    /// The type, which the inspector shows beside the name.
+    public Region typeNode() {
+        return typeBox;
+    }
+
+    /// The constraints and the storage.
     public Region node() {
         return node;
     }
@@ -50,6 +58,7 @@ public final class ResourceControls {
             builtFor = context.selection().ids();
             sections = null;
             node.getChildren().clear();
+            typeBox.getChildren().clear();
         }
         selected.ifPresent(resources -> {
             Sections shown = sections == null ? build() : sections;
@@ -59,6 +68,7 @@ public final class ResourceControls {
             shown.orders().show(new StartsAfter(resources));
             shown.storage().show(new ResourceStorage(resources));
         });
+        ResourceContext.showIf(typeBox, sections != null && sections.type().node().isVisible());
     }
 
     /// Whether the selected resources can be changed to a type.
@@ -93,7 +103,8 @@ public final class ResourceControls {
                 new DependencySection(context, "starts-after",
                         ResourceContext.title("Starts after", "Starts after these resources, and stops before them.")),
                 new StorageSection(context));
-        node.getChildren().setAll(built.type().node(), built.nodes().node(), built.colocations().node(), built.orders().node(),
+        typeBox.getChildren().setAll(built.type().node());
+        node.getChildren().setAll(built.nodes().node(), built.colocations().node(), built.orders().node(),
                 built.storage().node());
         sections = built;
         return built;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.TimeoutException;
 import javafx.scene.Node;
-import javafx.scene.layout.Region;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.Designs;
@@ -51,18 +50,5 @@ class NodeSectionsTest {
         window.interact(() -> window.actions().allow(this, command -> command != Command.FAIL_SELECTION));
 
         assertThat(section.isVisible()).isFalse();
-    }
-
-    @Test
-    void theHeightStaysWhileTheUserTypes(TestWindow window) throws TimeoutException {
-        show(window, design(), "r1");
-        Region sections = window.lookup("#node-sections").query();
-        window.interact(() -> window.lookup(".element-form .text-field").query().requestFocus());
-        double height = sections.getHeight();
-
-        show(window, design().meta("r1", "target-role", "Stopped"), "r1");
-
-        assertThat(window.labels("#node-connections .label")).isEmpty();
-        assertThat(sections.getHeight()).isEqualTo(height);
     }
 }

@@ -1,0 +1,170 @@
+package org.quorate.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import javafx.geometry.Bounds;
+import javafx.geometry.Point2D;
+import javafx.scene.Node;
+import javafx.scene.control.MenuButton;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.MouseButton;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.analysis.MachineRole;
+import org.quorate.app.canvas.CanvasView;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.Machine;
+import org.quorate.model.Primitive;
+
+/// Draws a cluster with the pointer on a small screen, and counts the actions. `-Dblank.pictures=FOLDER` also writes pictures.
+@ExtendWith(WindowExtension.class)
+class BlankCanvasTest {
+
+    /// A screen of 1366 x 768 without a title bar and a task bar.
+    private static final double WIDTH = 1366;
+    private static final double HEIGHT = 700;
+    private static final int MOST_ACTIONS = 15;
+
+    private TestWindow window;
+    private CanvasView canvas;
+    private Point2D formerSize;
+    private int actions;
+
+    @BeforeEach
+    void shrink(TestWindow shown) {
+        window = shown;
+        canvas = window.lookup("#canvas").query();
+        formerSize = new Point2D(window.stage().getWidth(), window.stage().getHeight());
+        resize(WIDTH, HEIGHT);
+    }
+
+    @AfterEach
+    void restore() {
+        resize(formerSize.getX(), formerSize.getY());
+    }
+
+    @Test
+    void clicksDrawEveryRoleAndTwoServices() throws Exception {
+        picture("empty");
+        assertThat(window.lookup(".palette-item").queryAllAs(Node.class)).hasSize(16).allMatch(entry -> isInView(entry, "#palette"));
+        assertThat(isInView(window.lookup("#palette-more").query(), "#palette")).isTrue();
+
+        for (String entry : List.of("cluster-node", "cluster-node", "cluster-node", "remote-node", "remote-node", "guest-node", "guest-node",
+                "managed-vm")) {
+            window.clickOn("#palette-" + entry);
+            done();
+            picture("click-" + actions);
+        }
+        addService("web-server", "guest1");
+        addService("database", "remote1");
+        picture("clicked");
+
+        assertThat(actions).isLessThanOrEqualTo(MOST_ACTIONS);
+        assertThat(window.design().topology().all(Machine.class).map(each -> window.session().facts().nodes().role(each.id())))
+                .containsExactly(MachineRole.MEMBER, MachineRole.MEMBER, MachineRole.MEMBER, MachineRole.REMOTE, MachineRole.REMOTE,
+                        MachineRole.GUEST, MachineRole.GUEST, MachineRole.OPAQUE);
+        assertThat(window.design().topology().all(Primitive.class).map(each -> each.agent().type())).endsWith("nginx", "pgsql");
+        assertThat(window.design().topology().all(Machine.class)).allMatch(each -> canvas.getLayoutBounds().contains(card(each.name())));
+        assertStartsWith("pgsql1", "#field-name", "#field-agent");
+        for (String machine : List.of("guest1", "vm1", "remote1")) {
+            assertStartsWith(machine, "#field-name", "#field-role", "#field-agent");
+        }
+        assertStartsWith("node1", "#field-name", "#field-role");
+    }
+
+    @Test
+    void droppedCardsStayInTheirRows() throws Exception {
+        drop("cluster-node", canvas.localToScreen(30, 40));
+        drop("cluster-node", canvas.localToScreen(300, 40));
+        drop("remote-node", canvas.localToScreen(30, 130));
+        drop("remote-node", canvas.localToScreen(300, 130));
+        drop("guest-node", heading("node1"));
+        addService("web-server", "guest1");
+        picture("dropped");
+
+        assertThat(card("remote1").getMinY()).isGreaterThan(card("node1").getMaxY()).isEqualTo(card("remote2").getMinY());
+    }
+
+    @Test
+    void theRoleIsChangedInTheInspector() throws Exception {
+        window.fire("#palette-cluster-node");
+        window.fire("#palette-managed-vm");
+        MenuButton role = window.lookup("#field-role").query();
+        assertThat(role.getText()).isEqualTo("Managed VM");
+        Frames.after(role.getItems().getFirst()::fire);
+        window.settle();
+        picture("role");
+
+        assertThat(role.getText()).isEqualTo("Guest node");
+        assertThat(window.labels("#role-result")).containsExactly("vm1 is now a guest node.");
+        assertThat(window.session().steps()).endsWith("Convert vm1 to guest node");
+    }
+
+    private void addService(String entry, String node) throws TimeoutException {
+        drop(entry, heading(node));
+        window.push(KeyCode.ENTER);
+        done();
+    }
+
+    private void drop(String entry, Point2D onScreen) throws TimeoutException {
+        window.moveTo("#palette-" + entry).press(MouseButton.PRIMARY).moveTo(onScreen).release(MouseButton.PRIMARY);
+        done();
+    }
+
+    private void done() throws TimeoutException {
+        actions++;
+        window.settle();
+        Frames.pass();
+    }
+
+    private void assertStartsWith(String name, String... fields) throws TimeoutException, IOException {
+        window.select(id(name));
+        window.settle();
+        Frames.pass();
+        picture("inspector-" + name);
+        List<Node> first = Stream.of(fields).<Node>map(window.lookup("#inspector").query()::lookup).toList();
+        assertThat(first).as(name).allMatch(field -> isInView(field, "#inspector"));
+        assertThat(first.stream().map(field -> field.localToScene(0, 0).getY())).as(name).isSorted();
+    }
+
+    private boolean isInView(Node node, String panel) {
+        Node around = window.lookup(panel).query();
+        return around.localToScene(around.getLayoutBounds()).contains(node.localToScene(node.getLayoutBounds()));
+    }
+
+    private ElementId id(String name) {
+        return window.design().topology().elements().stream().filter(each -> each.name().equals(name)).map(Element::id).findFirst()
+                .orElseThrow();
+    }
+
+    private Bounds card(String name) {
+        return canvas.boundsOf(id(name)).orElseThrow();
+    }
+
+    private Point2D heading(String name) {
+        return canvas.localToScreen(card(name).getCenterX(), card(name).getMinY() + 8);
+    }
+
+    private void resize(double width, double height) {
+        Frames.after(() -> {
+            window.stage().setWidth(width);
+            window.stage().setHeight(height);
+        });
+        Frames.pass();
+    }
+
+    private void picture(String name) throws IOException {
+        String folder = System.getProperty("blank.pictures");
+        if (folder != null) {
+            window.picture(Path.of(folder, name + ".png"));
+        }
+    }
+}
