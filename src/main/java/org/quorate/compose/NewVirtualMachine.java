@@ -20,10 +20,13 @@ import org.quorate.model.Operation;
 import org.quorate.model.Primitive;
 import org.quorate.model.Rack;
 import org.quorate.model.Site;
+import org.quorate.model.Value;
 import org.quorate.model.VirtualMachine;
 
 /// Creates the virtual machines of the palette.
 final class NewVirtualMachine {
+
+    private static final String STICKINESS = "resource-stickiness";
 
     private final Draft draft;
 
@@ -82,10 +85,16 @@ final class NewVirtualMachine {
 
     private Offer managed(Fresh fresh, VirtualMachine vm, Primitive resource, Optional<Node> node, String what) {
         Location location = new Location(draft, resource.name(), fresh);
-        List<Element> made = new ArrayList<>(List.of(vm, resource, location.onClusterNodes()));
+        List<Element> made = new ArrayList<>(List.of(vm, sticky(resource), location.onClusterNodes()));
         node.ifPresent(host -> made.add(location.preference(host.name())));
         String where = node.map(host -> "; it will prefer " + host.name() + " (score " + Location.PREFERENCE.text() + ")").orElse("; the cluster chooses its host");
         return Offer.adding("Add virtual machine " + vm.name(), vm.name() + " becomes a " + what + where, made);
+    }
+
+    /// Without stickiness, Pacemaker moves a running VM whenever the balance changes.
+    private Primitive sticky(Primitive resource) {
+        return NvSet.names(draft.cluster().resourceDefaults(), STICKINESS) ? resource
+                : resource.withMetaAttributes(NvSet.with(resource.metaAttributes(), STICKINESS, Optional.of(Value.of("100"))));
     }
 
     private Offer member(Optional<Element> place) {

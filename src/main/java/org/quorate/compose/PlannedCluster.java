@@ -30,7 +30,7 @@ public final class PlannedCluster {
     private static final List<NvSet> STAYING = List.of(NvSet.of(List.of(Nv.of("resource-stickiness", "100"))));
 
     private final Plan plan;
-    private Design design = Design.EMPTY;
+    private Design design = Changes.cluster(Design.EMPTY, each -> each.withResourceDefaults(STAYING));
 
     private PlannedCluster(Plan plan) {
         this.plan = plan;
@@ -47,7 +47,7 @@ public final class PlannedCluster {
         cluster.addresses();
         cluster.fencing();
         Design complete = PlannedInfrastructure.addedTo(cluster.design, plan);
-        return Changes.cluster(complete, each -> each.withName(plan.name().strip()).withResourceDefaults(STAYING));
+        return Changes.cluster(complete, each -> each.withName(plan.name().strip()));
     }
 
     /// @return the racks, or the sites if there are no racks

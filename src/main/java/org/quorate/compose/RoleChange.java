@@ -191,7 +191,8 @@ public final class RoleChange {
     }
 
     private String effect(MachineRole wanted) {
-        String becomes = machine.name() + (wanted == MachineRole.OUTSIDE ? " is now outside the cluster" : " is now " + Words.aRole(wanted));
+        String becomes =
+                machine.name() + (wanted == MachineRole.OUTSIDE ? " is now outside the cluster" : " is now " + Words.aRole(wanted));
         List<String> deleted = before.topology().elements().stream().filter(each -> !draft.topology().elements().contains(each.id()))
                 .map(Element::name).filter(name -> !name.equals(node.map(Node::name).orElse(machine.name()))).toList();
         return deleted.isEmpty() ? becomes : becomes + ". Deleted: " + Names.listed(deleted, 6);

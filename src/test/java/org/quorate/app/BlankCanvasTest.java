@@ -12,17 +12,22 @@ import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.MenuButton;
 import javafx.scene.input.KeyCode;
-import javafx.scene.input.MouseButton;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.analysis.MachineRole;
 import org.quorate.app.canvas.CanvasView;
+import org.quorate.app.palette.PaletteMouse;
+import org.quorate.finding.Finding;
+import org.quorate.finding.Severity;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
 import org.quorate.model.Primitive;
+import org.quorate.rules.Checker;
+import org.quorate.rules.Rules;
 
 /// Draws a cluster with the pointer on a small screen, and counts the actions. `-Dblank.pictures=FOLDER` also writes pictures.
 @ExtendWith(WindowExtension.class)
@@ -52,19 +57,22 @@ class BlankCanvasTest {
     }
 
     @Test
-    void clicksDrawEveryRoleAndTwoServices() throws Exception {
-        picture("empty");
+    void theCommonEntriesNeedNoScrolling() {
         assertThat(window.lookup(".palette-item").queryAllAs(Node.class)).hasSize(16).allMatch(entry -> isInView(entry, "#palette"));
         assertThat(isInView(window.lookup("#palette-more").query(), "#palette")).isTrue();
+    }
 
-        for (String entry : List.of("cluster-node", "cluster-node", "cluster-node", "remote-node", "remote-node", "guest-node", "guest-node",
+    @Test
+    @Tag("full")
+    void clicksDrawEveryRoleAndTwoServices() throws Exception {
+        for (String entry : List.of("cluster-node", "cluster-node", "cluster-node", "remote-node", "remote-node", "guest-node",
+                "guest-node",
                 "managed-vm")) {
             window.clickOn("#palette-" + entry);
             done();
-            picture("click-" + actions);
         }
         addService("web-server", "guest1");
-        addService("database", "remote1");
+        addService("database", "guest2");
         picture("clicked");
 
         assertThat(actions).isLessThanOrEqualTo(MOST_ACTIONS);
@@ -73,6 +81,8 @@ class BlankCanvasTest {
                         MachineRole.GUEST, MachineRole.GUEST, MachineRole.OPAQUE);
         assertThat(window.design().topology().all(Primitive.class).map(each -> each.agent().type())).endsWith("nginx", "pgsql");
         assertThat(window.design().topology().all(Machine.class)).allMatch(each -> canvas.getLayoutBounds().contains(card(each.name())));
+        assertThat(new Checker(Rules.standard()).check(window.design()).findings()).filteredOn(each -> each.severity() != Severity.INFO)
+                .as("only what the cards show: no fencing").extracting(Finding::rule).containsExactly("FEN-02");
         assertStartsWith("pgsql1", "#field-name", "#field-agent");
         for (String machine : List.of("guest1", "vm1", "remote1")) {
             assertStartsWith(machine, "#field-name", "#field-role", "#field-agent");
@@ -82,10 +92,10 @@ class BlankCanvasTest {
 
     @Test
     void droppedCardsStayInTheirRows() throws Exception {
-        drop("cluster-node", canvas.localToScreen(30, 40));
-        drop("cluster-node", canvas.localToScreen(300, 40));
-        drop("remote-node", canvas.localToScreen(30, 130));
-        drop("remote-node", canvas.localToScreen(300, 130));
+        drop("cluster-node", canvas.localToScene(30, 40));
+        drop("cluster-node", canvas.localToScene(300, 40));
+        drop("remote-node", canvas.localToScene(30, 130));
+        drop("remote-node", canvas.localToScene(300, 130));
         drop("guest-node", heading("node1"));
         addService("web-server", "guest1");
         picture("dropped");
@@ -114,8 +124,8 @@ class BlankCanvasTest {
         done();
     }
 
-    private void drop(String entry, Point2D onScreen) throws TimeoutException {
-        window.moveTo("#palette-" + entry).press(MouseButton.PRIMARY).moveTo(onScreen).release(MouseButton.PRIMARY);
+    private void drop(String entry, Point2D onto) throws TimeoutException {
+        PaletteMouse.drag(window.lookup("#palette-" + entry).query(), onto);
         done();
     }
 
@@ -150,7 +160,7 @@ class BlankCanvasTest {
     }
 
     private Point2D heading(String name) {
-        return canvas.localToScreen(card(name).getCenterX(), card(name).getMinY() + 8);
+        return canvas.localToScene(card(name).getCenterX(), card(name).getMinY() + 8);
     }
 
     private void resize(double width, double height) {

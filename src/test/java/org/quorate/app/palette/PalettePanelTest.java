@@ -133,9 +133,6 @@ class PalettePanelTest {
         CanvasView canvas = window.lookup("#canvas").query();
         Bounds card = canvas.boundsOf(window.design().topology().named(Host.class, host).orElseThrow().id()).orElseThrow();
         Point2D onto = canvas.localToScene(card.getMinX() + 60, card.getMinY() + 12);
-        Node button = window.lookup(entry).query();
-        Frames.after(() -> List.of(MouseEvent.MOUSE_PRESSED, MouseEvent.MOUSE_DRAGGED, MouseEvent.MOUSE_RELEASED)
-                .forEach(type -> Event.fireEvent(button, new MouseEvent(type, onto.getX(), onto.getY(), 0, 0,
-                        MouseButton.PRIMARY, 1, false, false, false, false, true, false, false, false, false, false, null))));
+        PaletteMouse.drag(window.lookup(entry).query(), onto);
     }
 }

@@ -164,7 +164,7 @@ class KnownParametersTest {
     void aFenceDeviceIsAskedForItsTargetAndItsAccess(FxRobot robot) {
         show(primitive("stonith:fence_ipmilan"));
         assertThat(robot.lookup(".section-heading").queryAllAs(Button.class)).extracting(Button::getText)
-                .startsWith("Targets", "Connection", "Behaviour").doesNotContain("Utilization");
+                .startsWith("General", "Targets", "Connection", "Behaviour").doesNotContain("Utilization");
         assertThat(field(robot, "pcmk_host_list").getPromptText()).isEqualTo("required");
         Frames.after(field(robot, "ip")::requestFocus);
         Frames.after(field(robot, "username")::requestFocus);
