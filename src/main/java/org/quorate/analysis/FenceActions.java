@@ -14,6 +14,7 @@ import org.quorate.model.Cluster;
 /// Source: Pacemaker Explained, "Remapping Reboots"; lib/fencing/st_actions.c (`make_args`)
 public final class FenceActions {
 
+    private static final String CLUSTER_ACTION = "stonith-action";
     private static final String OFF = "off";
     private static final String ON = "on";
     private static final String REBOOT = "reboot";
@@ -29,12 +30,28 @@ public final class FenceActions {
 
     /// Without those whose agents only report.
     private final List<FenceDevice> devices;
+    private final boolean isOffForAll;
     private final String requested;
 
     FenceActions(List<FenceDevice> level, Cluster cluster) {
         devices = level.stream().filter(device -> device.agent() != FenceAgent.PRETENCE).toList();
-        boolean reboots = cluster.commonValue("stonith-action").filter(OFF::equals).isEmpty();
-        requested = reboots && level.size() == 1 ? REBOOT : OFF;
+        isOffForAll = requestsOff(cluster);
+        requested = !isOffForAll && level.size() == 1 ? REBOOT : OFF;
+    }
+
+    /// Whether the cluster requests `off` instead of `reboot`.
+    static boolean requestsOff(Cluster cluster) {
+        return cluster.commonValue(CLUSTER_ACTION).filter(OFF::equals).isPresent();
+    }
+
+    /// Returns the option because of which the devices of a level do not power their target on again.
+    public static Optional<String> offOption(List<FenceDevice> level, Cluster cluster) {
+        FenceActions actions = new FenceActions(level, cluster);
+        if (actions.isOffForAll) {
+            return Optional.of(CLUSTER_ACTION);
+        }
+        return level.stream().flatMap(device -> actions.substitution(device).stream()).filter(each -> each.executed().equals(OFF))
+                .map(Substitution::parameter).findFirst();
     }
 
     /// The substitutions because of which the level reports success while the node keeps running.

@@ -58,7 +58,7 @@ public final class FenceTimeouts {
 
     /// Returns the action whose timeout and retries count. In a level with several devices, `reboot` becomes `off` and `on`.
     String action(FenceDevice device) {
-        boolean isOff = topology.cluster().property("stonith-action").filter(action -> !action.equalsIgnoreCase("reboot")).isPresent();
+        boolean isOff = FenceActions.requestsOff(topology.cluster());
         return isOff || device.agent() == FenceAgent.KDUMP || neverAlone.get().contains(device.name()) ? "off" : "reboot";
     }
 

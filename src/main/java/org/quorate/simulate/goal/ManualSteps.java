@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceActions;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
@@ -54,20 +55,15 @@ final class ManualSteps {
 
     private void addFenced(FencingOutcome fencing) {
         List<FenceDevice> devices = fencing.devices().stream().flatMap(name -> facts.fencing().device(name).stream()).toList();
-        devices.stream().filter(device -> SWITCHES_POWER.contains(device.agent())).flatMap(device -> offOption(device).stream()).findFirst()
-                .ifPresent(
-                        option -> add(fencing.node(), "%s stays off until it is powered on (%s=off).".formatted(fencing.node(), option)));
+        if (devices.stream().anyMatch(device -> SWITCHES_POWER.contains(device.agent()))) {
+            FenceActions.offOption(devices, facts.topology().cluster()).ifPresent(
+                    option -> add(fencing.node(), "%s stays off until it is powered on (%s=off).".formatted(fencing.node(), option)));
+        }
         boolean needsCleanSlot = facts.topology().cluster().sbd().map(sbd -> sbd.options().get("SBD_STARTMODE")).filter("clean"::equals)
                 .isPresent();
         if (needsCleanSlot && devices.stream().anyMatch(device -> device.agent() == FenceAgent.SBD)) {
             add(fencing.node(), "%s does not rejoin until its SBD slot is cleared (SBD_STARTMODE=clean).".formatted(fencing.node()));
         }
-    }
-
-    /// Returns the option because of which a device does not power its target on again.
-    private Optional<String> offOption(FenceDevice device) {
-        return facts.topology().cluster().commonValue("stonith-action").filter("off"::equals).map(_ -> "stonith-action")
-                .or(() -> device.primitive().parameter("pcmk_reboot_action").filter("off"::equals).map(_ -> "pcmk_reboot_action"));
     }
 
     /// Returns the remote nodes whose hosts work, but that are not connected.
