@@ -128,10 +128,17 @@ public record FencingMatrix(List<Row> rows) {
 
         @Override
         public Verdict verdict() {
-            return enabled ? Verdict.any(ways.stream().map(Way::verdict),
+            return enabled ? Verdict.any(deciding(),
                     known ? Verdict.of(Verdict.Cause.NOT_COVERED, "no fence device targets " + node.name())
                             : Verdict.of(Verdict.Cause.DEVICES_UNKNOWN, "the fence devices of the cluster"))
                     : Verdict.of(Verdict.Cause.FENCING_DISABLED, "fencing is disabled for the whole cluster");
+        }
+
+        /// A way that needs the node's own system, such as kdump, decides only if no other way can work.
+        private Stream<Verdict> deciding() {
+            List<Verdict> independent = ways.stream().map(Way::verdict)
+                    .filter(verdict -> verdict.isPossible() && !verdict.has(Verdict.Cause.NEEDS_SYSTEM)).toList();
+            return independent.isEmpty() ? ways.stream().map(Way::verdict) : independent.stream();
         }
 
         /// Whether the node can be fenced although one of its levels or devices cannot work.

@@ -114,6 +114,7 @@ final class CommandBindings {
         work.store().listen(() -> edits.isKeptIn(work.store().path()));
         new PowerCard(work.session(), notices, () -> actions.run(Command.FENCE_ALL)).watch();
         work.session().sayRefused(notices::say);
+        work.session().sayRemoved(notices::say);
         work.session().sayAssumed(assumed -> notices.say(assumed + " You can change this in the inspector."));
         new Wizards(work.session(), dialogs).bind(actions);
         new MachineCommands(work.session(), work.selection(), notices).bind(actions);

@@ -1,15 +1,12 @@
 package org.quorate.fencing;
 
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentCatalogue;
 import org.quorate.agents.Parameter;
 import org.quorate.model.AgentName;
 import org.quorate.model.CibBoolean;
-import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.Value;
@@ -61,33 +58,13 @@ public final class DeviceParameters {
         return device.withInstanceAttributes(NvSet.with(device.instanceAttributes(), parameter, value));
     }
 
-    /// Changes the agent, and removes the parameters that only the previous agent accepts. The targets stay.
-    public static Primitive withAgent(Primitive device, String type) {
-        AgentName agent = AgentName.stonith(type);
-        if (agent.equals(device.agent())) {
-            return device;
-        }
-        Primitive changed = device.withAgent(agent);
-        for (String name : device.instanceAttributes().stream().flatMap(set -> set.pairs().stream()).map(Nv::name).toList()) {
-            if (declared(device.agent(), name).isPresent() && declared(agent, name).isEmpty()) {
-                changed = with(changed, name, Optional.empty());
-            }
-        }
-        FenceTargets targets = FenceTargets.of(device);
-        if (!targets.nodes().equals(FenceTargets.of(changed).nodes())) {
-            Map<String, List<String>> ports = new LinkedHashMap<>();
-            targets.nodes().forEach(node -> ports.put(node, targets.ports().getOrDefault(node, List.of())));
-            changed = FenceTargets.of(changed).set(ports);
-        }
-        return withProtocol(changed);
-    }
-
     /// Whether an agent has an address parameter.
     public static boolean takesAddress(AgentName agent) {
         return ADDRESS.stream().anyMatch(name -> declared(agent, name).isPresent());
     }
 
-    static Primitive withProtocol(Primitive device) {
+    /// Selects IPMI 2.0 or HTTPS, where the agent needs a parameter for that.
+    public static Primitive withProtocol(Primitive device) {
         Primitive changed = device;
         for (List<String> names : PROTOCOLS) {
             boolean isOffByDefault = declared(device.agent(), names.getFirst())

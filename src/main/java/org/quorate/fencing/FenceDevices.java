@@ -28,12 +28,17 @@ public final class FenceDevices {
     public static final String SCSI_AGENT = "fence_scsi";
     public static final String SBD_AGENT = "fence_sbd";
     public static final String WATCHDOG_AGENT = "fence_watchdog";
+    public static final String KDUMP_AGENT = "fence_kdump";
     /// The only name that Pacemaker accepts for the watchdog device.
     public static final String WATCHDOG = "watchdog";
 
     private static final String MONITOR_INTERVAL = "60s";
 
     private FenceDevices() {
+    }
+
+    public static AgentName agent(String type) {
+        return AgentName.stonith(type);
     }
 
     /// @param subject the node, PDU or method that the device is for

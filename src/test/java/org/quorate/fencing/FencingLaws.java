@@ -79,19 +79,24 @@ final class FencingLaws {
                 .map(way -> way.cells().stream().map(FencingMatrix.Cell::device).toList()).toList();
     }
 
-    /// A fix may change a level that its finding names, or one that cannot work. A watchdog level may get a higher index.
+    /// A fix may change a level that its finding names, or one that cannot work. A watchdog level may get a higher index, and so may
+    /// the levels behind a new kdump level.
     private List<String> changedLevels(OfferedChange change, Facts after) {
         Set<FencingLevel> failing = before.fencingMatrix().byDevice().flatMap(row -> row.ways().stream())
                 .filter(way -> !way.verdict().isPossible()).flatMap(way -> way.level().stream()).collect(Collectors.toSet());
         return before.topology().all(FencingLevel.class)
                 .filter(level -> !change.subjects().contains(level.id()) && (change.subjects().isEmpty() || !failing.contains(level)))
-                .filter(level -> after.topology().find(level.id(), FencingLevel.class).filter(now -> isKept(level, now)).isEmpty())
+                .filter(level -> after.topology().find(level.id(), FencingLevel.class).filter(now -> isKept(level, now, after)).isEmpty())
                 .map(level -> "changes " + level.name()).toList();
     }
 
-    private static boolean isKept(FencingLevel level, FencingLevel now) {
-        boolean staysLast = level.devices().equals(WATCHDOG) && now.index().compareTo(level.index()) > 0;
-        return level.equals(staysLast ? now.withIndex(level.index()) : now);
+    private boolean isKept(FencingLevel level, FencingLevel now, Facts after) {
+        boolean followsKdump = after.topology().all(FencingLevel.class)
+                .filter(added -> added.target().equals(level.target()) && before.topology().find(added.id()).isEmpty())
+                .flatMap(added -> added.devices().stream()).flatMap(name -> after.fencing().device(name).stream())
+                .anyMatch(device -> device.agent() == FenceAgent.KDUMP);
+        boolean makesRoom = (followsKdump || level.devices().equals(WATCHDOG)) && now.index().compareTo(level.index()) > 0;
+        return level.equals(makesRoom ? now.withIndex(level.index()) : now);
     }
 
     private List<String> inventedValues(Facts after) {

@@ -14,10 +14,12 @@ import javafx.util.Subscription;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Observed;
 import org.quorate.cib.XmlElement;
+import org.quorate.compose.AgentChange;
 import org.quorate.model.Design;
 import org.quorate.model.Diagram;
 import org.quorate.model.ElementId;
 import org.quorate.model.Limits;
+import org.quorate.model.Topology;
 import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Edit;
 import org.quorate.model.edit.History;
@@ -36,6 +38,7 @@ public final class DesignSession {
     private UnaryOperator<Edit> consequences = UnaryOperator.identity();
     private Function<Design, Map<String, String>> ownAgents = _ -> Map.of();
     private Consumer<String> sayAssumed = _ -> { };
+    private Consumer<String> sayRemoved = _ -> { };
     private Consumer<String> sayRefused = _ -> { };
     private History history;
     private Meaning meaning;
@@ -98,8 +101,12 @@ public final class DesignSession {
     /// @return whether the edit changed something
     /// @throws IllegalStateException when called from a listener
     public boolean commit(Edit edit) {
+        Topology before = design().topology();
         boolean changed = change(() -> history.commit(consequences.apply(edit), clock.instant(), this::isWithinLimits));
         Assumed.said(edit.assumed()).filter(_ -> changed).ifPresent(sayAssumed);
+        if (design().topology() != before) {
+            AgentChange.removed(before, design().topology()).ifPresent(sayRemoved);
+        }
         return changed;
     }
 
@@ -135,6 +142,11 @@ public final class DesignSession {
     /// Sets the receiver of the reason why an edit is refused.
     public void sayRefused(Consumer<String> say) {
         sayRefused = say;
+    }
+
+    /// Sets the receiver of the sentence about parameters that a change of agent has removed.
+    public void sayRemoved(Consumer<String> say) {
+        sayRemoved = say;
     }
 
     /// Takes back the last step; nothing happens when there is none.

@@ -98,6 +98,8 @@ final class LevelCard extends VBox {
             case SBD_DISK -> "A node resets itself when it reads the request from the disk.";
             case WATCHDOG -> "A lost node resets itself. It is assumed fenced after %s."
                     .formatted(Durations.seconds(setup.get().watchdogWait(level())));
+            case KDUMP -> "Waits for a crash dump, and so adds %s to the fencing of a hung node. Alone, it fences nothing."
+                    .formatted(level().get(Setting.TIMEOUT).flatMap(Durations::millis).map(Durations::seconds).orElse("its timeout"));
             case OTHER -> "Each node keeps its existing devices. Edit them in the inspector.";
         };
     }
@@ -213,6 +215,7 @@ final class LevelCard extends VBox {
                 case HYPERVISOR -> "mdi2m-monitor-multiple";
                 case SCSI, SBD_DISK -> "mdi2h-harddisk";
                 case WATCHDOG -> "mdi2t-timer-outline";
+                case KDUMP -> "mdi2m-memory";
                 case OTHER -> "mdi2s-shield-outline";
             }, "kind-fence"));
         }

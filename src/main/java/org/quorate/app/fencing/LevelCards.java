@@ -28,6 +28,7 @@ final class LevelCards extends HBox {
     private final Supplier<FencingSetup> setup;
     private final Consumer<FencingSetup> change;
     private final Hyperlink add = new Hyperlink("Add level", Icons.of("mdi2p-plus", "link-icon"));
+    private final Hyperlink addKdump = new Hyperlink("Add kdump", Icons.of("mdi2p-plus", "link-icon"));
     private final HBox row = new HBox();
     private List<LevelCard> cards = List.of();
     private Optional<Integer> dragged = Optional.empty();
@@ -39,7 +40,10 @@ final class LevelCards extends HBox {
         getStyleClass().add("level-cards");
         add.setId("fencing-add-level");
         add.setOnAction(_ -> setup.get().nextMethod().ifPresent(addLevel));
-        VBox intro = new VBox(Labels.of("Fencing levels", "strong"), Labels.wrapped("Drag a level to change the order.", "muted"), add);
+        addKdump.setId("fencing-add-kdump");
+        addKdump.setOnAction(_ -> addLevel.accept(FencingMethod.KDUMP));
+        VBox intro = new VBox(Labels.of("Fencing levels", "strong"), Labels.wrapped("Drag a level to change the order.", "muted"), add,
+                addKdump);
         intro.getStyleClass().add("level-intro");
         VBox.setMargin(add, new Insets(10, 0, 0, 0));
         row.getStyleClass().add("level-row");
@@ -78,6 +82,7 @@ final class LevelCards extends HBox {
     void show() {
         FencingSetup now = setup.get();
         add.setDisable(now.nextMethod().isEmpty());
+        addKdump.setDisable(!now.methodsFor(now.levels().size()).contains(FencingMethod.KDUMP));
         List<Object> wanted = List.of(now.nodes(), now.levels().stream()
                 .map(level -> List.of(level.method().isSbd() ? FencingMethod.WATCHDOG : level.method(), level.used())).toList());
         if (!built.equals(Optional.of(wanted))) {

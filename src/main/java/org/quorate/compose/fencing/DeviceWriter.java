@@ -47,7 +47,7 @@ final class DeviceWriter {
             case PDU -> setup.values(node).outlets().isEmpty() ? present
                     : setup.values(node).pdus().stream().map(pdu -> pdu(level, node, pdu)).toList();
             case HYPERVISOR -> stays ? present : List.of(hypervisor(level, node));
-            case SCSI, SBD_DISK -> present.isEmpty() ? List.of(shared(level, node)) : present;
+            case SCSI, SBD_DISK, KDUMP -> present.isEmpty() ? List.of(shared(level, node)) : present;
             case WATCHDOG -> present.isEmpty() ? List.of(Fencing.WATCHDOG) : present;
             case OTHER -> present;
         };
@@ -100,11 +100,15 @@ final class DeviceWriter {
 
     /// One device for all nodes.
     private String shared(PlannedLevel level, Node node) {
-        boolean scsi = level.method() == FencingMethod.SCSI;
-        Optional<FenceDevice> reused =
-                existing.devices(level.method()).filter(device -> device.ports().isEmpty() && device.key().isEmpty()).findFirst();
-        String name =
-                reused.map(FenceDevice::name).orElseGet(() -> create(level, "", scsi ? "scsi" : "sbd", "", Optional.empty()));
+        String subject = switch (level.method()) {
+            case SCSI -> "scsi";
+            case KDUMP -> "kdump";
+            default -> "sbd";
+        };
+        Optional<FenceDevice> reused = existing.devices(level.method())
+                .filter(device -> device.ports().isEmpty() && device.key().isEmpty())
+                .filter(device -> level.method() != FencingMethod.KDUMP || device.primitive().parameter("nodename").isEmpty()).findFirst();
+        String name = reused.map(FenceDevice::name).orElseGet(() -> create(level, "", subject, "", Optional.empty()));
         if (reused.map(FenceDevice::listed).orElse(true)) {
             target(name, node, List.of());
         }

@@ -128,7 +128,7 @@ final class ExistingFencing {
         List<FenceDevice> own = nodes.stream().flatMap(node -> devices(node, method)).distinct().toList();
         List<FenceDevice> devices = own.isEmpty() ? devices(method).toList() : own;
         Map<Setting, String> settings = new EnumMap<>(Setting.class);
-        for (Setting setting : List.of(Setting.AGENT, Setting.USER, Setting.SECRET, Setting.DISKS)) {
+        for (Setting setting : Setting.values()) {
             List<Optional<String>> found =
                     devices.stream().map(device -> DeviceSettings.read(device.primitive(), setting)).distinct().toList();
             if (found.size() <= 1) {

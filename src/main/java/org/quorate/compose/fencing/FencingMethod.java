@@ -25,6 +25,8 @@ public enum FencingMethod {
     SCSI("SCSI reservations", FenceDevices.SCSI_AGENT),
     SBD_DISK("SBD shared disk", FenceDevices.SBD_AGENT),
     WATCHDOG("SBD watchdog", FenceDevices.WATCHDOG_AGENT),
+    /// Waits for a crash dump, and powers nothing off.
+    KDUMP("kdump", FenceDevices.KDUMP_AGENT),
     /// Existing devices of any other kind, or of several kinds in one level. They can be moved and removed, but not created.
     OTHER("Other devices", "");
 
@@ -44,7 +46,8 @@ public enum FencingMethod {
             case FABRIC -> agent.is(AgentTrait.RESERVATION) ? SCSI : OTHER;
             case SBD -> SBD_DISK;
             case WATCHDOG -> WATCHDOG;
-            case CHASSIS, KDUMP, SOFTWARE, PRETENCE, OTHER -> OTHER;
+            case KDUMP -> KDUMP;
+            case CHASSIS, SOFTWARE, PRETENCE, OTHER -> OTHER;
         };
     }
 
@@ -88,7 +91,7 @@ public enum FencingMethod {
             case IPMI, PDU -> topology.find(node.machine(), VirtualMachine.class).isEmpty();
             case HYPERVISOR -> topology.find(node.machine(), Host.class).isEmpty();
             case SCSI -> node.isClusterNode();
-            case SBD_DISK, WATCHDOG -> true;
+            case SBD_DISK, WATCHDOG, KDUMP -> true;
             case OTHER -> false;
         };
     }

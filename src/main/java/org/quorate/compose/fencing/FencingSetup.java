@@ -127,8 +127,9 @@ public final class FencingSetup {
                 .filter(methodsFor(levels.size())::contains);
     }
 
+    /// kdump becomes the first level, because any other method would end the dump. Other methods are appended.
     public FencingSetup adding(FencingMethod method) {
-        return changing(all -> all.add(existing.level(method, nodes)));
+        return changing(all -> all.add(method == FencingMethod.KDUMP ? 0 : all.size(), existing.level(method, nodes)));
     }
 
     public FencingSetup removing(int index) {
@@ -140,7 +141,8 @@ public final class FencingSetup {
     }
 
     public FencingSetup withMethod(int index, FencingMethod method) {
-        return changing(all -> all.set(index, existing.level(method, nodes)));
+        return method == FencingMethod.KDUMP ? removing(index).adding(method)
+                : changing(all -> all.set(index, existing.level(method, nodes)));
     }
 
     /// @throws IllegalArgumentException if the text is no value for the setting
@@ -238,7 +240,9 @@ public final class FencingSetup {
     boolean isRearranged() {
         List<FencingMethod> read = methods(levelsAsRead);
         List<FencingMethod> appended = Stream.concat(read.stream(), methods(levels).stream()).distinct()
-                .sorted(Comparator.comparing(method -> method == FencingMethod.WATCHDOG)).toList();
+                .sorted(Comparator.comparing((FencingMethod method) -> method != FencingMethod.KDUMP || !isNew(method))
+                        .thenComparing(method -> method == FencingMethod.WATCHDOG))
+                .toList();
         return !methods(levels).equals(appended);
     }
 
@@ -278,6 +282,7 @@ public final class FencingSetup {
     }
 
     /// Whether a level applies to a node but lacks a value. An existing device counts as complete unless the design shows a gap.
+    /// kdump alone fences nothing, so it is incomplete until the node has another level.
     boolean isIncomplete(PlannedLevel level, Node node) {
         NodeValues own = values(node);
         boolean exists = !existing.of(node).devices(level.method()).isEmpty() && !isEdited(level, node);
@@ -289,7 +294,14 @@ public final class FencingSetup {
                             .anyMatch(outlet -> outlet.pdu().isEmpty() || outlet.number().isEmpty() || pduAddress(outlet.pdu()).isEmpty());
             case HYPERVISOR -> !exists && (own.vm().isEmpty() || level.needsAddress() && own.hypervisor().isEmpty());
             case SCSI, SBD_DISK -> !exists && level.disks().isEmpty();
+            case KDUMP -> !exists && levels.stream().noneMatch(other -> other.method() != FencingMethod.KDUMP && has(other, node));
             case WATCHDOG, OTHER -> false;
         };
+    }
+
+    /// Whether a node has the devices of a level afterwards.
+    private boolean has(PlannedLevel level, Node node) {
+        return gives(level, node) ? applies(level.method(), node) && !isIncomplete(level, node)
+                : !existing.of(node).devices(level.method()).isEmpty();
     }
 }

@@ -110,7 +110,12 @@ final class FencingWriter {
         for (int index = 0; index < setup.levels().size(); index++) {
             FencingMethod method = setup.levels().get(index).method();
             List<String> names = used(node).get(method);
-            if (names != null && setup.isNew(method)) {
+            if (names == null || !setup.isNew(method)) {
+                continue;
+            }
+            if (method == FencingMethod.KDUMP && index == 0) {
+                appender.addFirstLevel(node, names);
+            } else {
                 appender.addLevel(node, names, index + 1);
             }
         }

@@ -47,7 +47,7 @@ final class HardwareWriter {
                     case IPMI -> entered ? withBmc(host, known(values.bmc())) : host;
                     case PDU -> entered ? withOutlets(host, values, existing.values(node)) : host;
                     case SBD_DISK, WATCHDOG -> entered || isNew ? host.withWatchdog(known(values.watchdog())) : host;
-                    case HYPERVISOR, SCSI, OTHER -> host;
+                    case HYPERVISOR, SCSI, KDUMP, OTHER -> host;
                 };
             }
             draft.put(host);

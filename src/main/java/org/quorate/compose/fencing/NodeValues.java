@@ -61,7 +61,7 @@ record NodeValues(String bmc, List<Outlet> outlets, String hypervisor, String vm
             case PDU -> outlets.equals(other.outlets);
             case HYPERVISOR -> hypervisor.equals(other.hypervisor) && vm.equals(other.vm);
             case SBD_DISK, WATCHDOG -> watchdog.equals(other.watchdog);
-            case SCSI, OTHER -> true;
+            case SCSI, KDUMP, OTHER -> true;
         };
     }
 }

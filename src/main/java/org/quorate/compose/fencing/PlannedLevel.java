@@ -27,7 +27,7 @@ public record PlannedLevel(FencingMethod method, Map<Setting, String> settings) 
         SECRET,
         /// Device paths, separated by commas.
         DISKS,
-        /// The watchdog timeout in seconds.
+        /// The watchdog timeout, or the wait for a crash dump, in seconds.
         TIMEOUT
     }
 
@@ -42,6 +42,7 @@ public record PlannedLevel(FencingMethod method, Map<Setting, String> settings) 
                     : needsAddress() ? List.of(Setting.AGENT, Setting.USER, Setting.SECRET) : List.of(Setting.AGENT);
             case SCSI -> List.of(Setting.DISKS);
             case SBD_DISK, WATCHDOG -> List.of(Setting.DISKS, Setting.TIMEOUT);
+            case KDUMP -> List.of(Setting.TIMEOUT);
             case OTHER -> List.of();
         };
     }

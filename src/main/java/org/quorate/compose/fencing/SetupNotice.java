@@ -92,7 +92,7 @@ public record SetupNotice(Kind kind, List<String> nodes, String text) {
     }
 
     private static Optional<SetupNotice> disk(FencingSetup setup) {
-        return setup.levels().stream().filter(level -> !level.method().logsIn())
+        return setup.levels().stream().filter(level -> level.used().contains(PlannedLevel.Setting.DISKS))
                 .flatMap(level -> of(Kind.MISSING_DISK, setup.nodes().stream().filter(node -> setup.isIncomplete(level, node)),
                         _ -> "Level %d has no shared disk. Enter a device path.".formatted(setup.levels().indexOf(level) + 1)).stream())
                 .findFirst();

@@ -66,7 +66,7 @@ record ValueColumn(Kind kind, int supply) {
             case HYPERVISOR -> Stream.of(Kind.HYPERVISOR, Kind.VM).filter(kind -> kind == Kind.VM || level.needsAddress())
                     .map(kind -> new ValueColumn(kind, 0));
             case SBD_DISK, WATCHDOG -> Stream.of(new ValueColumn(Kind.WATCHDOG, 0));
-            case SCSI, OTHER -> Stream.empty();
+            case SCSI, KDUMP, OTHER -> Stream.empty();
         };
     }
 

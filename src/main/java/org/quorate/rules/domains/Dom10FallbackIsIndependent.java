@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
+import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Node;
 import org.quorate.finding.Trait;
@@ -29,10 +30,20 @@ final class Dom10FallbackIsIndependent implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         Lazy<List<FailureDomain>> shared = new Lazy<>(() -> infrastructure(facts));
-        List<Dependency> all = facts.nodes().all().stream().filter(node -> facts.fencing().isEnabled() && node.kind() != Node.Kind.GUEST && facts.fencing().levels(node.name()).size() > 1)
+        List<Dependency> all = facts.nodes().all().stream().filter(node -> facts.fencing().isEnabled() && node.kind() != Node.Kind.GUEST && hasFallback(facts, node))
                 .flatMap(node -> dependency(facts, node, shared.get()).stream()).toList();
         return Problem.byCause(all, Dependency::domain, same -> problem(facts, same.stream().map(Dependency::node).toList(),
                 same.getFirst().domain()));
+    }
+
+    /// A kdump level is no fallback, because it powers nothing off.
+    private static boolean hasFallback(Facts facts, Node node) {
+        return facts.fencing().levels(node.name()).stream().filter(level -> !isKdump(facts, level)).count() > 1;
+    }
+
+    private static boolean isKdump(Facts facts, FencingLevel level) {
+        return level.devices().stream()
+                .allMatch(name -> facts.fencing().device(name).filter(device -> device.agent() == FenceAgent.KDUMP).isPresent());
     }
 
     private record Dependency(Node node, FailureDomain domain) {

@@ -84,9 +84,21 @@ final class Res20KnownParameters implements Rule {
         boolean isOfKnownRelease = facts.version().isBefore("3.0.0") && !facts.version().isBefore("2.0.0");
         boolean isOfKnownPackage = primitive.agent().provider().filter("heartbeat"::equals).isPresent()
                 || primitive.agent().type().startsWith("fence_");
-        return isOfKnownRelease && isOfKnownPackage ? Optional.of(problem(primitive, pair).as(Severity.INFO)
-                .because("The agent ignores the parameter, which does not exist in %s or earlier."
-                        .formatted(CATALOGUE))) : Optional.empty();
+        if (!isOfKnownPackage || !(isOfKnownRelease || isOfOtherFenceAgent(primitive, pair))) {
+            return Optional.empty();
+        }
+        Problem problem = problem(primitive, pair).as(Severity.INFO)
+                .because("The agent ignores the parameter, which does not exist in %s or earlier.".formatted(CATALOGUE));
+        boolean isRemovable = primitive.isFenceDevice() && !pair.name().startsWith("pcmk_");
+        return Optional.of(isRemovable ? problem.fix(ResourceRemedy.removeParameter(primitive, pair.name())) : problem);
+    }
+
+    /// Such a parameter is left from an earlier agent, and is not a sign of a newer release.
+    private static boolean isOfOtherFenceAgent(Primitive primitive, Nv pair) {
+        AgentCatalogue catalogue = AgentCatalogue.bundled();
+        return primitive.isFenceDevice() && catalogue.entries().stream().map(AgentCatalogue.Entry::name)
+                .filter(name -> name.type().startsWith("fence_")).flatMap(name -> catalogue.find(name).stream())
+                .anyMatch(other -> other.parameter(pair.name()).isPresent());
     }
 
     private static Problem problem(Primitive primitive, Nv pair) {

@@ -73,6 +73,12 @@ public final class FencingBuilder {
         return this;
     }
 
+    /// Adds a level that is tried before all other methods of the node.
+    public FencingBuilder addFirstLevel(Node node, List<String> devices) {
+        levels.addFirstLevel(node, devices);
+        return this;
+    }
+
     /// Adds the watchdog as the last method. If that enables watchdog fencing, all cluster nodes get it, because all of them run sbd.
     public FencingBuilder addWatchdog(List<Node> wanted) {
         enablesWatchdog = !facts.fencing().isByWatchdog();

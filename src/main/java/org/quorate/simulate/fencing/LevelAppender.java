@@ -29,7 +29,12 @@ public final class LevelAppender {
 
     private static final List<String> WATCHDOG = List.of(Fencing.WATCHDOG);
 
-    private record NewLevel(List<String> devices, int lowestIndex) {}
+    private record NewLevel(List<String> devices, int lowestIndex) {
+
+        boolean isFirst() {
+            return lowestIndex == 0;
+        }
+    }
 
     private final Facts facts;
     private final Fencing fencing;
@@ -47,6 +52,11 @@ public final class LevelAppender {
     public void addLevel(Node node, List<String> devices, int lowestIndex) {
         needingLevels.add(node);
         add(node, new NewLevel(devices, lowestIndex));
+    }
+
+    /// Adds a level before all others, whose indexes rise as far as necessary.
+    public void addFirstLevel(Node node, List<String> devices) {
+        addLevel(node, devices, 0);
     }
 
     /// Adds a level unless the node then has only one device.
@@ -96,7 +106,7 @@ public final class LevelAppender {
         presentMethods(node).stream().filter(devices -> wanted.stream().noneMatch(level -> level.devices().containsAll(devices)))
                 .forEach(devices -> levels.add(new NewLevel(devices, 1)));
         levels.addAll(wanted);
-        levels.sort(Comparator.comparing(level -> level.devices().equals(WATCHDOG)));
+        levels.sort(Comparator.comparing((NewLevel level) -> !level.isFirst()).thenComparing(level -> level.devices().equals(WATCHDOG)));
         boolean isOneDevice = levels.size() == 1 && levels.getFirst().devices().size() == 1;
         return isOneDevice && !needingLevels.contains(node) ? List.of() : levels;
     }
@@ -126,8 +136,19 @@ public final class LevelAppender {
     private void append(Node node, FencingLevel.Target target, List<FencingLevel> present, List<NewLevel> levels) {
         boolean endsWithWatchdog = !present.isEmpty() && present.getLast().devices().equals(WATCHDOG);
         List<FencingLevel> earlier = endsWithWatchdog ? present.subList(0, present.size() - 1) : present;
-        int index = earlier.isEmpty() ? 0 : index(earlier.getLast());
-        for (NewLevel level : levels) {
+        int index = 0;
+        for (NewLevel level : levels.stream().filter(NewLevel::isFirst).toList()) {
+            index++;
+            draft.addLevel(node.name(), target, index, level.devices());
+        }
+        int shift = earlier.isEmpty() ? 0 : Math.max(0, index + 1 - index(earlier.getFirst()));
+        for (FencingLevel level : earlier) {
+            index = index(level) + shift;
+            if (shift > 0) {
+                draft.put(level.withIndex(Integer.toString(index)));
+            }
+        }
+        for (NewLevel level : levels.stream().filter(level -> !level.isFirst()).toList()) {
             index = Math.max(index + 1, level.lowestIndex());
             draft.addLevel(node.name(), target, index, level.devices());
         }

@@ -44,4 +44,12 @@ class Res20KnownParametersTest {
                 .finds(on("vip").at("secondary-addresses").as(Severity.INFO).stating("ocf:heartbeat:awsvip"));
         RuleVerdict.of(rule, twice.property("dc-version", "3.0.1-2.el10")).findsNothing();
     }
+
+    @Test
+    void aParameterOfAnotherFenceAgentIsRemovedOnEveryVersion() {
+        Designs kdump = Designs.cluster().nodes(2).fence("f", "fence_kdump", "node1").param("f", "lanplus", "1");
+
+        RuleVerdict.of(rule, kdump).finds(on("f").at("lanplus").as(Severity.INFO)).everyFixRemoves();
+        RuleVerdict.of(rule, kdump.property("dc-version", "3.0.1-2.el10")).finds(on("f").at("lanplus").as(Severity.INFO)).everyFixRemoves();
+    }
 }

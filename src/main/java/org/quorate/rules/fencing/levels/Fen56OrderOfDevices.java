@@ -4,16 +4,19 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Platform;
+import org.quorate.model.Design;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
 import org.quorate.rules.fencing.FenceRemedy;
+import org.quorate.simulate.fencing.FencingBuilder;
 import org.quorate.text.Names;
 
 /// Devices of different kinds that fence the same node, and nothing that says which is the first.
@@ -29,6 +32,35 @@ final class Fen56OrderOfDevices implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
+        return Stream.concat(unordered(facts), facts.fencing().devices().stream()
+                .filter(device -> device.agent() == FenceAgent.KDUMP && device.enabled() && facts.fencing().isEnabled())
+                .flatMap(kdump -> interruptedDump(facts, kdump).stream()));
+    }
+
+    private static Optional<Problem> interruptedDump(Facts facts, FenceDevice kdump) {
+        List<Node> targets = new ArrayList<>();
+        for (Node node : facts.fencing().reachedBy(kdump)) {
+            boolean hasOther = facts.fencing().covering(node.name()).anyMatch(device -> switchesOff(device) && isSure(device, node));
+            if (node.kind() != Node.Kind.GUEST && isSure(kdump, node) && facts.fencing().levels(node.name()).isEmpty() && hasOther) {
+                targets.add(node);
+            }
+        }
+        if (targets.isEmpty()) {
+            return Optional.empty();
+        }
+        String nodes = Names.listed(targets.stream().map(Node::name).toList(), 3);
+        return Optional.of(Problem.of("%s is in no fencing level of %s.".formatted(kdump.name(), nodes), kdump.primitive().id())
+                .withCase("kdump").because("Pacemaker can try another device first, which resets the node during its crash dump.")
+                .fix(Edit.of("Use %s as fencing level 1".formatted(kdump.name()), design -> withLevels(design, kdump, targets))));
+    }
+
+    private static Design withLevels(Design design, FenceDevice kdump, List<Node> nodes) {
+        FencingBuilder builder = new FencingBuilder(design);
+        nodes.forEach(node -> builder.addFirstLevel(node, List.of(kdump.name())));
+        return builder.build();
+    }
+
+    private static Stream<Problem> unordered(Facts facts) {
         Map<List<FenceDevice>, List<Node>> unordered = new LinkedHashMap<>();
         facts.nodes().all().stream().filter(node -> facts.fencing().isEnabled() && node.kind() != Node.Kind.GUEST)
                 .filter(node -> facts.fencing().levels(node.name()).isEmpty()).forEach(node -> {

@@ -1,9 +1,12 @@
 package org.quorate.rules.fencing.levels;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.compose.fencing.Setups;
+import org.quorate.rules.Problem;
 import org.quorate.rules.RuleVerdict;
 
 class Fen56OrderOfDevicesTest {
@@ -44,6 +47,18 @@ class Fen56OrderOfDevicesTest {
 
     @Test
     void whatOnlyLearnsOfDumps() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().fence("kdump", "fence_kdump", "node1", "node2")).findsNothing();
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).fence("kdump", "fence_kdump", "node1", "node2")).findsNothing();
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).fenceEach().fence("kdump", "fence_kdump", "node1").level("node1", 1, "kdump")
+                .level("node1", 2, "fence-node1")).findsNothing();
+    }
+
+    @Test
+    void kdumpWithoutLevelsBecomesTheFirstLevel() {
+        Designs dumping = Designs.cluster().nodes(3).fenceEach().fence("kdump", "fence_kdump", "node1");
+        Problem problem = rule.check(dumping.facts()).findFirst().orElseThrow();
+
+        assertThat(problem.caseId()).contains("kdump");
+        assertThat(Setups.levels(problem.fixes().getFirst().edit().apply(dumping.design()), "node1"))
+                .containsExactly("1 kdump", "2 fence-node1");
     }
 }
