@@ -68,7 +68,7 @@ record Panels(PalettePanel palette, OutlinePanel outline, InspectorPanel inspect
                 new ProblemsPanel(work.session(), work.selection(), work.check(), work.checker(), work.tasks(), work.actions(),
                         new ProblemsPanel.Requests(requests.go(), requests.reveal(), requests.room(), requests.field(), requests.remedy(),
                                 requests.goalData())),
-                new FencingPanel(work.matrix(), requests.go(), setUpFencing),
+                new FencingPanel(work.fencing(), requests.go(), setUpFencing),
                 new QuorumPanel(work.session(), work.tasks(), requests.go()),
                 new StatusPanel(work.session(), work.selection(), work.tasks(), () -> Prediction.of(work.session()), requests.choose()),
                 new StackPanel(work.session(), work.selection(), work.tasks(), requests.choose()),

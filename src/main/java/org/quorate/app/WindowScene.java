@@ -1,10 +1,8 @@
 package org.quorate.app;
 
-import java.util.ArrayList;
 import java.util.List;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.geometry.Pos;
-import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.StackPane;
@@ -22,9 +20,9 @@ import org.quorate.app.present.Presentation;
 import org.quorate.app.shell.StatusBar;
 import org.quorate.app.shell.Toolbar;
 import org.quorate.app.shell.ViewSwitch;
-import org.quorate.app.status.GoalStatus;
 import org.quorate.app.status.StartStateSwitch;
 import org.quorate.app.status.StatusItems;
+import org.quorate.app.status.TodoList;
 import org.quorate.app.theme.Themes;
 import org.quorate.app.view.DesignView;
 import org.quorate.app.view.Views;
@@ -94,14 +92,12 @@ final class WindowScene {
     private static StatusBar statusBar(WindowParts parts) {
         Workspace work = parts.work();
         WorkArea area = parts.area();
-        StatusItems status = new StatusItems(work.session(), work.selection(), work.check(), work.quorum(), work.matrix(),
-                () -> area.canvas().model().links().selected().map(Link::caption), area::openPanel,
-                new GoalStatus(work.goals(), () -> work.actions().run(Command.VIEW_GOALS)));
+        TodoList todo = new TodoList(work.session(), work.steps(), work.fencing(), work.check(), work.goals(), area::open);
+        StatusItems status = new StatusItems(work.session(), work.selection(), todo,
+                () -> area.canvas().model().links().selected().map(Link::caption));
         Modes modes = parts.modes().all();
         modes.listen(() -> status.lend(modes.status()));
-        List<Node> left = new ArrayList<>(status.left());
-        left.addFirst(new StartStateSwitch(work.session(), work.actions().get(Command.WHAT_IF_NOW)));
-        left.add(status.middle());
-        return new StatusBar(left, status.right(), status.spare(), area.frame().regionsShownProperty(), work.tasks());
+        return new StatusBar(new StartStateSwitch(work.session(), work.actions().get(Command.WHAT_IF_NOW)), status.entries(),
+                status.right(), area.frame().regionsShownProperty(), work.tasks());
     }
 }

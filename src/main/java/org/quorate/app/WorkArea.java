@@ -7,7 +7,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.application.Platform;
+import org.quorate.analysis.Part;
+import org.quorate.app.action.Command;
 import org.quorate.app.canvas.CanvasView;
+import org.quorate.app.canvas.state.LinkPick;
 import org.quorate.app.cluster.ClusterView;
 import org.quorate.app.csv.CsvExport;
 import org.quorate.app.dialog.Dialogs;
@@ -19,11 +22,13 @@ import org.quorate.app.problems.UnseenRemedy;
 import org.quorate.app.services.ServicesView;
 import org.quorate.app.shell.Notices;
 import org.quorate.app.shell.WindowFrame;
+import org.quorate.app.status.Destination;
 import org.quorate.app.table.TableContext;
 import org.quorate.app.table.TableTabs;
 import org.quorate.app.table.TablesView;
 import org.quorate.app.view.DesignView;
 import org.quorate.app.view.Views;
+import org.quorate.drawing.Statement;
 import org.quorate.finding.Finding;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.ElementId;
@@ -39,6 +44,7 @@ final class WorkArea {
     private final Workspace work;
     private final CanvasView canvas;
     private final ClusterView cluster;
+    private final GoalsView goals;
     private final Views views;
     private final Panels panels;
     private final WindowFrame frame;
@@ -55,7 +61,7 @@ final class WorkArea {
                         new CsvExport(work.store(), dialogs, notices));
         cluster = new ClusterView(work.session(), work.selection(), program.themes(), work.tasks(), work.actions());
         TablesView table = new TablesView(tables, TableTabs.of(tables), canvas);
-        GoalsView goals = new GoalsView(work.session(), work.tasks(), work.goals(), dialogs,
+        goals = new GoalsView(work.session(), work.tasks(), work.goals(), dialogs,
                 new GoalNavigation(scenario -> play.accept(scenario), this::showInHardware, this::inspect),
                 new RemedyPane(work.session(), work.tasks(), work.checker(), (edit, remarks) -> preview.accept(edit, remarks)),
                 work.sight()::showsFixes);
@@ -127,6 +133,37 @@ final class WorkArea {
 
     void openPanel(String id) {
         panels.find(id).ifPresent(frame::open);
+    }
+
+    /// Opens the place that an entry of the status bar leads to.
+    void open(Destination destination) {
+        switch (destination) {
+            case Destination.Panel(String id) -> openPanel(id);
+            case Destination.Run(Command command) -> {
+                work.selection().set(List.of());
+                work.actions().run(command);
+            }
+            case Destination.OpenPort(Part port) -> selectPort(port);
+            case Destination.WorstGoal() -> {
+                work.actions().run(goals.command());
+                goals.showWorstCell();
+            }
+            case Destination.NewGoal() -> {
+                work.actions().run(goals.command());
+                goals.addGoal();
+            }
+        }
+    }
+
+    /// Selects the port's device if the port is not drawn.
+    private void selectPort(Part port) {
+        views.show(canvas);
+        work.selection().set(List.of());
+        LinkPick links = canvas.model().links();
+        links.drawn().stream().filter(link -> link.states().equals(new Statement.Cable(port))).findFirst()
+                .ifPresentOrElse(links::select, () -> work.selection().set(port.element()));
+        views.reveal(List.of(port.element()));
+        views.requestFocus();
     }
 
     /// Selects an object, scrolls to it and gives the view the focus.

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
-import org.quorate.analysis.FencingMatrix;
 import org.quorate.app.action.Actions;
 import org.quorate.app.document.Derived;
 import org.quorate.app.document.DesignSession;
@@ -14,14 +13,14 @@ import org.quorate.app.document.Meaning;
 import org.quorate.app.document.Selection;
 import org.quorate.app.files.DesignStore;
 import org.quorate.app.lesson.FindingsVisibility;
-import org.quorate.app.quorum.QuorumLine;
+import org.quorate.app.status.DesignSteps;
 import org.quorate.app.task.Tasks;
 import org.quorate.model.Design;
 import org.quorate.profile.Places;
 import org.quorate.profile.Profiles;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
-import org.quorate.simulate.sweep.NodeFencing;
+import org.quorate.simulate.sweep.Fenceability;
 
 /// What a window works on, without anything visible: the design with its file, the selection, and what follows from the
 /// design.
@@ -30,10 +29,10 @@ import org.quorate.simulate.sweep.NodeFencing;
 /// @param checker by which a design is judged
 /// @param sight   how much of that the window shows
 /// @param check  what the rules say
-/// @param quorum votes, and how many nodes may fail
-/// @param matrix who is fenced by what
+/// @param steps  the verdicts on quorum, cables and addresses
+/// @param fencing whether every node can be fenced, and by what
 record Workspace(DesignSession session, Selection selection, DesignStore store, Actions actions, Tasks tasks, BooleanProperty seen, Function<Design, Checker> checker, FindingsVisibility sight,
-                 Derived<Meaning, CheckResult> check, Derived<Meaning, QuorumLine> quorum, Derived<Meaning, FencingMatrix> matrix,
+                 Derived<Meaning, CheckResult> check, Derived<Meaning, DesignSteps> steps, Derived<Meaning, Fenceability> fencing,
                  GoalTask goals) {
 
     static Workspace of(Program program) {
@@ -49,8 +48,8 @@ record Workspace(DesignSession session, Selection selection, DesignStore store, 
                 derived(session, tasks, seen, meaning -> sight.of(profiles.check(meaning.design(), meaning.facts(), store.path())));
         return new Workspace(session, new Selection(session), store, new Actions(program.keys()), tasks, seen, checker, sight,
                 check,
-                derived(session, tasks, seen, meaning -> QuorumLine.of(meaning.facts())),
-                derived(session, tasks, seen, meaning -> NodeFencing.of(meaning.facts())),
+                derived(session, tasks, seen, meaning -> DesignSteps.of(meaning.design(), meaning.facts())),
+                derived(session, tasks, seen, meaning -> Fenceability.of(meaning.facts())),
                 new GoalTask(session, tasks, check, checker, sight::isBlind, sight::of));
     }
 

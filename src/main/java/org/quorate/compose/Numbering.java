@@ -102,6 +102,12 @@ public final class Numbering {
         return rows;
     }
 
+    /// Returns the cluster nodes, remote connections and VM resources that lack an address.
+    public List<Element> lacking() {
+        return rows.stream().<Element>flatMap(row -> row.elements().stream()
+                .filter(element -> row.read().apply(element).filter(address -> !address.isBlank()).isEmpty())).distinct().toList();
+    }
+
     /// Gives every node the next address of its row, as one step. Addresses that something else has are left out.
     ///
     /// @param firsts the first address of each row

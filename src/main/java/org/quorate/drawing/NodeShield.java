@@ -6,6 +6,7 @@ import java.util.function.Function;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.Verdict;
 import org.quorate.drawing.Font.Weight;
 import org.quorate.layout.Box;
 import org.quorate.layout.Placed;
@@ -32,7 +33,7 @@ public record NodeShield(Placed card, Shield shield, List<ElementId> devices) {
         FencingMatrix.ByDevice row = rows.apply(node);
         List<ElementId> devices = row.ways().stream().flatMap(way -> way.devices().stream()).distinct()
                 .flatMap(name -> facts.fencing().device(name).stream()).map(device -> device.primitive().id()).toList();
-        return Optional.of(new NodeShield(card, Shield.of(row, facts.nodes()), devices));
+        return Optional.of(new NodeShield(card, Shield.of(row, facts), devices));
     }
 
     /// Returns the shield at a point of a card.
@@ -68,7 +69,8 @@ public record NodeShield(Placed card, Shield shield, List<ElementId> devices) {
     }
 
     private boolean hasLevels() {
-        return (shield.state() == Shield.State.WORKS || shield.state() == Shield.State.LIMITED) && !shield.levels().isEmpty();
+        return shield.state() != Shield.State.NONE
+                && shield.levels().stream().anyMatch(level -> !level.way().verdict().has(Verdict.Cause.TARGETS_UNKNOWN));
     }
 
     private String words() {

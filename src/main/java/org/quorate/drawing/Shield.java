@@ -1,14 +1,16 @@
 package org.quorate.drawing;
 
 import java.util.List;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
 import org.quorate.analysis.FencingMatrix;
-import org.quorate.analysis.Nodes;
 import org.quorate.analysis.Verdict;
+import org.quorate.simulate.sweep.NodeFenceability;
 import org.quorate.simulate.whatif.playback.FencingProgress;
 
 /// The fencing state of a node.
 ///
-/// @param reason explains the state; empty if the levels do
+/// @param reason explains the state
 public record Shield(State state, List<Level> levels, String reason) {
 
     /// From best to worst.
@@ -45,21 +47,22 @@ public record Shield(State state, List<Level> levels, String reason) {
         }
     }
 
-    public static Shield of(FencingMatrix.Row row, Nodes nodes) {
+    public static Shield of(FencingMatrix.Row row, Facts facts) {
         Verdict verdict = row.verdict();
-        if (row.isOfOnlyMember(nodes)) {
+        if (row.isOfOnlyMember(facts.nodes())) {
             return new Shield(State.SINGLE, List.of(), "no other cluster node exists that could fence the member");
         }
         if (!(row instanceof FencingMatrix.ByDevice node)) {
-            return new Shield(state(verdict), List.of(), verdict.isPossible() ? "" : verdict.text()).ofGuest();
+            return new Shield(state(verdict.kind()), List.of(), verdict.isPossible() ? "" : verdict.text()).ofGuest();
         }
         List<Level> levels = node.ways().stream().filter(_ -> node.enabled())
                 .map(way -> new Level(way, way.verdict().isPossible() ? Mark.PLAIN : Mark.BROKEN)).toList();
-        return new Shield(node.isDegraded() ? State.LIMITED : state(verdict), levels, levels.isEmpty() ? verdict.text() : "");
+        NodeFenceability answer = NodeFenceability.of(facts, node);
+        return new Shield(answer.row().isDegraded() ? State.LIMITED : state(answer.kind()), levels, answer.text());
     }
 
-    private static State state(Verdict verdict) {
-        return switch (verdict.kind()) {
+    private static State state(Verdict.Kind kind) {
+        return switch (kind) {
             case WORKS -> State.WORKS;
             case CONDITIONAL -> State.LIMITED;
             case UNKNOWN -> State.UNKNOWN;
@@ -81,6 +84,6 @@ public record Shield(State state, List<Level> levels, String reason) {
     }
 
     public List<String> description() {
-        return levels.isEmpty() ? List.of("Fencing: " + reason) : levels.stream().map(Level::description).toList();
+        return Stream.concat(Stream.of("Fencing: " + reason), levels.stream().map(Level::description)).toList();
     }
 }

@@ -30,6 +30,12 @@ public record Cable(Part from, Optional<ElementId> network, Optional<ElementId> 
         return TextWidths.of(label);
     }
 
+    /// Returns the cables of all hosts, BMCs, storage and PDUs.
+    public static List<Cable> ofPorts(Topology topology) {
+        OfPorts ports = new OfPorts(topology);
+        return topology.elements().stream().flatMap(element -> ports.of(element).stream()).toList();
+    }
+
     /// Returns the uplinks of a switch, or the two halves of a site link. Two switches that name each other have one line.
     static List<Cable> links(Element element, Topology topology) {
         Stream<ElementId> targets = switch (element) {

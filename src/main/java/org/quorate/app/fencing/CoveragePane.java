@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.css.PseudoClass;
 import javafx.geometry.Insets;
+import javafx.geometry.Pos;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
@@ -14,15 +15,15 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.quorate.analysis.Node;
+import org.quorate.app.control.Hints;
 import org.quorate.app.control.Icons;
 import org.quorate.app.control.Labels;
+import org.quorate.app.finding.Mark;
 import org.quorate.compose.fencing.Coverage;
 import org.quorate.compose.fencing.Coverage.Failure;
-import org.quorate.compose.fencing.Coverage.Status;
 import org.quorate.compose.fencing.PlannedLevel;
+import org.quorate.simulate.sweep.Fenceability;
 import org.quorate.simulate.whatif.timeline.Downtime;
-import org.quorate.text.Count;
-import org.quorate.text.Names;
 
 /// The verdict above the coverage columns, and the times and notes below them.
 final class CoveragePane {
@@ -34,6 +35,8 @@ final class CoveragePane {
     private final VBox foot = new VBox();
 
     private final Hyperlink addSbd = new Hyperlink("Add an SBD level");
+    private final Label guests = Labels.wrapped("", "level-note");
+    private String verdictDetails = "";
 
     CoveragePane(Runnable addSbdLevel) {
         addSbd.setId("fencing-add-sbd");
@@ -46,10 +49,12 @@ final class CoveragePane {
         title.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(title, Priority.ALWAYS);
         verdict.setId("fencing-verdict");
-        showVerdict("unknown", "mdi2s-shield-outline", "Simulating failures…", "");
+        showVerdict(Mark.NONE, "Simulating failures…", "");
+        Hints.on(verdict, () -> verdictDetails);
+        guests.managedProperty().bind(guests.textProperty().isNotEmpty());
         Region gap = new Region();
         VBox.setVgrow(gap, Priority.ALWAYS);
-        head.getChildren().addAll(new HBox(title, Labels.of("Updates as you type", "muted")), verdict, gap,
+        head.getChildren().addAll(new HBox(title, Labels.of("Updates as you type", "muted")), verdict, guests, gap,
                 Labels.of("The level that fences the node if:", "muted"));
         head.getStyleClass().addAll("coverage-side", "coverage-head");
         return head;
@@ -72,25 +77,10 @@ final class CoveragePane {
 
     void show(Forecast forecast) {
         Coverage coverage = forecast.coverage();
-        int nodes = coverage.cells().size();
-        List<String> unfenced = coverage.nodesWith(Status.NOT_FENCED);
-        long unknown = coverage.nodesWith(Status.UNKNOWN).size();
-        boolean fencesHungNodes =
-                coverage.column(Failure.HANG).allMatch(cell -> cell.status() == Status.FENCED || cell.status() == Status.LEVEL_SKIPPED);
-        if (!unfenced.isEmpty() && fencesHungNodes) {
-            showVerdict("warning", "mdi2s-shield-alert", nodes + " of " + Count.of(nodes, "node") + " can be fenced", exception(coverage));
-        } else if (!unfenced.isEmpty()) {
-            long cases = Stream.of(Failure.values())
-                    .filter(failure -> coverage.column(failure).anyMatch(cell -> cell.status() == Status.NOT_FENCED)).count();
-            showVerdict("error", "mdi2s-shield-alert", "Fencing fails for " + unfenced.size() + " of " + Count.of(nodes, "node"),
-                    "%s, in %d of %d cases".formatted(Names.listed(unfenced, 2), cases, Failure.values().length));
-        } else if (unknown > 0) {
-            showVerdict("unknown", "mdi2h-help-circle-outline", "Coverage of " + Count.of(unknown, "node") + " is not fully known",
-                    "Click a grey cell to see what is missing.");
-        } else {
-            showVerdict("ok", "mdi2s-shield-check", nodes + " of " + Count.of(nodes, "node") + " can be fenced",
-                    "in each of the four cases below");
-        }
+        Fenceability answer = forecast.verdict();
+        showVerdict(Mark.of(answer), answer.headline(), answer.condition().orElse(""));
+        verdictDetails = String.join("\n", answer.details());
+        guests.setText(answer.guests().orElse(""));
         times.getChildren()
                 .setAll(Stream.of(Failure.values()).map(failure -> Labels.of(time(coverage, failure), "coverage-time")).toList());
         notes.getChildren().clear();
@@ -129,22 +119,14 @@ final class CoveragePane {
                 : seconds.getMin() + (seconds.getMin() == seconds.getMax() ? "" : "–" + seconds.getMax()) + " s";
     }
 
-    private static String exception(Coverage coverage) {
-        List<String> parts = Stream.of(Failure.values())
-                .filter(failure -> coverage.column(failure).anyMatch(cell -> cell.status() == Status.NOT_FENCED))
-                .map(failure -> switch (failure) {
-                    case HANG -> "node";
-                    case BMC -> "BMC";
-                    case NETWORK -> "network";
-                    case RACK -> "rack";
-                }).toList();
-        return "unless the " + String.join(" or ", parts) + " fails too";
-    }
-
-    private void showVerdict(String style, String icon, String headline, String detail) {
-        verdict.getStyleClass().setAll("coverage-verdict", style);
-        VBox text = new VBox(2, Labels.of(headline, "coverage-headline"), Labels.of(detail, "muted"));
-        verdict.getChildren().setAll(Icons.of(icon, style + "-icon"), text);
+    private void showVerdict(Mark mark, String headline, String detail) {
+        verdict.getStyleClass().setAll("coverage-verdict", mark.style());
+        VBox text = new VBox(2, Labels.of(headline, "coverage-headline"));
+        text.setAlignment(Pos.CENTER_LEFT);
+        if (!detail.isEmpty()) {
+            text.getChildren().add(Labels.wrapped(detail, "muted"));
+        }
+        verdict.getChildren().setAll(mark.icon(), text);
     }
 
     private void note(String icon, String style, String text) {

@@ -1,6 +1,9 @@
 package org.quorate.app.fencing;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javafx.geometry.Insets;
@@ -28,10 +31,13 @@ import org.quorate.app.control.Icons;
 import org.quorate.app.control.Labels;
 import org.quorate.app.control.WhenVisible;
 import org.quorate.app.document.Derived;
+import org.quorate.app.finding.Mark;
 import org.quorate.app.kind.Kind;
 import org.quorate.app.kind.Kinds;
 import org.quorate.app.shell.Panel;
 import org.quorate.model.ElementId;
+import org.quorate.simulate.sweep.Fenceability;
+import org.quorate.simulate.sweep.NodeFenceability;
 
 /// The fencing matrix: a row for each cluster node and remote node, a column for each try, at last how it comes out;
 /// guest nodes in one row, since they follow their host. What is not known is never green. A click on a try explains it.
@@ -45,7 +51,7 @@ public final class FencingPanel implements Panel {
 
     /// @param go selects an element and brings it into view
     /// @param setUp opens the "Set up fencing" dialog
-    public FencingPanel(Derived<?, FencingMatrix> matrix, Consumer<ElementId> go, Runnable setUp) {
+    public FencingPanel(Derived<?, Fenceability> fencing, Consumer<ElementId> go, Runnable setUp) {
         Button edit = Buttons.of("Set up fencing…", "mdi2s-shield-edit-outline", setUp);
         edit.setId("matrix-set-up");
         edit.getStyleClass().add("small");
@@ -60,8 +66,8 @@ public final class FencingPanel implements Panel {
         content.setId("fencing");
         VBox.setVgrow(scroll, Priority.ALWAYS);
         content.getChildren().addAll(new VBox(scroll, foot), empty, edit);
-        Runnable show = WhenVisible.by(content, () -> matrix.value().ifPresent(this::show));
-        matrix.listen(show);
+        Runnable show = WhenVisible.by(content, () -> fencing.value().ifPresent(this::show));
+        fencing.listen(show);
         show.run();
     }
 
@@ -85,7 +91,10 @@ public final class FencingPanel implements Panel {
         return content;
     }
 
-    private void show(FencingMatrix matrix) {
+    private void show(Fenceability fencing) {
+        FencingMatrix matrix = fencing.matrix();
+        Map<Node, NodeFenceability> results = new HashMap<>();
+        fencing.nodes().forEach(node -> results.put(node.row().node(), node));
         List<FencingMatrix.ByDevice> rows = matrix.byDevice().toList();
         int tries = Math.max(1, rows.stream().mapToInt(row -> row.ways().size()).max().orElse(1));
         table.getChildren().clear();
@@ -101,13 +110,12 @@ public final class FencingPanel implements Panel {
             table.add(Labels.of("Level " + (i + 1), "column-title"), i + 1, 0);
         }
         table.add(Labels.of("Result", "column-title"), tries + 1, 0);
-        rows.forEach(row -> add(row, tries));
+        rows.forEach(row -> add(row, tries, Optional.ofNullable(results.get(row.node()))));
         List<FencingMatrix.WithHost> guests = matrix.withHost().toList();
         if (!guests.isEmpty()) {
             addGuests(guests, tries);
         }
-        // a result that is not known says why itself
-        foot.getChildren().setAll(rows.stream().filter(row -> row.verdict().kind() != Verdict.Kind.UNKNOWN).flatMap(row -> row.ways().stream()).flatMap(way -> way.verdict().reasons().stream())
+        foot.getChildren().setAll(rows.stream().flatMap(row -> row.ways().stream()).flatMap(way -> way.verdict().reasons().stream())
                 .map(Verdict.Reason::cause).distinct().flatMap(cause -> Explanation.of(cause).stream()).map(FencingPanel::legend).toList());
         matrix.openOrder().map(FencingPanel::legend).ifPresent(foot.getChildren()::add);
         empty.setVisible(rows.isEmpty() && guests.isEmpty());
@@ -130,13 +138,14 @@ public final class FencingPanel implements Panel {
         return at;
     }
 
-    private void add(FencingMatrix.ByDevice row, int tries) {
+    /// @param result empty for the only member of a cluster
+    private void add(FencingMatrix.ByDevice row, int tries, Optional<NodeFenceability> result) {
         int at = row(tries);
         table.add(target(row.node()), 0, at);
         for (int i = 0; i < row.ways().size(); i++) {
             table.add(cell(row.node(), row.ways().get(i), i + 1), i + 1, at);
         }
-        table.add(verdict(row.verdict(), row.ways().isEmpty() ? "no fence device" : ""), tries + 1, at);
+        table.add(result.map(node -> verdict(Mark.of(node.kind()), node.text())).orElseGet(() -> verdict(Mark.NONE, "not needed")), tries + 1, at);
     }
 
     private void addGuests(List<FencingMatrix.WithHost> guests, int tries) {
@@ -147,7 +156,7 @@ public final class FencingPanel implements Panel {
         table.add(target, 0, at);
         table.add(Labels.of("Fenced by stopping the VM or fencing its host", "muted"), 1, at, tries, 1);
         Verdict worst = guests.stream().map(FencingMatrix.Row::verdict).max(java.util.Comparator.comparing(Verdict::kind)).orElse(Verdict.WORKS);
-        table.add(verdict(worst, ""), tries + 1, at);
+        table.add(verdict(Mark.of(worst.kind()), worst.isPossible() ? "as its host, not counted" : worst.text()), tries + 1, at);
     }
 
     private Button target(Node node) {
@@ -191,7 +200,7 @@ public final class FencingPanel implements Panel {
                 event.consume();
             }
         });
-        cell.getStyleClass().addAll("matrix-cell", style(way.verdict()));
+        cell.getStyleClass().addAll("matrix-cell", way.verdict().kind() == Verdict.Kind.UNKNOWN ? "unknown" : Mark.of(way.verdict().kind()).style());
         return cell;
     }
 
@@ -212,9 +221,8 @@ public final class FencingPanel implements Panel {
         return Math.ceil(text.getLayoutBounds().getWidth());
     }
 
-    private static Label verdict(Verdict verdict, String otherwise) {
-        Label label = new Label(otherwise.isEmpty() ? verdict.text() : otherwise, icon(verdict));
-        label.setTooltip(new Tooltip(verdict.text()));
+    private static Label verdict(Mark mark, String text) {
+        Label label = new Label(text, mark.icon());
         label.setWrapText(true);
         label.setMinHeight(Region.USE_PREF_SIZE);
         label.getStyleClass().add("matrix-verdict");
@@ -222,20 +230,6 @@ public final class FencingPanel implements Panel {
     }
 
     public static FontIcon icon(Verdict verdict) {
-        return Icons.of(switch (verdict.kind()) {
-            case WORKS -> "mdi2c-check-circle";
-            case CONDITIONAL -> "mdi2a-alert";
-            case UNKNOWN -> "mdi2h-help-circle-outline";
-            case IMPOSSIBLE -> "mdi2a-alert-octagon";
-        }, style(verdict) + "-icon");
-    }
-
-    private static String style(Verdict verdict) {
-        return switch (verdict.kind()) {
-            case WORKS -> "ok";
-            case CONDITIONAL -> "warning";
-            case UNKNOWN -> "unknown";
-            case IMPOSSIBLE -> "error";
-        };
+        return Mark.of(verdict.kind()).icon();
     }
 }

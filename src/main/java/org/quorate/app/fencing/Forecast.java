@@ -13,6 +13,7 @@ import org.quorate.compose.fencing.FencingSetup;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.rules.Checker;
+import org.quorate.simulate.sweep.Fenceability;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -20,18 +21,19 @@ import org.quorate.text.Names;
 ///
 /// @param fixed the findings that the setup removes
 /// @param added the findings that it causes
-record Forecast(FencingResult result, Coverage coverage, List<Finding> fixed, List<Finding> added) {
+record Forecast(FencingResult result, Coverage coverage, Fenceability verdict, List<Finding> fixed, List<Finding> added) {
 
     /// @param before the findings of the design as it was read
     static Forecast of(FencingSetup setup, Checker checker, Supplier<List<Finding>> before) {
         FencingResult result = setup.result();
         Facts facts = Facts.withoutFixes(checker.described(result.design()).topology(), Optional.empty());
         Coverage coverage = Coverage.of(result, facts);
+        Fenceability verdict = Fenceability.of(facts);
         if (!result.changesDesign()) {
-            return new Forecast(result, coverage, List.of(), List.of());
+            return new Forecast(result, coverage, verdict, List.of(), List.of());
         }
         List<Finding> after = checker.check(result.design(), facts).findings();
-        return new Forecast(result, coverage, surplus(before.get(), after), surplus(after, before.get()));
+        return new Forecast(result, coverage, verdict, surplus(before.get(), after), surplus(after, before.get()));
     }
 
     /// Compares by rule and severity, because a finding that only names fewer nodes is neither fixed nor new.

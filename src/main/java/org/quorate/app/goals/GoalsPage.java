@@ -108,6 +108,16 @@ final class GoalsPage extends BorderPane {
         });
     }
 
+    void showWorstCell() {
+        isChosen = false;
+        isAsking = false;
+        if (shown.isPresent()) {
+            selectWorst(IntStream.range(0, table.orElseThrow().lines().size()));
+            explain();
+        }
+        requestFocus();
+    }
+
     /// Lists the missing data of all goals, until it is complete or the user chooses a cell.
     void askForMissingData() {
         isAsking = true;

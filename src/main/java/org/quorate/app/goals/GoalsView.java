@@ -45,6 +45,7 @@ public final class GoalsView implements DesignView {
     private final DesignSession session;
     private final Tasks tasks;
     private final GoalTask task;
+    private final GoalEditing editing;
     private final GoalDetails details;
     private final GoalsPage page;
     private final ReadOnlyDoubleWrapper zoom = new ReadOnlyDoubleWrapper(1);
@@ -55,9 +56,19 @@ public final class GoalsView implements DesignView {
         this.session = session;
         this.tasks = tasks;
         this.task = task;
-        GoalEditing editing = new GoalEditing(session, dialogs);
+        editing = new GoalEditing(session, dialogs);
         details = new GoalDetails(editing, navigation, tasks, remedy, offersFixes);
         page = new GoalsPage(task, editing, navigation, details);
+    }
+
+    /// Makes the worst cell current, and explains it.
+    public void showWorstCell() {
+        page.showWorstCell();
+    }
+
+    /// Opens the form for a new goal.
+    public void addGoal() {
+        editing.add();
     }
 
     /// Lists the conditions and the missing data of all goals in the side panel.

@@ -56,11 +56,11 @@ record ObjectCaptions(Facts facts, Placement placement) {
             details.add("The cluster does not start, stop or move this VM.");
         }
         facts.fencingMatrix().rows().stream().filter(row -> row.node().name().equals(node.name())).findFirst()
-                .map(row -> Shield.of(row, facts.nodes())).ifPresent(shield -> details.add(fencing(shield)));
+                .map(row -> Shield.of(row, facts)).ifPresent(shield -> details.add(fencing(shield)));
         return new Caption(node.name() + " · " + RoleWords.of(node, facts, placement), String.join(" ", details));
     }
 
     private static String fencing(Shield shield) {
-        return (shield.levels().isEmpty() ? "" : "Fencing: ") + String.join("; ", shield.description()) + ".";
+        return String.join("; ", shield.description()) + ".";
     }
 }

@@ -40,7 +40,7 @@ public record Coverage(Map<Node, List<Cell>> cells) {
 
         /// Whether a method can be expected to work despite this failure.
         boolean spares(FencingMethod method) {
-            return this == HANG || (this == BMC ? method != FencingMethod.IPMI : !method.logsIn());
+            return method != FencingMethod.KDUMP && (this == HANG || (this == BMC ? method != FencingMethod.IPMI : !method.logsIn()));
         }
     }
 
@@ -85,9 +85,4 @@ public record Coverage(Map<Node, List<Cell>> cells) {
         return cells.values().stream().map(row -> row.get(Failure.ALL.indexOf(failure)));
     }
 
-    /// The names of the nodes that have a status in any failure.
-    public List<String> nodesWith(Status status) {
-        return cells.entrySet().stream().filter(row -> row.getValue().stream().anyMatch(cell -> cell.status() == status))
-                .map(row -> row.getKey().name()).toList();
-    }
 }

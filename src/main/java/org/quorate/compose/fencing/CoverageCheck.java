@@ -14,11 +14,8 @@ import org.quorate.analysis.Verdict;
 import org.quorate.compose.fencing.Coverage.Cell;
 import org.quorate.compose.fencing.Coverage.Failure;
 import org.quorate.compose.fencing.Coverage.Status;
-import org.quorate.model.Host;
-import org.quorate.model.Network;
-import org.quorate.model.Rack;
-import org.quorate.model.Topology;
-import org.quorate.model.VirtualMachine;
+import org.quorate.simulate.quorum.NodeLosses;
+import org.quorate.simulate.sweep.FencingCase;
 import org.quorate.simulate.whatif.FencingPrediction;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
@@ -32,7 +29,6 @@ final class CoverageCheck {
 
     private final FencingResult result;
     private final Facts facts;
-    private final Topology topology;
     private final WhatIf whatIf;
 
     /// The nodes of a rack share one simulation.
@@ -41,7 +37,6 @@ final class CoverageCheck {
     CoverageCheck(FencingResult result, Facts facts) {
         this.result = result;
         this.facts = facts;
-        topology = facts.topology();
         whatIf = WhatIf.of(facts, Engine.BUILT_IN);
     }
 
@@ -49,25 +44,13 @@ final class CoverageCheck {
         if (whatIf.refusal().isPresent()) {
             return Cell.of(Status.UNKNOWN, whatIf.refusal().get() + ".");
         }
-        Optional<Host> host = topology.find(node.machine(), Host.class);
-        Optional<VirtualMachine> vm = topology.find(node.machine(), VirtualMachine.class);
-        if (failure == Failure.BMC && vm.isPresent()) {
-            return Cell.of(Status.NOT_APPLICABLE, node.name() + " is a virtual machine and has no BMC.");
-        }
-        Stream<Part> itself = Stream.of(Part.of(node.machine().orElse(node.element())));
         return switch (failure) {
-            case HANG -> simulated(node, failure, itself);
-            case BMC -> simulated(node, failure, Stream.concat(itself, host.filter(each -> each.controller().isPresent())
-                    .map(each -> Stream.of(Part.controller(each.id())))
-                    .orElseGet(
-                            () -> result.devices(node, FencingMethod.IPMI).stream().flatMap(name -> facts.fencing().device(name).stream())
-                                    .map(device -> Part.of(device.primitive().id())))));
-            case NETWORK -> managementNetworks().findAny().isEmpty()
-                    ? unknown(node, "The design has no management network.")
-                    : simulated(node, failure, Stream.concat(itself, managementNetworks()));
-            case RACK -> topology
-                    .find(host.or(() -> topology.find(vm.flatMap(VirtualMachine::host), Host.class)).flatMap(Host::place), Rack.class)
-                    .map(rack -> simulated(node, failure, Stream.of(Part.of(rack.id()))))
+            case HANG -> simulated(node, failure, List.of(NodeLosses.part(facts, node)));
+            case BMC -> simulated(node, failure, FencingCase.BMC)
+                    .orElseGet(() -> Cell.of(Status.NOT_APPLICABLE, node.name() + " is a virtual machine and has no BMC."));
+            case NETWORK -> simulated(node, failure, FencingCase.NETWORK)
+                    .orElseGet(() -> unknown(node, "The design has no management network."));
+            case RACK -> simulated(node, failure, FencingCase.RACK)
                     .orElseGet(() -> unknown(node, "The design does not specify the rack of " + node.name() + "."));
         };
     }
@@ -78,13 +61,12 @@ final class CoverageCheck {
         return hanging.status() == Status.NOT_FENCED ? hanging : Cell.of(Status.UNKNOWN, reason);
     }
 
-    private Stream<Part> managementNetworks() {
-        return topology.all(Network.class).filter(network -> network.purpose() == Network.Purpose.MANAGEMENT)
-                .map(network -> Part.of(network.id()));
+    private Optional<Cell> simulated(Node node, Failure failure, FencingCase together) {
+        return together.parts(node, facts).map(parts -> simulated(node, failure, parts));
     }
 
-    private Cell simulated(Node node, Failure failure, Stream<Part> failed) {
-        FencingPrediction prediction = predictions.computeIfAbsent(failed.toList(),
+    private Cell simulated(Node node, Failure failure, List<Part> failed) {
+        FencingPrediction prediction = predictions.computeIfAbsent(failed,
                 parts -> whatIf.fencingAfter(parts.stream().<Event>map(Event.Fail::new).toList()));
         return prediction.of(node.name()).map(target -> explained(node, failure, target)).orElseGet(() -> {
             if (!facts.fencing().isEnabled()) {

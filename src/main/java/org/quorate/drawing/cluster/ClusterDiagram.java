@@ -58,7 +58,7 @@ public final class ClusterDiagram implements LaidOut {
         layout = ClusterLayout.of(ClusterOutline.of(facts, nodes, choices), corosync.size(), boxWidth(facts, nodes));
         links = new LinkLines(corosync, layout);
         device = DeviceCard.of(facts, layout, links, outage);
-        facts.fencingMatrix().rows().forEach(row -> shields.putIfAbsent(row.node().name(), Shield.of(row, facts.nodes())));
+        facts.fencingMatrix().rows().forEach(row -> shields.putIfAbsent(row.node().name(), Shield.of(row, facts)));
         step.ifPresent(now -> now.targets().forEach(target -> shields.computeIfPresent(target.fencing().node(),
                 (_, shield) -> shield.at(FencingProgress.of(now, target), target.progress() == Snapshot.Progress.SETTLED))));
         bounds = Stream.concat(layout.bands().stream(), device.stream().map(card -> card.bounds().grown(2)))

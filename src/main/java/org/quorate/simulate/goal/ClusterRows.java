@@ -84,7 +84,7 @@ public record ClusterRows(Facts facts) {
         return new Entry("Fencing", "highest level needed");
     }
 
-    /// Returns the level and its method, or `Fails` with a node that cannot be fenced.
+    /// Returns the level and its method, or `Not fenced` with a node that cannot be fenced.
     public Entry fencing(GoalColumn column) {
         boolean losesGuest = column.kind() == FailureKind.CRASH && facts.nodes().of(Node.Kind.GUEST).findAny().isPresent();
         return column.hardestFencing().map(this::fencing).orElse(losesGuest ? new Entry("VM stop", "") : NOTHING);
@@ -92,14 +92,14 @@ public record ClusterRows(Facts facts) {
 
     private Entry fencing(FencingOutcome outcome) {
         if (!outcome.possible()) {
-            return new Entry("Fails", outcome.node());
+            return new Entry("Not fenced", outcome.node());
         }
         String method = outcome.devices().stream().flatMap(name -> facts.fencing().device(name).stream()).map(ClusterRows::method)
                 .distinct().collect(Collectors.joining(", "));
         if (method.isEmpty()) {
             method = "watchdog";
         }
-        return new Entry(outcome.level().map("Level %d"::formatted).orElse("Works"), method);
+        return new Entry(outcome.level().map("Level %d"::formatted).orElse("Fenced"), method);
     }
 
     private static String method(FenceDevice device) {

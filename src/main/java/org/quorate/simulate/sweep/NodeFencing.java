@@ -22,9 +22,19 @@ import org.quorate.simulate.whatif.fencing.FencingPlan;
 /// the goals use too. [Facts#fencingMatrix()] shows a device that fails with its target as a mere condition.
 public record NodeFencing(FencingMatrix matrix) {
 
+    private static final List<Verdict.Cause> ON_RUNNING_OBJECT = List.of(Verdict.Cause.NEEDS_SYSTEM, Verdict.Cause.NEEDS_HYPERVISOR,
+            Verdict.Cause.NEEDS_RESOURCE, Verdict.Cause.NEEDS_TARGET_HOST);
+
     public static FencingMatrix of(Facts facts) {
         Facts fresh = facts.withoutStatus();
         return fresh.keep(NodeFencing.class, () -> new NodeFencing(simulate(fresh))).matrix();
+    }
+
+    /// Returns one row, for drawing. Only a node whose every method depends on another running object is simulated.
+    static ByDevice rowOf(Facts facts, ByDevice row) {
+        boolean isAtRisk = row.verdict().isPossible()
+                && row.possible().stream().allMatch(way -> ON_RUNNING_OBJECT.stream().anyMatch(way.verdict()::has));
+        return isAtRisk ? afterOwnFailure(facts, row) : row;
     }
 
     private static FencingMatrix simulate(Facts facts) {

@@ -194,8 +194,8 @@ class HabitsTest {
         window.run(Command.OVERLAY_FENCING);
         window.run(Command.CONNECT);
         choose("fence-node1 fences");
-        Label objects = window.lookup("#status-objects").queryAs(Label.class);
-        assertThat(objects.getText()).isEqualTo("1 diagram line selected: fence-node1 fences node1, level 1");
+        Label objects = window.lookup("#status-selected-line").queryAs(Label.class);
+        assertThat(objects.getText()).isEqualTo("Selected: fence-node1 fences node1, level 1");
         for (KeyCode key : List.of(KeyCode.TAB, KeyCode.TAB, KeyCode.RIGHT, KeyCode.RIGHT)) {
             press(key);
         }

@@ -36,8 +36,7 @@ class FencingDialogTest {
         assertThat(window.actions().get(Command.UNDO).enabledProperty().get()).isFalse();
 
         user.awaitForecast();
-        assertThat(window.labels("#fencing-verdict .label")).as("the verdict names nodes, whose rows can be out of view")
-                .anyMatch(text -> text.contains("node1"));
+        assertThat(window.labels("#fencing-verdict .label")).containsExactly("0 of 3 can be fenced");
 
         user.enter("10.0.9.300");
         assertThat(window.lookup("#fencing-rejected").tryQuery()).isPresent();

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
+import org.quorate.app.action.Command;
 import org.quorate.compose.Infrastructure;
 import org.quorate.compose.Plan;
 import org.quorate.compose.PlannedCluster;
@@ -46,7 +47,7 @@ class FencingPanelTest {
         window.settle();
         Frames.pass();
         assertThat(window.lookup(".matrix .text").queryAll()).filteredOn(Text.class::isInstance).extracting(text -> ((Text) text).getText())
-                .anyMatch(text -> text.startsWith("unknown: the power source of")).anyMatch(text -> text.startsWith("cannot fence: "))
+                .anyMatch(text -> text.startsWith("can be fenced, if the fence device")).anyMatch(text -> text.startsWith("cannot fence: "))
                 .noneMatch(text -> text.endsWith("...") || text.endsWith("…"));
     }
 
@@ -65,7 +66,10 @@ class FencingPanelTest {
     void aTryIsExplainedByPointerAndKeyboard(TestWindow window) throws Exception {
         window.open(TestWindow.threeNodes());
         window.openPanel("fencing");
+        // The third level must not be scrolled out of view.
+        window.run(Command.SIDE_PANELS);
         window.settle();
+        Frames.pass();
         Node cell = window.lookup(".matrix-cell.warning").queryAll().iterator().next();
         window.clickOn(cell);
         Frames.pass();

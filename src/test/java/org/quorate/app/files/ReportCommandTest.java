@@ -118,7 +118,7 @@ class ReportCommandTest {
     @Test
     void filesThatAreImportedOneAfterTheOtherAreOneCluster(TestWindow window) throws Exception {
         imported(window);
-        assertThat(window.lookup("#status-quorum").queryLabeled().getText()).isEqualTo("Quorum unknown: corosync.conf is missing");
+        assertThat(window.lookup("#status-quorum").query().getAccessibleHelp()).isEqualTo("corosync.conf is missing.");
         window.dialogs().willChoose(Files.writeString(window.home().resolve("corosync.conf"), """
                 totem {
                   cluster_name: shop

@@ -193,19 +193,19 @@ class GoalsViewTest {
         window.checkGoals();
         window.settle();
         Button status = window.lookup("#status-goals").queryButton();
-        assertThat(status.getGraphic().getStyleClass()).contains("error-icon");
+        assertThat(status.getAccessibleText()).isEqualTo("Goals, failed: missed by 1 service");
         assertThat(window.finds(GoalMiss.RULE)).isTrue();
         ServiceGoal host = NETWORK.withKinds(List.of(FailureKind.HOST));
         window.commit(GoalEdits.replace(NETWORK, host));
         window.settle();
-        assertThat(status.getGraphic().getStyleClass()).contains("ok-icon");
+        assertThat(status.getAccessibleText()).isEqualTo("Goals, complete: met");
         assertThat(window.finds(GoalMiss.RULE)).isFalse();
         Frames.after(() -> {
             window.session().commit(GoalEdits.add(host.withKinds(List.of(FailureKind.RACK))));
-            assertThat(status.getGraphic().getStyleClass()).as("pending").contains("unknown-icon");
+            assertThat(status.getAccessibleText()).isEqualTo("Goals, no verdict: checking");
         });
         window.settle();
-        assertThat(status.getGraphic().getStyleClass()).as("no racks").contains("warning-icon");
+        assertThat(status.getAccessibleText()).as("no racks").startsWith("Goals, open");
     }
 
     @Test

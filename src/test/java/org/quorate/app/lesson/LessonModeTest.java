@@ -38,7 +38,7 @@ class LessonModeTest {
         window.fire("#timeline-last");
         assertThat(window.labels("#timeline-time")).containsExactly("0:00");
         assertThat(window.lookup("#problems").tryQuery()).isEmpty();
-        assertThat(window.labels("#status-quorum-text")).allMatch(String::isEmpty);
+        assertThat(window.lookup("#status-quorum").query().getParent().isVisible()).isFalse();
         for (Command command : new Command[] {Command.WHAT_IF_MODE, Command.PANEL_QUORUM, Command.OVERLAY_FINDINGS, Command.OVERLAY_QUORUM,
                 Command.OVERLAY_FENCING, Command.EXPORT, Command.COMPARE, Command.DELETE}) {
             assertThat(works(window, command)).as(command.id()).isFalse();

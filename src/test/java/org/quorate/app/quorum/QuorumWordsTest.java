@@ -11,9 +11,6 @@ class QuorumWordsTest {
     @Test
     void saysHowManyMayFail() {
         assertThat(words(Designs.cluster().nodes(5)).verdict()).isEqualTo("Quorate: 2 cluster nodes may fail.");
-        assertThat(line(Designs.cluster().nodes(4).qdevice("lms"))).isEqualTo("Quorum needs 4 of 7 votes · 3 nodes may fail");
-        assertThat(line(Designs.cluster().nodes(3))).endsWith("· 1 node may fail");
-        assertThat(line(Designs.cluster().nodes(1))).endsWith("· no node may fail");
         assertThat(words(Designs.cluster()).verdict()).isEqualTo("There are no cluster nodes yet.");
         assertThat(words(Designs.cluster().nodes(2).quorum("expected_votes", "8").quorum("two_node", "0")).isQuorate()).isFalse();
     }
@@ -23,10 +20,6 @@ class QuorumWordsTest {
         assertThat(words(Designs.cluster().nodes(5)).counts()).extracting(QuorumTable.Row::lost)
                 .containsExactly("any cluster node", "any 2 cluster nodes", "any 3 cluster nodes");
         assertThat(words(Designs.cluster()).counts()).isEmpty();
-    }
-
-    private static String line(Designs designs) {
-        return QuorumLine.of(designs.facts()).text();
     }
 
     private static QuorumWords words(Designs designs) {

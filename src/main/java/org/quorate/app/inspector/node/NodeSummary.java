@@ -20,6 +20,7 @@ import org.quorate.model.FencingLevel;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.sizing.Connection;
 import org.quorate.simulate.sizing.Connections;
+import org.quorate.simulate.sweep.NodeFenceability;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
@@ -53,6 +54,7 @@ record NodeSummary(String name, String note, List<Peer> peers, List<Level> level
                 row instanceof FencingMatrix.ByDevice own && own.enabled() ? own.ways().stream().map(way -> level(facts, way)).toList()
                         : List.of(),
                 row instanceof FencingMatrix.WithHost guest && guest.verdict().isPossible() ? "Fenced by stopping %s.".formatted(guest.vm())
+                        : row instanceof FencingMatrix.ByDevice own ? node.name() + " " + NodeFenceability.of(facts, own).text() + "."
                         : row.verdict().text(),
                 effects(facts, WhatIf.of(facts), node));
     }

@@ -69,7 +69,7 @@ class AnswersTest {
         assertThat(currentCell()).startsWith("shop, Site").endsWith("Met if…, goal met only under conditions");
         assertThat(window.labels("#goal-details .strong")).contains(CONDITION);
         assertThat(window.labels("#goals-footer .label")).anyMatch(text -> text.startsWith(CONDITION));
-        assertThat(window.lookup("#status-goals").queryButton().getGraphic().getStyleClass()).contains("warning-icon");
+        assertThat(window.lookup("#status-goals").query().getAccessibleText()).startsWith("Goals, open: met if qnetd");
 
         fire("#answer-new-1");
         assertThat(window.design()).isEqualTo(before);

@@ -1,0 +1,95 @@
+package org.quorate.simulate.sweep;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.FencingMatrix.ByDevice;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Verdict;
+import org.quorate.analysis.Verdict.Cause;
+import org.quorate.analysis.Verdict.Kind;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
+
+/// Whether one cluster node or remote node can be fenced, in the words that every part of the window uses.
+///
+/// @param exceptions the cases in which a node that can be fenced is not
+public record NodeFenceability(ByDevice row, List<FencingCase> exceptions) {
+
+    private static final List<Cause> UNCONFIRMED = List.of(Cause.DEVICES_UNKNOWN, Cause.TARGETS_UNKNOWN, Cause.WATCHDOG_UNKNOWN);
+
+    /// @param configured the node's row, before or after [NodeFencing] has simulated it
+    public static NodeFenceability of(Facts facts, ByDevice configured) {
+        Facts fresh = facts.withoutStatus();
+        ByDevice row = NodeFencing.rowOf(fresh, configured);
+        return new NodeFenceability(row, !row.verdict().isPossible() ? List.of()
+                : fresh.keep(Exceptions.class, row.node(), () -> Exceptions.of(row.node(), fresh)).cases());
+    }
+
+    private record Exceptions(List<FencingCase> cases) {
+
+        static Exceptions of(Node node, Facts facts) {
+            return new Exceptions(Stream.of(FencingCase.values()).filter(each -> each.prevents(node, facts)).toList());
+        }
+    }
+
+    /// A broken level is a condition. So is a rack or site, because one failure is enough there; the other exceptions need two.
+    public Kind kind() {
+        Kind kind = row.verdict().kind();
+        return kind == Kind.WORKS && (row.isDegraded() || exceptions.stream().anyMatch(FencingCase::isPlace)) ? Kind.CONDITIONAL : kind;
+    }
+
+    /// Whether a device or watchdog is known to be there for the node. Its power and its cables can still be unknown.
+    public boolean canBeFenced() {
+        Verdict verdict = row.verdict();
+        return verdict.isPossible() && UNCONFIRMED.stream().noneMatch(verdict::has);
+    }
+
+    /// `can be fenced, unless the BMC fails too`
+    public String text() {
+        if (canBeFenced()) {
+            return "can be fenced" + condition(List.of(this)).map(condition -> ", " + condition).orElse("");
+        }
+        return row.verdict().isPossible() ? row.verdict().text() : "cannot be fenced: " + String.join("; ", reasons(Kind.IMPOSSIBLE));
+    }
+
+    List<String> reasons(Kind kind) {
+        return row.verdict().reasons().stream().filter(reason -> reason.cause().kind() == kind).map(Verdict.Reason::text).toList();
+    }
+
+    /// Returns the most important limit of some nodes that can be fenced.
+    static Optional<String> condition(List<NodeFenceability> nodes) {
+        if (nodes.stream().anyMatch(node -> node.row.isDegraded())) {
+            return Optional.of("but a level cannot work");
+        }
+        List<String> conditions = nodes.stream().flatMap(node -> node.reasons(Kind.CONDITIONAL).stream()).distinct().toList();
+        if (!conditions.isEmpty()) {
+            return Optional
+                    .of(conditions.size() == 1 ? "if " + conditions.getFirst() : "under " + Count.of(conditions.size(), "condition"));
+        }
+        return exception(nodes).or(() -> assumption(nodes));
+    }
+
+    private static Optional<String> exception(List<NodeFenceability> nodes) {
+        List<String> parts =
+                nodes.stream().flatMap(node -> node.exceptions.stream()).distinct().sorted().map(FencingCase::noun).toList();
+        if (parts.isEmpty()) {
+            return Optional.empty();
+        }
+        String others = String.join(", ", parts.subList(0, parts.size() - 1));
+        return Optional.of("unless the %s%s fails too".formatted(others.isEmpty() ? "" : others + " or ", parts.getLast()));
+    }
+
+    private static Optional<String> assumption(List<NodeFenceability> nodes) {
+        List<String> needs = new ArrayList<>();
+        if (nodes.stream().anyMatch(node -> node.row.verdict().has(Cause.POWER_UNKNOWN))) {
+            needs.add("has power");
+        }
+        if (nodes.stream().anyMatch(node -> node.row.verdict().has(Cause.NETWORK_UNKNOWN))) {
+            needs.add("is reachable");
+        }
+        return needs.isEmpty() ? Optional.empty() : Optional.of("if the fence device " + Names.listed(needs));
+    }
+}

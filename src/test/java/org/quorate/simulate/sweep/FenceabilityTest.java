@@ -1,0 +1,117 @@
+package org.quorate.simulate.sweep;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.Designs;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Verdict.Kind;
+import org.quorate.compose.fencing.Coverage;
+import org.quorate.compose.fencing.FencingSetup;
+import org.quorate.compose.fencing.Setups;
+import org.quorate.designfile.DesignFile;
+import org.quorate.drawing.Shield;
+import org.quorate.model.Design;
+
+class FenceabilityTest {
+
+    private static Fenceability of(Designs designs) {
+        return Fenceability.of(designs.facts());
+    }
+
+    @Test
+    void ipmiAloneFencesUnlessTheBmcFailsToo() {
+        Fenceability answer = of(Designs.cluster().hosts(5).fenceEach());
+
+        assertThat(answer.text()).isEqualTo("5 of 5 can be fenced, unless the BMC fails too");
+        assertThat(answer.kind()).as("the power sources are unknown").isEqualTo(Kind.UNKNOWN);
+        assertThat(answer.needsSetup()).isFalse();
+    }
+
+    @Test
+    void aNodeWithoutADeviceIsNamedAndDecides() {
+        Fenceability answer = of(Designs.cluster().nodes(3).fenceEach().remote("r1"));
+
+        assertThat(answer.text()).isEqualTo("3 of 4 can be fenced, not r1");
+        assertThat(answer.kind()).isEqualTo(Kind.IMPOSSIBLE);
+        assertThat(answer.needsSetup()).isTrue();
+    }
+
+    @Test
+    void aRackThatPreventsFencingIsACondition() {
+        Fenceability answer = Fenceability.of(Facts.of(Setups.fenced().topology()));
+
+        assertThat(answer.text()).isEqualTo("3 of 3 can be fenced, unless the network or rack fails too");
+        assertThat(answer.kind()).isEqualTo(Kind.CONDITIONAL);
+    }
+
+    @Test
+    void aSiteThatPreventsFencingIsACondition() {
+        Designs sites = Designs.cluster().hosts(3).fenceEach().site("east").site("west").place("host1", "east").place("host2", "west")
+                .place("host3", "west");
+
+        assertThat(of(sites).text()).isEqualTo("3 of 3 can be fenced, unless the BMC or site fails too");
+    }
+
+    @Test
+    void aDeviceThatMayBeForOtherNodesIsNotPromised() {
+        Fenceability answer = of(Designs.cluster().nodes(3).fenceAt("pdu", "fence_apc_snmp"));
+
+        assertThat(answer.text()).isEqualTo("unknown for 3 nodes");
+        assertThat(answer.kind()).isEqualTo(Kind.UNKNOWN);
+    }
+
+    @Test
+    void kdumpAloneFencesNothingEvenOnTheShield() {
+        Facts facts = Designs.cluster().hosts(3).fence("kdump", "fence_kdump", "node1", "node2", "node3").facts();
+
+        assertThat(Fenceability.of(facts).text()).isEqualTo("0 of 3 can be fenced");
+        assertThat(Shield.of(facts.fencingMatrix().rows().getFirst(), facts).state()).isEqualTo(Shield.State.NONE);
+    }
+
+    @Test
+    void aBrokenLevelIsStatedAndNeedsTheSetup() {
+        Fenceability answer = of(Designs.cluster().nodes(3).fenceEach().level("node1", 1, "gone").level("node1", 2, "fence-node1"));
+
+        assertThat(answer.text()).isEqualTo("3 of 3 can be fenced, but a level cannot work");
+        assertThat(answer.needsSetup()).isTrue();
+    }
+
+    @Test
+    void guestNodesAreNotCounted() throws Exception {
+        Fenceability answer = Fenceability.of(Facts.of(sample("three-node-remotes-guests").topology()));
+
+        assertThat(answer.headline()).isEqualTo("5 of 5 can be fenced");
+        assertThat(answer.details()).anyMatch(sentence -> sentence.startsWith("4 guest nodes are fenced via"));
+    }
+
+    @Test
+    void withoutNodesToFenceNothingIsPromised() {
+        assertThat(of(Designs.cluster()).kind()).isEqualTo(Kind.UNKNOWN);
+        assertThat(of(Designs.cluster().nodes(1)).text()).isEqualTo("not needed for one node");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"two-node-qdevice", "three-node-remotes-guests", "three-nodes-by-hand", "stretched-two-site"})
+    void theExceptionsAreTheFailingCellsOfTheDialog(String name) throws Exception {
+        Design design = sample(name);
+        Facts facts = Facts.of(design.topology());
+        Coverage coverage = Coverage.of(FencingSetup.of(design, facts).result(), facts);
+
+        assertThat(Fenceability.of(facts).nodes()).isNotEmpty().allSatisfy(node -> {
+            List<String> failing = List.of(Coverage.Failure.values()).stream()
+                    .filter(failure -> coverage.cell(node.row().node(), failure).orElseThrow().status() == Coverage.Status.NOT_FENCED)
+                    .map(Enum::name).toList();
+            assertThat(node.exceptions()).filteredOn(each -> each != FencingCase.SITE).map(Enum::name).isEqualTo(failing);
+            assertThat(Shield.of(node.row(), facts).reason()).isEqualTo(node.text());
+        });
+    }
+
+    private static Design sample(String name) throws Exception {
+        return DesignFile.read(Path.of("samples", name + ".yaml")).design();
+    }
+}
