@@ -102,7 +102,8 @@ public final class DesignerWindow {
     /// Whether work is under way whose result will change what is shown.
     boolean isBusy() {
         return parts.modes().all().isBusy() || parts.modes().presentation().isBusy()
-                || !work.tasks().running().isEmpty() || work.check().isStale() || work.fencing().isStale() || work.steps().isStale() || parts.area().panels().isBusy()
+                || !work.tasks().running().isEmpty() || work.check().isStale() || work.fencing().isStale()
+                || work.steps().isStale() || parts.area().panels().isBusy()
                 || work.goals().isBusy() || parts.area().views().shown().isBusy();
     }
 

@@ -145,7 +145,8 @@ public final class FencingPanel implements Panel {
         for (int i = 0; i < row.ways().size(); i++) {
             table.add(cell(row.node(), row.ways().get(i), i + 1), i + 1, at);
         }
-        table.add(result.map(node -> verdict(Mark.of(node.kind()), node.text())).orElseGet(() -> verdict(Mark.NONE, "not needed")), tries + 1, at);
+        Label verdict = result.map(node -> verdict(Mark.of(node.kind()), node.text())).orElseGet(() -> verdict(Mark.NONE, "not needed"));
+        table.add(verdict, tries + 1, at);
     }
 
     private void addGuests(List<FencingMatrix.WithHost> guests, int tries) {
@@ -200,7 +201,8 @@ public final class FencingPanel implements Panel {
                 event.consume();
             }
         });
-        cell.getStyleClass().addAll("matrix-cell", way.verdict().kind() == Verdict.Kind.UNKNOWN ? "unknown" : Mark.of(way.verdict().kind()).style());
+        Verdict.Kind kind = way.verdict().kind();
+        cell.getStyleClass().addAll("matrix-cell", kind == Verdict.Kind.UNKNOWN ? "unknown" : Mark.of(kind).style());
         return cell;
     }
 

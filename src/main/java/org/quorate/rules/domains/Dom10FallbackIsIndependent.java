@@ -30,7 +30,8 @@ final class Dom10FallbackIsIndependent implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         Lazy<List<FailureDomain>> shared = new Lazy<>(() -> infrastructure(facts));
-        List<Dependency> all = facts.nodes().all().stream().filter(node -> facts.fencing().isEnabled() && node.kind() != Node.Kind.GUEST && hasFallback(facts, node))
+        List<Dependency> all = facts.nodes().all().stream()
+                .filter(node -> facts.fencing().isEnabled() && node.kind() != Node.Kind.GUEST && hasFallback(facts, node))
                 .flatMap(node -> dependency(facts, node, shared.get()).stream()).toList();
         return Problem.byCause(all, Dependency::domain, same -> problem(facts, same.stream().map(Dependency::node).toList(),
                 same.getFirst().domain()));
