@@ -1,6 +1,7 @@
 package org.quorate.drawing;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -122,7 +123,7 @@ final class FoldedLayout {
 
     private List<Placed> body(Placed place, List<Placed> contents, Rect room) {
         if (contents.stream().allMatch(Summary::isCard)) {
-            return tiles(place, contents, room).orElseGet(() -> Stacks.of(place.id(), contents, room, names));
+            return tiles(place, contents, room).orElseGet(() -> stacks(place, contents, room));
         }
         List<Placed> body = FoldedSiteLinks.placed(withTracks(place, contents, room), room, names);
         List<Placed> cards = body.stream().filter(Summary::isCard).toList();
@@ -130,10 +131,18 @@ final class FoldedLayout {
             Rect area = freeArea(Inside.around(cards), body, room);
             if (body.stream().noneMatch(box -> !Summary.isCard(box) && box.bounds().overlaps(area))) {
                 body.removeIf(Summary::isCard);
-                body.addAll(Stacks.of(place.id(), cards, area, names));
+                body.addAll(stacks(place, cards, area));
             }
         }
         return body;
+    }
+
+    /// The cards are listed in the design's order, whichever columns they have at 100 %.
+    private List<Placed> stacks(Placed place, List<Placed> cards, Rect area) {
+        Map<BoxId, Integer> order = new HashMap<>();
+        place.box().children().forEach(box -> order.put(box.id(), order.size()));
+        List<Placed> sorted = cards.stream().sorted(Comparator.comparingInt(card -> order.getOrDefault(card.id(), 0))).toList();
+        return Stacks.of(place.id(), sorted, area, names);
     }
 
     /// Extends the area of some cards to the right and downwards, as far as a row of names needs it and no other box is there.

@@ -95,7 +95,7 @@ final class StandingTags {
     /// Whether a host is so low that a row at its foot would hide what runs on it.
     static boolean isFilled(Placed placed, View view) {
         return !view.isFull() && !placed.isClosed() && !placed.box().children().isEmpty()
-                && placed.bounds().height() / view.unit() < Pixels.HOST_HEADER + Pixels.LINE + Pixels.SPARE_ROW - 3;
+                && placed.bounds().height() / view.unit() < Pixels.HOST_HEADER + Pixels.LINE + Pixels.SPARE_ROW;
     }
 
     /// Where the tag of a state lies: over what the state makes pointless, never over the name.

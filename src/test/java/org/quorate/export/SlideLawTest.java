@@ -153,6 +153,13 @@ class SlideLawTest {
     }
 
     @Test
+    void foldedHostsAreInOrder() throws Exception {
+        Design design = remoteRacks(15);
+
+        assertThat(texts(design, Facts.of(design.topology()), slideOf(HardwarePicture.NORMAL))).containsSequence("r9n1", "r9n2", "r9n3");
+    }
+
+    @Test
     void aSelectionLimitsTheSlide() throws Exception {
         Design design = remoteRacks(15);
         ExportOptions options = slideOf(HardwarePicture.NORMAL).withSelect(List.of(ElementId.of("rack7")));

@@ -125,9 +125,9 @@ public final class Presentation {
         }
     }
 
-    /// Another design has its own zoom.
+    /// Another design has been opened. It is shown whole afterwards.
     public void forgetZoom() {
-        restoreZoom = () -> {};
+        restoreZoom = host.canvas()::fitNext;
     }
 
     private void enter(PresentLayers layers) {

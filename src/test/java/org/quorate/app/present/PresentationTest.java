@@ -123,8 +123,7 @@ class PresentationTest {
         return ((Text) window.lookup(label).queryAs(Label.class).lookup(".text")).getText();
     }
 
-    /// The trial "Teach it", in 12 actions: the sample's card, Present, three VMs, Open and its file, a name and Enter, End, and the
-    /// picture's button with Save. Confirming the file name is the 13th.
+    /// Explains the roles of a VM, simulates a host failure in the reference deployment, and saves a slide.
     @Test
     void aLectureFitsAProjector() throws Exception {
         open(ROLES);
@@ -180,6 +179,12 @@ class PresentationTest {
         type("node2");
         press(KeyCode.DELETE);
         assertThat(window.design()).as("nothing edits the hidden design").isSameAs(before);
+
+        window.run(Command.VIEW_HARDWARE);
+        open(Path.of("samples/two-node-qdevice.yaml"));
+        settle();
+        assertThat(texts()).as("another design ends the failure").extracting(Shape.Text::text).doesNotContain("kvm1");
+        assertThat(caption()).doesNotContain("Step 3");
     }
 
     @Test
