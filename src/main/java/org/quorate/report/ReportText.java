@@ -89,8 +89,7 @@ public final class ReportText {
         FrontPage front = new FrontPage(review, decisions.count(), failures.gaps());
         EvidenceSections foundations = new EvidenceSections(review, failures.gaps());
         FirstPage.Parts first = FirstPage.of(List.of(front.head(), front.verdict()), tables(review, results, decisions));
-        List<Html> diagrams = figure.join();
-        return List.of(first.page(), diagrams.getFirst(), first.continued(), front.notes(),
+        List<Object> rest = List.of(first.continued(), front.notes(),
                 review.changes().map(changes -> changes.section(review.rules())).orElse(List.of()),
                 front.corrections(), new ErrorEffectsSection(review, results).section(), failures.section(external), foundations.quorum(),
                 foundations.fencing(), capacity.join(),
@@ -100,8 +99,9 @@ public final class ReportText {
                 new Inventory(review).section(), sizing.join(), FlowsSection.of(review.facts()),
                 services.join(), Software.of(review),
                 review.isRefused() ? List.of() : Checklist.of(review), Checklist.outside(review),
-                tests.join(), upkeep.join(), signatures(review, decisions.count() > 0), ClusterSection.of(review),
-                diagrams.subList(1, diagrams.size()));
+                tests.join(), upkeep.join(), signatures(review, decisions.count() > 0), ClusterSection.of(review));
+        List<Html> diagrams = figure.join();
+        return List.of(first.page(), diagrams.getFirst(), rest, diagrams.subList(1, diagrams.size()));
     }
 
     /// With errors, the required fixes take the place of empty tables.

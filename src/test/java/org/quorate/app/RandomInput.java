@@ -49,7 +49,8 @@ import org.quorate.layout.Rect;
 final class RandomInput {
 
     /// they end the window, open another one or boot a cluster
-    private static final Set<Command> NOT = Set.of(Command.QUIT, Command.CLOSE, Command.NEW_WINDOW, Command.FULL_SCREEN, Command.RUN_LAB);
+    private static final Set<Command> NOT =
+            Set.of(Command.QUIT, Command.CLOSE, Command.NEW_WINDOW, Command.FULL_SCREEN, Command.PRESENT, Command.RUN_LAB);
     private static final List<KeyCode> MODIFIERS = List.of(KeyCode.CONTROL, KeyCode.SHIFT, KeyCode.ALT);
     private static final List<String> WORDS =
             List.of("", "5", "-1", "node1", "10.0.0.7", "99999999999", "web", "a b", "infinity", "0", "3.5", "x");

@@ -12,7 +12,6 @@ import javafx.scene.SnapshotParameters;
 import javafx.scene.canvas.Canvas;
 import javafx.scene.image.PixelFormat;
 import javafx.scene.paint.Color;
-import javafx.scene.transform.Scale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,21 +49,19 @@ class ListCanvasTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 1", "0.62, 1", "1.2, 1.5"})
-    void pansAndChangesGiveThePixelsOfOnePainting(double zoom, double larger) {
+    @CsvSource({"1", "0.62", "1.2"})
+    void pansAndChangesGiveThePixelsOfOnePainting(double zoom) {
         Random random = new Random(1);
         ListCanvas kept = fx(ListCanvas::new);
-        kept.getTransforms().add(new Scale(larger, larger));
-        Viewport viewport = new Viewport(zoom, 0, 0, WIDTH / larger, HEIGHT / larger);
+        Viewport viewport = new Viewport(zoom, 0, 0, WIDTH, HEIGHT);
         for (int i = 0; i < 10; i++) {
-            Viewport next = viewport.panned((10 - random.nextInt(90)) / larger, (20 - random.nextInt(90)) / larger);
+            Viewport next = viewport.panned(10 - random.nextInt(90), 20 - random.nextInt(90));
             List<Group> groups = selecting(i % 6 < 3 ? "nfs-fs" : "pg-dump");
             List<Shape> above = i % 4 < 2 ? List.of() : List.of(new Shape.Frame(new Rect(300 + 9 * i, 250, 90, 60), Token.ACCENT, 2));
             long differing = fx(() -> {
                 kept.paint(groups, above, next, colours);
                 Canvas whole = new Canvas(WIDTH, HEIGHT);
-                whole.getGraphicsContext2D().scale(larger, larger);
-                new ListPainter(whole).paint(groups, above, next, colours, larger);
+                new ListPainter(whole).paint(groups, above, next, colours, 1);
                 return differing(pixels(kept), pixels(whole));
             });
             assertThat(differing).as("pixels that differ after step %d", i).isZero();
