@@ -66,6 +66,17 @@ public final class FencingDraft {
         return level;
     }
 
+    /// Gives a level another index. A name that pcs gives follows the index, because older pcs cannot create any other.
+    public void moveLevel(FencingLevel level, int index) {
+        String name = level.name();
+        if (level.target() instanceof FencingLevel.NodeTarget(String node)
+                && name.equals(LevelFactory.nameFor(node, Integer.parseInt(level.index().strip())))) {
+            names.remove(name);
+            name = freeName(LevelFactory.nameFor(node, index));
+        }
+        put(new FencingLevel(level.id(), name, level.target(), Integer.toString(index), level.devices(), level.foreign()));
+    }
+
     /// A valid CIB id that no object has as its name.
     public String freeName(String wanted) {
         String name = wanted.replaceAll("[^A-Za-z0-9._-]", "-");

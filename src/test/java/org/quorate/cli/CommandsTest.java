@@ -397,6 +397,28 @@ class CommandsTest {
     }
 
     @Test
+    void theSweepNamesTheFailuresThatPreventFencing() {
+        String design = """
+                quorate: 4
+                topology:
+                  feeds: [{name: a}, {name: b}]
+                  networks: [{name: lan, purpose: management}]
+                  switches: [{name: sw, networks: [lan]}]
+                  hosts:
+                    - {name: n1, supplies: [{source: a}, {source: b}], controller: {address: 192.0.2.1, port: {network: lan}}}
+                    - {name: n2, supplies: [{source: a}, {source: b}], controller: {address: 192.0.2.2, port: {network: lan}}}
+                cluster:
+                  name: demo
+                  nodes: [{node: n1}, {node: n2}]
+                  resources:
+                    - {primitive: f1, agent: 'stonith:fence_ipmilan', parameters: {ip: 192.0.2.1, pcmk_host_list: n1}}
+                    - {primitive: f2, agent: 'stonith:fence_ipmilan', parameters: {ip: 192.0.2.2, pcmk_host_list: n2}}
+                """;
+
+        assertThat(runWith(design, "sweep", "-").out()).contains("Both nodes can be fenced, unless the BMC or network fails too.");
+    }
+
+    @Test
     void sweepsThroughAllFailures() throws IOException {
         Outcome outcome = runWith(SMALL, "sweep", "-", "--order", "2");
 

@@ -96,7 +96,8 @@ final class FencingLaws {
                 .flatMap(added -> added.devices().stream()).flatMap(name -> after.fencing().device(name).stream())
                 .anyMatch(device -> device.agent() == FenceAgent.KDUMP);
         boolean makesRoom = (followsKdump || level.devices().equals(WATCHDOG)) && now.index().compareTo(level.index()) > 0;
-        return level.equals(makesRoom ? now.withIndex(level.index()) : now);
+        return level.equals(
+                makesRoom ? new FencingLevel(now.id(), level.name(), now.target(), level.index(), now.devices(), now.foreign()) : now);
     }
 
     private List<String> inventedValues(Facts after) {

@@ -40,7 +40,9 @@ final class FencingReport {
     }
 
     /// Returns how many nodes can be fenced, followed by the fencing levels and devices that have a condition or cannot work.
-    List<String> summary(boolean isVerbose) {
+    ///
+    /// @param exception a clause on the further failures that prevent fencing
+    List<String> summary(boolean isVerbose, Optional<String> exception) {
         int all = matrix.rows().size();
         if (all == 0) {
             return List.of("The design has no node to fence.");
@@ -53,7 +55,9 @@ final class FencingReport {
             lines.add("%d of %s cannot be fenced.".formatted(all - possible - unknown.size(), Count.of(all, "node")));
         } else if (possible > 0) {
             lines.add((possible < all ? "%d of %d nodes".formatted(possible, all) : all == 1 ? "The node" : all == 2 ? "Both nodes" : "All %d nodes".formatted(all))
-                    + " can be fenced" + (conditional > 0 ? ", %d of them only under the conditions below.".formatted(conditional) : "."));
+                    + " can be fenced" + (conditional > 0 ? ", %d of them only under the conditions below.".formatted(conditional)
+                            : exception.map(clause -> ", " + clause).orElse("") + "."));
+            exception.filter(_ -> conditional > 0).ifPresent(clause -> lines.add("Fencing works " + clause + "."));
         }
         if (!unknown.isEmpty()) {
             lines.add("The design lacks data to confirm that %s can be fenced.".formatted(Names.listed(unknown, NAMED)));

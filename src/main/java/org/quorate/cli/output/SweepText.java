@@ -14,6 +14,7 @@ import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.Requirement;
+import org.quorate.simulate.sweep.Fenceability;
 import org.quorate.simulate.sweep.NodeFencing;
 import org.quorate.simulate.sweep.NodeReturn;
 import org.quorate.simulate.sweep.Pinged;
@@ -94,7 +95,7 @@ final class SweepText {
         table.print(out);
         out.paragraph();
         out.field("Quorum:   ", quorum.summary());
-        field("Fencing:  ", fencing.summary(out.isVerbose()));
+        field("Fencing:  ", fencing.summary(out.isVerbose(), Fenceability.of(facts).exception()));
         field("Capacity: ", capacity());
         field("Sizing:   ", sizing.lines());
         field("Ping:     ", pinged.stream().filter(each -> !each.lost().isEmpty())

@@ -136,25 +136,23 @@ public final class LevelAppender {
     private void append(Node node, FencingLevel.Target target, List<FencingLevel> present, List<NewLevel> levels) {
         boolean endsWithWatchdog = !present.isEmpty() && present.getLast().devices().equals(WATCHDOG);
         List<FencingLevel> earlier = endsWithWatchdog ? present.subList(0, present.size() - 1) : present;
-        int index = 0;
-        for (NewLevel level : levels.stream().filter(NewLevel::isFirst).toList()) {
-            index++;
-            draft.addLevel(node.name(), target, index, level.devices());
-        }
-        int shift = earlier.isEmpty() ? 0 : Math.max(0, index + 1 - index(earlier.getFirst()));
-        for (FencingLevel level : earlier) {
-            index = index(level) + shift;
-            if (shift > 0) {
-                draft.put(level.withIndex(Integer.toString(index)));
-            }
-        }
+        List<NewLevel> first = levels.stream().filter(NewLevel::isFirst).toList();
+        int shift = earlier.isEmpty() ? 0 : Math.max(0, first.size() + 1 - index(earlier.getFirst()));
+        Map<Integer, NewLevel> numbered = new LinkedHashMap<>();
+        first.forEach(level -> numbered.put(numbered.size() + 1, level));
+        int index = earlier.isEmpty() ? first.size() : index(earlier.getLast()) + shift;
         for (NewLevel level : levels.stream().filter(level -> !level.isFirst()).toList()) {
             index = Math.max(index + 1, level.lowestIndex());
-            draft.addLevel(node.name(), target, index, level.devices());
+            numbered.put(index, level);
         }
+        // The last level moves first, so that the name of each index is free when it is needed.
         if (endsWithWatchdog && index(present.getLast()) <= index) {
-            draft.put(present.getLast().withIndex(Integer.toString(index + 1)));
+            draft.moveLevel(present.getLast(), index + 1);
         }
+        if (shift > 0) {
+            earlier.reversed().forEach(level -> draft.moveLevel(level, index(level) + shift));
+        }
+        numbered.forEach((number, level) -> draft.addLevel(node.name(), target, number, level.devices()));
     }
 
     private static int index(FencingLevel level) {

@@ -67,6 +67,11 @@ public record Fenceability(FencingMatrix matrix, List<NodeFenceability> nodes, L
         return NodeFenceability.condition(nodes);
     }
 
+    /// Returns the words on the further failures that prevent fencing: `unless the BMC or rack fails too`.
+    public Optional<String> exception() {
+        return NodeFenceability.exception(nodes);
+    }
+
     /// `5 of 5 can be fenced, unless the BMC fails too`
     public String text() {
         return headline() + condition().map(condition -> ", " + condition).orElse("");

@@ -72,7 +72,7 @@ public record NodeFenceability(ByDevice row, List<FencingCase> exceptions) {
         return exception(nodes).or(() -> assumption(nodes));
     }
 
-    private static Optional<String> exception(List<NodeFenceability> nodes) {
+    static Optional<String> exception(List<NodeFenceability> nodes) {
         List<String> parts =
                 nodes.stream().flatMap(node -> node.exceptions.stream()).distinct().sorted().map(FencingCase::noun).toList();
         if (parts.isEmpty()) {

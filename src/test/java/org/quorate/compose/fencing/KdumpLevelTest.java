@@ -9,6 +9,7 @@ import org.quorate.analysis.Verdict;
 import org.quorate.compose.fencing.Coverage.Failure;
 import org.quorate.compose.fencing.PlannedLevel.Setting;
 import org.quorate.model.Design;
+import org.quorate.model.FencingLevel;
 import org.quorate.model.Primitive;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
@@ -22,6 +23,8 @@ class KdumpLevelTest {
         Design design = fenced.adding(FencingMethod.KDUMP).result().design();
 
         assertThat(Setups.levels(design, "node1")).containsExactly("1 fence-kdump", "2 fence-node1", "3 fence-pdu-a1,fence-pdu-a2");
+        assertThat(Facts.of(design.topology()).fencing().levels("node1")).as("the only names that pcs 0.11 can create")
+                .extracting(FencingLevel::name).containsExactly("fl-node1-1", "fl-node1-2", "fl-node1-3");
         Primitive device = Setups.device(design, "fence-kdump");
         assertThat(device.parameter("pcmk_host_list")).contains("node1,node2,node3");
         assertThat(device.parameter("timeout")).contains("60");
