@@ -29,7 +29,8 @@ public final class Packing {
 
     /// Lays out everything for a page, whatever positions are stored.
     public static Arrangement arrange(Containment containment, Proportions proportions) {
-        return arrange(containment, new Places(Diagram.EMPTY, PreviousPositions.NONE.within(containment.root()), proportions).root(containment.root()));
+        Places places = new Places(Diagram.EMPTY, PreviousPositions.NONE.within(containment.root()), proportions);
+        return arrange(containment, places.root(containment.root()));
     }
 
     static Arrangement arrange(Containment containment, Laid root) {

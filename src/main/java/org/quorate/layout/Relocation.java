@@ -75,8 +75,8 @@ public final class Relocation {
         } while (moves.values().removeAll(full));
         Containment old = before.containment();
         Box root = rebuilt(old.root());
-        return Packing.arrange(new Containment(root, old.standIns(), old.instances(), Set.copyOf(promoted), old.placement(), old.isExcerpt()),
-                laid(root));
+        Containment next = new Containment(root, old.standIns(), old.instances(), Set.copyOf(promoted), old.placement(), old.isExcerpt());
+        return Packing.arrange(next, laid(root));
     }
 
     /// Lays out the hosts that receive boxes, and returns the machines that have no room.

@@ -104,7 +104,7 @@ public final class ReportText {
         return List.of(first.page(), diagrams.getFirst(), rest, diagrams.subList(1, diagrams.size()));
     }
 
-    /// With errors, the required fixes take the place of empty tables.
+    /// With errors, empty tables are omitted.
     private static List<FirstPage.Section> tables(Review review, FailureResults results, Decisions decisions) {
         List<FirstPage.Section> tables = new ArrayList<>(List.of(decisions.section(), new AcceptedRisks(review, results).section()));
         tables.removeIf(section -> review.isRefused() && section.table().isEmpty());

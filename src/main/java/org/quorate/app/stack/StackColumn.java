@@ -49,7 +49,8 @@ record StackColumn(Node node, Optional<String> holder, List<Box> resources, Stri
     }
 
     static StackColumn of(Node node, Facts facts, Placement placement) {
-        return new StackColumn(node, RoleWords.holder(node, facts, placement), boxes(node, facts, placement), machine(node, facts, placement));
+        return new StackColumn(node, RoleWords.holder(node, facts, placement), boxes(node, facts, placement),
+                machine(node, facts, placement));
     }
 
     private static List<Box> boxes(Node node, Facts facts, Placement placement) {

@@ -65,7 +65,8 @@ public record ClusterPicture(ClusterChoices choices, List<Finding> findings, Opt
 
     private static FittedPicture fitted(ClusterDiagram diagram, ExportOptions options, PictureArea area) {
         ClusterDrawing drawing = new ClusterDrawing(diagram, Set.of());
-        List<FittedPicture.Target> targets = diagram.layout().spots().stream().filter(spot -> !spot.box().isFold() && !spot.box().isOutline())
+        List<FittedPicture.Target> targets = diagram.layout().spots().stream()
+                .filter(spot -> !spot.box().isFold() && !spot.box().isOutline())
                 .map(spot -> new FittedPicture.Target(BoxId.of(spot.box().first().machine()), spot.bounds(), true)).toList();
         Optional<Group> legend = options.look().legend() ? drawing.legend(area.bounds().width(), "") : Optional.empty();
         FittedPicture fitted = FittedPicture.of(drawing.list(), targets, legend, area);

@@ -83,6 +83,7 @@ public record ServicesPicture(ServiceOptions choices, List<Finding> findings, Op
         }
         Optional<Group> legend = options.look().legend() ? drawing.legend(area.bounds().width()) : Optional.empty();
         FittedPicture fitted = FittedPicture.of(drawing.list(), targets, legend, area);
-        return diagram.outline().options().show() == ServiceOptions.Show.RELATED ? fitted.omitting("Showing only related resources.") : fitted;
+        boolean isFiltered = diagram.outline().options().show() == ServiceOptions.Show.RELATED;
+        return isFiltered ? fitted.omitting("Showing only related resources.") : fitted;
     }
 }

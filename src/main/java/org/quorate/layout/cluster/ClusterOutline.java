@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -47,7 +48,8 @@ public record ClusterOutline(List<List<Column>> rows, List<NodeBox> notConnected
         Map<Optional<Place>, List<Column>> groups = new LinkedHashMap<>();
         for (ShownNode member : members) {
             List<ShownNode> own = Objects.requireNonNullElse(held.remove(Optional.of(member.name())), List.of());
-            if (!choices.only().isEmpty() && !member.isAmong(choices.only()) && own.stream().noneMatch(node -> node.isAmong(choices.only()))) {
+            Set<ElementId> only = choices.only();
+            if (!only.isEmpty() && !member.isAmong(only) && own.stream().noneMatch(node -> node.isAmong(only))) {
                 continue;
             }
             Optional<Place> place = Optional.ofNullable(places.get(member.machine())).or(() -> unknown);
