@@ -39,7 +39,7 @@ class NeverWeakerLawTest {
             // The design's own settings do not suit the new number or kind of nodes.
             Map.entry(NEW_NODE, "QUO-(04|11|19)|FEN-(43|60)|REM-(22|23|30)|RES-13"),
             // The user has chosen where a resource runs, or has left that open.
-            Map.entry("SERVICE|BUNDLE|LOCATION", "REM-2[12]|RES-(28|42)"),
+            Map.entry("SERVICE|WEB_SERVER|DATABASE|FLOATING_IP|BUNDLE|LOCATION", "REM-2[12]|RES-(28|42)"),
             // A container gets the default timeout of all operations, which a new bundle must not change for other resources.
             Map.entry("BUNDLE", "RES-23"),
             // The user has chosen a method that the dialog does not propose.

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.geometry.Insets;
 import javafx.geometry.Pos;
 import javafx.scene.AccessibleRole;
@@ -113,7 +114,7 @@ public final class FencingPanel implements Panel {
         rows.forEach(row -> add(row, tries, Optional.ofNullable(results.get(row.node()))));
         List<FencingMatrix.WithHost> guests = matrix.withHost().toList();
         if (!guests.isEmpty()) {
-            addGuests(guests, tries);
+            addGuests(guests, tries, results);
         }
         foot.getChildren().setAll(rows.stream().flatMap(row -> row.ways().stream()).flatMap(way -> way.verdict().reasons().stream())
                 .map(Verdict.Reason::cause).distinct().flatMap(cause -> Explanation.of(cause).stream()).map(FencingPanel::legend).toList());
@@ -149,7 +150,7 @@ public final class FencingPanel implements Panel {
         table.add(verdict, tries + 1, at);
     }
 
-    private void addGuests(List<FencingMatrix.WithHost> guests, int tries) {
+    private void addGuests(List<FencingMatrix.WithHost> guests, int tries, Map<Node, NodeFenceability> results) {
         int at = row(tries);
         String names = guests.size() == 1 ? guests.getFirst().node().name() : guests.getFirst().node().name() + " to " + guests.getLast().node().name();
         Label target = new Label(names, Kinds.icon(Kind.GUEST, 16));
@@ -157,7 +158,10 @@ public final class FencingPanel implements Panel {
         table.add(target, 0, at);
         table.add(Labels.of("Fenced by stopping the VM or fencing its host", "muted"), 1, at, tries, 1);
         Verdict worst = guests.stream().map(FencingMatrix.Row::verdict).max(java.util.Comparator.comparing(Verdict::kind)).orElse(Verdict.WORKS);
-        table.add(verdict(Mark.of(worst.kind()), worst.isPossible() ? "as its host, not counted" : worst.text()), tries + 1, at);
+        Stream<Verdict.Kind> ofHosts = guests.stream().flatMap(guest -> guest.hosts().stream())
+                .flatMap(host -> Stream.ofNullable(results.get(host.node()))).map(NodeFenceability::kind);
+        Verdict.Kind kind = Stream.concat(Stream.of(worst.kind()), ofHosts).max(Verdict.Kind::compareTo).orElseThrow();
+        table.add(verdict(Mark.of(kind), worst.isPossible() ? "as its host, not counted" : worst.text()), tries + 1, at);
     }
 
     private Button target(Node node) {

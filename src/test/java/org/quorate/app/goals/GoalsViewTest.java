@@ -154,6 +154,14 @@ class GoalsViewTest {
     }
 
     @Test
+    void theStatusBarOpensTheFormForTheFirstGoal() throws Exception {
+        show(plain);
+        window.dialogs().willAnswer("Add");
+        fire("#status-goals");
+        assertThat(window.design().goals()).hasSize(1);
+    }
+
+    @Test
     void aGoalIsAddedEditedAndRemoved() throws Exception {
         show(plain);
         window.dialogs().willAnswer("Add", "Save", "Remove goal");
