@@ -62,6 +62,9 @@ class ByKeyboardTest {
         }
         window.dialogs().willChoose(script);
         window.push(KeyCode.SHORTCUT, KeyCode.SHIFT, KeyCode.E);
+        Frames.until(() -> window.stage().getScene().getFocusOwner() == window.lookup("#script").query());
+        window.push(KeyCode.SHIFT, KeyCode.TAB);
+        window.push(KeyCode.SPACE);
         Frames.until(() -> Files.exists(script));
         assertThat(window.design().topology().elements().stream().map(Element::name)).contains("node3", "remote1", "guest2", "nginx2",
                 "ip1",

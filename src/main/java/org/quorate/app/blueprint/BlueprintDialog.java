@@ -17,6 +17,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
+import org.quorate.app.action.Command;
 import org.quorate.app.action.KeyNames;
 import org.quorate.app.control.Buttons;
 import org.quorate.app.control.Hints;
@@ -82,7 +83,9 @@ final class BlueprintDialog extends VBox {
         (choice.isAdding() ? add : create).setSelected(true);
         HBox end = new HBox(Buttons.icon("blueprint-close", "mdi2c-close", "Close", this::close));
         end.getStyleClass().add("sheet-header-end");
-        VBox words = new VBox(3, Labels.of("Blueprints", "sheet-title"),
+        Label title = Labels.of("", "sheet-title");
+        title.textProperty().bind(add.selectedProperty().map(adding -> (adding ? Command.INSERT_WORKLOAD : Command.NEW_CLUSTER).title()));
+        VBox words = new VBox(3, title,
                 Labels.of("Choose a workload and a platform. You can change everything later.", "muted"));
         words.setMinWidth(USE_PREF_SIZE);
         HBox header = new HBox(words, new Spacer(), modes, end);

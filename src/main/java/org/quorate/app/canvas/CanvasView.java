@@ -445,7 +445,6 @@ public final class CanvasView extends Region implements DesignView {
         return ids.stream().flatMap(id -> model.picture().boundsOf(id).stream()).allMatch(model::shows);
     }
 
-    @Override
     public ReadOnlyDoubleProperty zoomProperty() {
         return zoom.getReadOnlyProperty();
     }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import javafx.application.Platform;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
+import javafx.scene.control.DialogPane;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.app.action.Action;
@@ -43,9 +44,17 @@ public final class CommandChoice {
                 }));
             }
         }
-        Platform.runLater(choices.getChildren().getFirst()::requestFocus);
+        Platform.runLater(() -> focusFirst(choices));
         dialogs.choose(submenu.title(), choices, List.of("Cancel"));
         picked.forEach(Action::run);
+    }
+
+    /// Enter picks the focused choice, instead of the dialog's only button.
+    private static void focusFirst(VBox choices) {
+        if (choices.getScene() != null && choices.getScene().lookup("#dialog") instanceof DialogPane pane) {
+            ((Button) pane.lookupButton(pane.getButtonTypes().getFirst())).setDefaultButton(false);
+            choices.getChildren().getFirst().requestFocus();
+        }
     }
 
     private static Button button(Action action, String explanation, Runnable pick) {
@@ -55,6 +64,13 @@ public final class CommandChoice {
         button.setId("choice-" + command.id());
         button.setAccessibleText(command.text() + ", " + explanation);
         button.setDisable(!action.enabledProperty().get());
+        button.focusedProperty().subscribe(focused -> {
+            button.setDefaultButton(focused);
+            button.getStyleClass().remove("accent");
+            if (focused) {
+                button.getStyleClass().add("accent");
+            }
+        });
         return button;
     }
 }

@@ -421,7 +421,7 @@ public final class FileCommands {
     }
 
     private boolean saveAs() {
-        return target("Save design").map(this::write).orElse(false);
+        return target(Command.SAVE_AS.title()).map(this::write).orElse(false);
     }
 
     private void saveCopy() {

@@ -7,8 +7,6 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import javafx.beans.property.ReadOnlyDoubleProperty;
-import javafx.beans.property.ReadOnlyDoubleWrapper;
 import javafx.scene.layout.Region;
 import javafx.stage.Window;
 import org.quorate.analysis.Facts;
@@ -48,7 +46,6 @@ public final class GoalsView implements DesignView {
     private final GoalEditing editing;
     private final GoalDetails details;
     private final GoalsPage page;
-    private final ReadOnlyDoubleWrapper zoom = new ReadOnlyDoubleWrapper(1);
 
     /// @param offersFixes false while a lesson hides fixes
     public GoalsView(DesignSession session, Tasks tasks, GoalTask task, Dialogs dialogs, GoalNavigation navigation, RemedyPane remedy,
@@ -141,11 +138,6 @@ public final class GoalsView implements DesignView {
     @Override
     public void fitNext() {
         page.reset();
-    }
-
-    @Override
-    public ReadOnlyDoubleProperty zoomProperty() {
-        return zoom.getReadOnlyProperty();
     }
 
     @Override

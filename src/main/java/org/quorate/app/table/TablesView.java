@@ -234,7 +234,6 @@ public final class TablesView extends Region implements DesignView {
         arrange();
     }
 
-    @Override
     public ReadOnlyDoubleProperty zoomProperty() {
         return zoom.getReadOnlyProperty();
     }

@@ -3,7 +3,6 @@ package org.quorate.app.view;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import javafx.beans.property.ReadOnlyDoubleProperty;
 import javafx.scene.layout.Region;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
@@ -74,9 +73,6 @@ public interface DesignView {
 
     /// Forgets zoom and folds, because another design was opened.
     void fitNext();
-
-    /// Returns the zoom, which is 1 at 100 %.
-    ReadOnlyDoubleProperty zoomProperty();
 
     /// Returns the view as it is now, for a picture.
     ViewPicture picture();

@@ -3,8 +3,6 @@ package org.quorate.app.view;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import javafx.beans.property.ReadOnlyDoubleProperty;
-import javafx.beans.property.ReadOnlyDoubleWrapper;
 import javafx.geometry.Insets;
 import javafx.geometry.Orientation;
 import javafx.geometry.Pos;
@@ -39,7 +37,6 @@ public abstract class DiagramView<D extends LaidOut> extends Region implements D
     private static final double BAR = 10;
 
     private final DiagramLens lens;
-    private final ReadOnlyDoubleWrapper zoom = new ReadOnlyDoubleWrapper(1);
     private final ListCanvas canvas = new ListCanvas();
     private final ListCanvas foot = new ListCanvas();
     private final ScrollBar across = new ScrollBar();
@@ -151,7 +148,6 @@ public abstract class DiagramView<D extends LaidOut> extends Region implements D
             lens.fit();
         }
         Viewport viewport = lens.viewport();
-        zoom.set(viewport.zoom());
         double seen = viewport.visible().width() - 2 * DiagramLens.MARGIN;
         List<Object> drawing = List.of(diagram, model().selection().ids(), model().probe().isPresent(), seen);
         if (!drawing.equals(drawn)) {
@@ -250,11 +246,6 @@ public abstract class DiagramView<D extends LaidOut> extends Region implements D
     public void fitNext() {
         fitted = false;
         model().reset();
-    }
-
-    @Override
-    public ReadOnlyDoubleProperty zoomProperty() {
-        return zoom.getReadOnlyProperty();
     }
 
     @Override

@@ -3,8 +3,6 @@ package org.quorate.app.view;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import javafx.beans.property.ReadOnlyDoubleProperty;
-import javafx.beans.property.ReadOnlyDoubleWrapper;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.scene.layout.StackPane;
 import org.quorate.app.action.Actions;
@@ -20,7 +18,6 @@ public final class Views extends StackPane {
     private final List<DesignView> all;
     private final Selection selection;
     private final ReadOnlyObjectWrapper<DesignView> shown;
-    private final ReadOnlyDoubleWrapper zoom = new ReadOnlyDoubleWrapper(1);
     private boolean pinned;
 
     /// @param all the first one is shown at the start
@@ -29,10 +26,7 @@ public final class Views extends StackPane {
         this.selection = selection;
         shown = new ReadOnlyObjectWrapper<>(all.getFirst());
         all.forEach(view -> view.node().setMinSize(0, 0));
-        shown.subscribe(view -> {
-            getChildren().setAll(view.node());
-            zoom.bind(view.zoomProperty());
-        });
+        shown.subscribe(view -> getChildren().setAll(view.node()));
     }
 
     public List<DesignView> all() {
@@ -45,10 +39,6 @@ public final class Views extends StackPane {
 
     public javafx.beans.property.ReadOnlyObjectProperty<DesignView> shownProperty() {
         return shown.getReadOnlyProperty();
-    }
-
-    public ReadOnlyDoubleProperty zoomProperty() {
-        return zoom.getReadOnlyProperty();
     }
 
     /// Switches to a view and reveals the selection there.

@@ -72,7 +72,7 @@ class UnpastedTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"NEW", "OPEN", "CLOSE", "MAKE_LESSON"})
+    @EnumSource(names = {"NEW_EMPTY", "OPEN", "CLOSE", "MAKE_LESSON"})
     void leavingTheDesignAsks(Command leave, TestWindow window) throws Exception {
         cutRemote(window);
         window.run(Command.SAVE);
