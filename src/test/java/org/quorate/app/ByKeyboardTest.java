@@ -35,7 +35,7 @@ class ByKeyboardTest {
         add("pdu");
         add("pdu");
         add("cluster node");
-        add("virtual");
+        add("guest node");
         add("nginx");
         // the last choice: a separate resource on each guest node
         push(KeyCode.UP, KeyCode.ENTER);

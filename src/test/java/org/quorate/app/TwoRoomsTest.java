@@ -150,8 +150,7 @@ class TwoRoomsTest {
 
     private static void addServices(TrialUser user) throws TimeoutException {
         user.select("node2");
-        insert(user, "virtual machine");
-        user.chooseOffer("does not monitor");
+        insert(user, "managed vm");
 
         user.select("guest1", "guest2");
         insert(user, "pgsql");
