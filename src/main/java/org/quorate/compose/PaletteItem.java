@@ -18,7 +18,7 @@ public enum PaletteItem {
     SITE(Section.EQUIPMENT, "Site"),
     SITE_LINK(Section.EQUIPMENT, "Site link"),
     QUORUM_DEVICE(Section.EQUIPMENT, "Quorum device"),
-    VIRTUAL_MACHINE(Section.MORE, "Other VM", "not started by the cluster"),
+    VIRTUAL_MACHINE(Section.MORE, "Other VM", "not managed"),
     NETWORK(Section.MORE, "Network"),
     FENCE_DEVICE(Section.MORE, "Fence device"),
     NOTE(Section.MORE, "Note"),
