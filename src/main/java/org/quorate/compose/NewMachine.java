@@ -28,6 +28,7 @@ import org.quorate.model.PowerSupply;
 import org.quorate.model.Primitive;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
+import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;
 
 /// Hosts from the palette and what they are in the cluster. A new host is like the last one of its role (cores, memory,
@@ -61,11 +62,16 @@ final class NewMachine {
         if (onto.isPresent() && place.isEmpty()) {
             return Verdict.refused("A cluster node cannot be placed in " + Words.a(draft, onto.get()));
         }
-        String name = fresh.next(draft.all(ClusterNode.class).map(ClusterNode::name), "node1");
+        String name = fresh.next(draft.all(ClusterNode.class).filter(node -> !isVm(node.machine())).map(ClusterNode::name), "node1");
         List<String> addresses = addresses();
         Host host = newHost(name, place, MachineRole.MEMBER, addresses);
         return Verdict.of(named(adding("Add cluster node " + name, name + " becomes a cluster node with 1 vote" + where(place),
                 host, node(name, host.id(), addresses))));
+    }
+
+    /// Nodes in VMs are numbered separately.
+    private boolean isVm(Optional<ElementId> machine) {
+        return draft.topology().find(machine, VirtualMachine.class).isPresent();
     }
 
     private static Offer adding(String label, String effect, Host host, Element... onIt) {
@@ -89,7 +95,8 @@ final class NewMachine {
         if (onto.isPresent() && place.isEmpty()) {
             return Verdict.refused("A remote node cannot be placed in " + Words.a(draft, onto.get()));
         }
-        String name = fresh.next(draft.all(Primitive.class).filter(Primitive::isRemoteConnection).map(Primitive::name), "remote1");
+        String name = fresh.next(draft.all(Primitive.class).filter(each -> each.isRemoteConnection() && !isVm(each.machine()))
+                .map(Primitive::name), "remote1");
         Host host = newHost(name, place, MachineRole.REMOTE, List.of());
         return Verdict.of(adding("Add remote node " + name, name + " becomes a remote node" + where(place) + ": no vote",
                 host, connection(name, host.id())));

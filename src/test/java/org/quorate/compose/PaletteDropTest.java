@@ -174,6 +174,12 @@ class PaletteDropTest {
     }
 
     @Test
+    void a_host_does_not_continue_the_names_of_virtual_nodes() {
+        Design virtual = best(room, drop(room, VIRTUAL_MACHINE, Optional.empty()));
+        assertThat(drop(virtual, CLUSTER_NODE, Optional.empty()).sentence()).startsWith("node");
+    }
+
+    @Test
     void beside_the_nodes_the_cluster_chooses_the_host_of_a_vm() {
         assertThat(List.of(drop(room, GUEST_NODE, Optional.empty()), drop(room, GUEST_NODE, on("rack-a")), drop(room, MANAGED_VM, on("hall"))))
                 .allMatch(verdict -> verdict.sentence().endsWith("the cluster chooses its host"));
