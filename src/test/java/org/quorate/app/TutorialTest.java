@@ -86,6 +86,7 @@ class TutorialTest {
     @Test
     void aStepEndsAfterThePreviewHasUpdated(TestWindow window) throws Exception {
         try (TutorialUser user = new TutorialUser(window)) {
+            user.click(Command.NEW.text(), null);
             user.click(Command.PLAN.text(), null);
             Parent verdict = (Parent) user.find("plan-verdict");
             Callable<Optional<Node>> line = () -> verdict.getChildrenUnmodifiable().stream().findFirst();

@@ -41,6 +41,8 @@ import org.testfx.util.WaitForAsyncUtils;
 /// Operates a new window, with its real dialogs, by the labels that a reader sees. Only the desktop's file dialog is replaced.
 final class TutorialUser implements AutoCloseable {
 
+    private static final double LEAST_WIDTH = 1366;
+
     private final TestWindow program;
     private final Stage stage;
     private final DesignerWindow window;
@@ -54,6 +56,8 @@ final class TutorialUser implements AutoCloseable {
             program.stage().hide();
             window.welcome();
             window.show();
+            // A narrower window folds the palette.
+            stage.setWidth(Math.max(stage.getWidth(), LEAST_WIDTH));
         });
         settle();
     }
