@@ -16,6 +16,7 @@ import org.quorate.finding.Trait;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Nv;
 import org.quorate.model.Primitive;
+import org.quorate.model.edit.Edit;
 import org.quorate.rules.NearestName;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
@@ -89,11 +90,15 @@ final class Res20KnownParameters implements Rule {
         }
         Problem problem = problem(primitive, pair).as(Severity.INFO)
                 .because("The agent ignores the parameter, which does not exist in %s or earlier.".formatted(CATALOGUE));
-        boolean isRemovable = primitive.isFenceDevice() && !pair.name().startsWith("pcmk_");
-        return Optional.of(isRemovable ? problem.fix(ResourceRemedy.removeParameter(primitive, pair.name())) : problem);
+        if (!primitive.isFenceDevice() || pair.name().startsWith("pcmk_")) {
+            return Optional.of(problem);
+        }
+        // A newer agent may have gained the parameter, and may not fence without it.
+        Edit removal = ResourceRemedy.removeParameter(primitive, pair.name());
+        return Optional.of(isOfKnownRelease ? problem.fix(removal) : problem.choice(removal));
     }
 
-    /// Such a parameter is left from an earlier agent, and is not a sign of a newer release.
+    /// Such a parameter is probably left from an earlier agent.
     private static boolean isOfOtherFenceAgent(Primitive primitive, Nv pair) {
         AgentCatalogue catalogue = AgentCatalogue.bundled();
         return primitive.isFenceDevice() && catalogue.entries().stream().map(AgentCatalogue.Entry::name)

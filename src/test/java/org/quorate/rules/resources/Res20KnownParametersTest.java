@@ -1,9 +1,11 @@
 package org.quorate.rules.resources;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.finding.Fix;
 import org.quorate.finding.Severity;
 import org.quorate.rules.RuleVerdict;
 
@@ -51,5 +53,15 @@ class Res20KnownParametersTest {
 
         RuleVerdict.of(rule, kdump).finds(on("f").at("lanplus").as(Severity.INFO)).everyFixRemoves();
         RuleVerdict.of(rule, kdump.property("dc-version", "3.0.1-2.el10")).finds(on("f").at("lanplus").as(Severity.INFO)).everyFixRemoves();
+    }
+
+    @Test
+    void theRemovalIsAutomaticOnlyWhereTheAgentCannotBeNewer() {
+        Designs kdump = Designs.cluster().nodes(2).fence("f", "fence_kdump", "node1").param("f", "lanplus", "1");
+
+        assertThat(RuleVerdict.of(rule, kdump.property("dc-version", "2.1.5-a3f44794f94")).first().fixes()).singleElement()
+                .matches(fix -> !fix.choice());
+        assertThat(RuleVerdict.of(rule, kdump.property("dc-version", "3.0.1-2.el10")).first().fixes()).singleElement()
+                .matches(Fix::choice);
     }
 }
