@@ -1,5 +1,6 @@
 package org.quorate.app;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -49,7 +50,11 @@ record SearchTargets(WindowParts parts, Consumer<LessonFolder> openLesson) {
 
     @SafeVarargs
     private static List<Entry> joined(Stream<Entry>... streams) {
-        return Stream.of(streams).flatMap(each -> each).toList();
+        List<Entry> entries = new ArrayList<>();
+        for (Stream<Entry> stream : streams) {
+            stream.forEachOrdered(entries::add);
+        }
+        return entries;
     }
 
     private Optional<Entry> typed(String text) {

@@ -1,9 +1,9 @@
 package org.quorate.app.action;
 
-import static org.quorate.app.action.Command.*;
-
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.quorate.app.action.Command.Submenu;
 
 /// Lists the menus of the menu bar. A command that the palette, a panel or the view switch offers has no menu item; its keys and the
 /// search still run it.
@@ -24,41 +24,56 @@ final class MenuLayout {
     }
 
     private static Group file() {
-        return menu("File", items(NEW, OPEN, IMPORT), line(), items(SAVE, SAVE_AS, SAVE_COPY, RELOAD, COMPARE), line(),
-                items(EXPORT, EXPORT_PICTURE, REPORT, PRINT), line(), items(NEW_WINDOW, CLOSE, QUIT));
+        return menu("File", items(Command.NEW, Command.OPEN, Command.IMPORT), line(),
+                items(Command.SAVE, Command.SAVE_AS, Command.SAVE_COPY, Command.RELOAD, Command.COMPARE), line(),
+                items(Command.EXPORT, Command.EXPORT_PICTURE, Command.REPORT, Command.PRINT), line(),
+                items(Command.NEW_WINDOW, Command.CLOSE, Command.QUIT));
     }
 
     private static Group edit() {
-        return menu("Edit", items(UNDO, REDO), line(), items(CUT, COPY, COPY_PICTURE, PASTE, PASTE_COMMANDS, DUPLICATE, DUPLICATE_SEVERAL),
-                line(), items(RENAME, DELETE, CONNECT), submenu("Select", SELECT_ALL, SELECT_NONE, SELECT_SAME_KIND, SELECT_CONNECTED),
-                submenu(Submenu.ALIGN), submenu(Submenu.DISTRIBUTE), items(LOCK), line(), items(COMMAND_PALETTE, PREFERENCES));
+        return menu("Edit", items(Command.UNDO, Command.REDO), line(),
+                items(Command.CUT, Command.COPY, Command.COPY_PICTURE, Command.PASTE, Command.PASTE_COMMANDS, Command.DUPLICATE,
+                        Command.DUPLICATE_SEVERAL),
+                line(), items(Command.RENAME, Command.DELETE, Command.CONNECT),
+                submenu("Select", Command.SELECT_ALL, Command.SELECT_NONE, Command.SELECT_SAME_KIND, Command.SELECT_CONNECTED),
+                submenu(Submenu.ALIGN), submenu(Submenu.DISTRIBUTE), items(Command.LOCK), line(),
+                items(Command.COMMAND_PALETTE, Command.PREFERENCES));
     }
 
     private static Group view() {
-        return menu("View", items(VIEW_HARDWARE, VIEW_CLUSTER, VIEW_SERVICES, VIEW_TABLE, VIEW_GOALS), line(),
-                items(ZOOM_IN, ZOOM_OUT, ZOOM_100, FIT, FIT_SELECTION), line(), submenu(Submenu.LAY_OUT),
-                submenu("Diagram", FOLD, EXPAND_LANES, COLLAPSE_LANES, RELEASE_LINE, MINIMAP, GRID, SNAP, LEGEND), submenu(Submenu.PANELS),
-                items(SIDE_PANELS), line(), items(FULL_SCREEN, PRESENT), submenu(Submenu.THEME));
+        return menu("View",
+                items(Command.VIEW_HARDWARE, Command.VIEW_CLUSTER, Command.VIEW_SERVICES, Command.VIEW_TABLE, Command.VIEW_GOALS), line(),
+                items(Command.ZOOM_IN, Command.ZOOM_OUT, Command.ZOOM_100, Command.FIT, Command.FIT_SELECTION), line(),
+                submenu(Submenu.LAY_OUT),
+                submenu("Diagram", Command.FOLD, Command.EXPAND_LANES, Command.COLLAPSE_LANES, Command.RELEASE_LINE, Command.MINIMAP,
+                        Command.GRID, Command.SNAP, Command.LEGEND),
+                submenu(Submenu.PANELS),
+                items(Command.SIDE_PANELS), line(), items(Command.FULL_SCREEN, Command.PRESENT), submenu(Submenu.THEME));
     }
 
     private static Group cluster() {
-        return menu("Cluster", items(CHECK), line(), items(CABLE, FENCE_ALL, NUMBER_ADDRESSES), line(),
-                items(COLOCATE_SELECTED, ORDER_SELECTED, GROUP_SELECTED, TAG_SELECTED), line(),
-                items(MAKE_CLONE, MAKE_PROMOTABLE, MAKE_SINGLE, MAKE_VM, MAKE_HOST));
+        return menu("Cluster", items(Command.CHECK), line(), items(Command.CABLE, Command.FENCE_ALL, Command.NUMBER_ADDRESSES), line(),
+                items(Command.COLOCATE_SELECTED, Command.ORDER_SELECTED, Command.GROUP_SELECTED, Command.TAG_SELECTED), line(),
+                items(Command.MAKE_CLONE, Command.MAKE_PROMOTABLE, Command.MAKE_SINGLE, Command.MAKE_VM, Command.MAKE_HOST));
     }
 
     private static Group whatIf() {
-        return menu("What-if", items(WHAT_IF_MODE, WHAT_IF_NOW, FAIL_SELECTION), line(),
-                items(SCENARIOS, SWEEP_PAIRS, ROLLING_UPDATE, SAVE_SCENARIO), line(), items(COMPARE_CRM_SIMULATE, RUN_LAB));
+        return menu("What-if", items(Command.WHAT_IF_MODE, Command.WHAT_IF_NOW, Command.FAIL_SELECTION), line(),
+                items(Command.SCENARIOS, Command.SWEEP_PAIRS, Command.ROLLING_UPDATE, Command.SAVE_SCENARIO), line(),
+                items(Command.COMPARE_CRM_SIMULATE, Command.RUN_LAB));
     }
 
     private static Group help() {
-        return menu("Help", items(MANUAL, HELP_COMMANDS, MAKE_LESSON), line(), items(ABOUT));
+        return menu("Help", items(Command.MANUAL, Command.HELP_COMMANDS, Command.MAKE_LESSON), line(), items(Command.ABOUT));
     }
 
     @SafeVarargs
     private static Group menu(String title, List<Row>... parts) {
-        return new Group(title, Stream.of(parts).flatMap(List::stream).toList());
+        List<Row> rows = new ArrayList<>();
+        for (List<Row> part : parts) {
+            rows.addAll(part);
+        }
+        return new Group(title, rows);
     }
 
     private static List<Row> items(Command... commands) {

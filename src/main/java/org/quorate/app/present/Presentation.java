@@ -107,7 +107,8 @@ public final class Presentation {
         return isRefreshDue || drawing.isBusy();
     }
 
-    /// Whether a step shows only what it affects, if the whole design is too large.
+    /// Whether a step shows only what it affects, if the whole design is too large. A lesson's question, which hides the shields,
+    /// shows everything.
     public boolean frames() {
         return frames && host.canvas().model().probe().map(Probe::showsShields).orElse(true);
     }

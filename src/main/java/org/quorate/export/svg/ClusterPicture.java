@@ -50,7 +50,7 @@ public record ClusterPicture(ClusterChoices choices, List<Finding> findings, Opt
         Set<ElementId> framed = AffectedObjects.framed(step, options, area);
         ClusterChoices ungrouped = own.withGroupBy(ClusterChoices.GroupBy.NONE);
         List<Supplier<FittedPicture>> forms = new ArrayList<>();
-        Stream.of(own, own.reduced(true, Set.of()), own.reduced(true, framed), ungrouped.reduced(true, framed)).distinct()
+        Stream.of(own, own.reduced(Set.of()), own.reduced(framed), ungrouped.reduced(framed)).distinct()
                 .forEach(form -> forms.add(() -> fitted(diagram(facts, options, form), options, area)));
         return FittedPicture.firstReadable(forms);
     }

@@ -30,8 +30,8 @@ public record ClusterChoices(GroupBy groupBy, Set<String> expanded, Set<ElementI
     }
 
     /// Returns choices for a picture with little room.
-    public ClusterChoices reduced(boolean compact, Set<ElementId> objects) {
-        return new ClusterChoices(groupBy, Set.of(), revealed, compact, objects);
+    public ClusterChoices reduced(Set<ElementId> objects) {
+        return new ClusterChoices(groupBy, Set.of(), revealed, true, objects);
     }
 
     public ClusterChoices withGroupBy(GroupBy next) {

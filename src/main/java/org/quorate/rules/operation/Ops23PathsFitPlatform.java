@@ -43,7 +43,7 @@ final class Ops23PathsFitPlatform implements Rule {
             if (!defaults.completed(resource).equals(resource)) {
                 String message = "%s has no parameters, but the default paths of %s do not fit %s.".formatted(resource.name(),
                         resource.agent(), platform);
-                problems.add(Problem.of(message, resource.id()).because("The resource fails to start.")
+                problems.add(Problem.of(message, resource.id()).because("The resource can fail to start.")
                         .choice(Remedy.change("Set the paths of " + platform, resource.id(), Primitive.class, defaults::completed)));
             }
         }
