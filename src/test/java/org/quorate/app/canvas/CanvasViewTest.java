@@ -180,7 +180,7 @@ class CanvasViewTest {
         assertThat(sentence.getText()).startsWith("Fencing by fence-node1, level 1 – ");
         robot.moveTo(view.localToScreen(host.getMinX() + 215 * zoom, host.getMinY() + 14 * zoom));
         Frames.pass();
-        assertThat(sentence.getText()).startsWith("Level 1: fence-node1");
+        assertThat(sentence.getText()).startsWith("Fencing: can be fenced\nLevel 1: fence-node1");
         robot.moveTo(on(id(Host.class, "node1")));
         Frames.pass();
         assertThat(sentence.isVisible()).isFalse();

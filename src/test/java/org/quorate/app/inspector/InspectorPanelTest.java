@@ -49,7 +49,8 @@ class InspectorPanelTest {
             assertThat(window.lookup("#field-pacemaker .text-field").queryAs(TextField.class).getPromptText())
                     .contains(versions.getFirst());
             assertThat(window.lookup("#field-pcs .text-field").queryAs(TextField.class).getPromptText()).contains(versions.getLast());
-            assertThat(window.labels(".label")).contains("Pacemaker %s · pcs %s".formatted(versions.toArray()));
+            assertThat(window.lookup("#status-problems").query().getAccessibleHelp())
+                    .contains("Pacemaker %s and pcs %s".formatted(versions.toArray()));
         }
     }
 

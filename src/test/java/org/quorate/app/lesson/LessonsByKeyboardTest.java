@@ -42,9 +42,7 @@ class LessonsByKeyboardTest {
     }
 
     /// Goes from field to field until one is reached.
-    ///
-    /// @param keys with Shift back, from the name with which the inspector begins
-    private void tabTo(String query, KeyCode... keys) {
+    private void tabTo(String query) {
         for (int i = 0; i < MOST_STOPS; i++) {
             Node wanted = window.lookup(query).query();
             for (Node each = window.stage().getScene().getFocusOwner(); each != null; each = each.getParent()) {
@@ -52,15 +50,15 @@ class LessonsByKeyboardTest {
                     return;
                 }
             }
-            window.push(keys);
+            window.push(KeyCode.TAB);
             Frames.pass();
         }
         throw new AssertionError("Tab does not lead to " + query);
     }
 
-    private void add(String kind, String name, String value, KeyCode... keys) throws Exception {
+    private void add(String kind, String name, String value) throws Exception {
         window.unfold("#find-" + kind);
-        tabTo("#find-" + kind, keys);
+        tabTo("#find-" + kind);
         push(KeyCode.SPACE);
         window.write(name);
         push(KeyCode.ENTER);
@@ -69,7 +67,7 @@ class LessonsByKeyboardTest {
     }
 
     private void type(String query, String text) throws Exception {
-        tabTo(query, KeyCode.TAB);
+        tabTo(query);
         window.push(KeyCode.SHORTCUT, KeyCode.A).push(KeyCode.DELETE).write(text);
         push(KeyCode.ENTER);
     }
@@ -93,7 +91,7 @@ class LessonsByKeyboardTest {
         begin(shown, "05-two-nodes-two-triggers");
         push(KeyCode.ENTER, KeyCode.DIGIT1, KeyCode.DIGIT2, KeyCode.ENTER, KeyCode.ENTER);
         select("fence-node2");
-        add("parameter", "pcmk_delay_base", "15s", KeyCode.SHIFT, KeyCode.TAB);
+        add("parameter", "pcmk_delay_base", "15s");
         push(KeyCode.F5);
         room.isSolved();
         assertThat(room.points()).isEqualTo("45 of 45");
@@ -102,10 +100,10 @@ class LessonsByKeyboardTest {
     @Test
     void threeRolesOfAMachine(TestWindow shown) throws Exception {
         begin(shown, "09-three-roles-of-a-machine");
-        push(KeyCode.ENTER, KeyCode.ENTER, KeyCode.DIGIT3, KeyCode.ENTER, KeyCode.ENTER);
+        push(KeyCode.ENTER, KeyCode.ENTER, KeyCode.DIGIT4, KeyCode.ENTER, KeyCode.ENTER);
         select("vm-shop");
-        add("meta-attribute", "remote-node", "shop", KeyCode.TAB);
-        add("meta-attribute", "remote-addr", "10.0.0.101", KeyCode.TAB);
+        add("meta-attribute", "remote-node", "shop");
+        add("meta-attribute", "remote-addr", "10.0.0.101");
         push(KeyCode.F5);
         room.isSolved();
     }

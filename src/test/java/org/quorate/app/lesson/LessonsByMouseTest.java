@@ -26,6 +26,8 @@ class LessonsByMouseTest {
 
     private void begin(TestWindow shown, String lesson) throws Exception {
         window = shown;
+        // A window of this width starts with the palette folded.
+        window.fire("#fold-side");
         room = new LessonRoom(shown);
         room.open(lesson);
     }
