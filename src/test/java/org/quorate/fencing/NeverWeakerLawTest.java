@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.CorpusDesigns;
 import org.quorate.analysis.Facts;
+import org.quorate.compose.fencing.FencingMethod;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
@@ -84,8 +85,17 @@ class NeverWeakerLawTest {
             Design design = each.getValue();
             List<OfferedChange> changes = OfferedChange.addedLevels(design, Facts.of(design.topology()));
             assertThat(new FencingLaws(design).weakenedBy(changes)).as(each.getKey()).isEmpty();
-            changes.forEach(change -> assertThat(change.edit().apply(design).topology().all(FencingLevel.class)).as(each.getKey())
-                    .containsAll(design.topology().all(FencingLevel.class).toList()));
+            List<FencingLevel> before = design.topology().all(FencingLevel.class).toList();
+            for (OfferedChange change : changes) {
+                List<FencingLevel> after = change.edit().apply(design).topology().all(FencingLevel.class).toList();
+                if (change.source().equals("level " + FencingMethod.KDUMP)) {
+                    // kdump comes first, so the indexes behind it rise, and pcs names a level after its index.
+                    assertThat(after).as(each.getKey()).usingRecursiveFieldByFieldElementComparatorIgnoringFields("index", "name")
+                            .containsAll(before);
+                } else {
+                    assertThat(after).as(each.getKey()).containsAll(before);
+                }
+            }
         });
     }
 
