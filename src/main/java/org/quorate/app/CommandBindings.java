@@ -108,7 +108,7 @@ final class CommandBindings {
         EditCommands edits = parts.edits();
         CanvasView canvas = area.canvas();
         ProblemsPanel problems = area.panels().problems();
-        edits.bind(actions, files.commands()::importPasted);
+        edits.bind(actions, files.commands().imports()::importPasted);
         edits.hasComments(() -> work.store().present().comments());
         canvas.model().spare(edits::beforeCut);
         work.store().listen(() -> edits.isKeptIn(work.store().path()));
@@ -119,7 +119,7 @@ final class CommandBindings {
         new Wizards(work.session(), dialogs).bind(actions);
         new MachineCommands(work.session(), work.selection(), notices).bind(actions);
         actions.bind(Command.PASTE_COMMANDS,
-                () -> new CommandsDialog(work.session(), work.tasks()).show(dialogs, files.commands()::importPasted));
+                () -> new CommandsDialog(work.session(), work.tasks()).show(dialogs, files.commands().imports()::importPasted));
         new LayoutCommands(work.session(), work.tasks(), dialogs, canvas.model()).bind(actions);
         actions.bind(Command.APPLY_FIX, Handler.when(problems::hasRemedy, problems::remedy));
         area.views().bind(actions);

@@ -3,11 +3,8 @@ package org.quorate.app.files;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -16,25 +13,18 @@ import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
 import org.quorate.app.csv.CsvImport;
-import org.quorate.app.dialog.CommandChoice;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.dialog.FileProblems;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.task.Tasks;
-import org.quorate.finding.FileProblem;
-import org.quorate.importing.Imported;
-import org.quorate.importing.Merged;
 import org.quorate.importing.RecordedTimes;
-import org.quorate.importing.source.PastedCommands;
 import org.quorate.importing.source.RunningCluster;
-import org.quorate.importing.source.Source;
-import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.edit.Edit;
 import org.quorate.platform.DesignNames;
 import org.quorate.platform.OperatingSystem;
 
-/// New, open, import, save: what the file menu does.
+/// New, open, save: what the file menu does.
 public final class FileCommands {
 
     private static final String SAVE = "Save";
@@ -49,20 +39,14 @@ public final class FileCommands {
     private static final String TRY_AGAIN = "Try again";
     private static final List<Dialogs.FileKind> DESIGNS = List.of(new Dialogs.FileKind("Designs", DesignNames.patterns(OperatingSystem.current())),
             new Dialogs.FileKind("All files", List.of("*")));
-    private static final Map<Command, String> IMPORT_CHOICES = Map.of(
-            Command.IMPORT_FILES, "CIB, corosync.conf, pcs or crm text, archive or spreadsheet",
-            Command.IMPORT_FOLDER, "a cluster's files, or an unpacked support archive",
-            Command.IMPORT_RUNNING, "reads one node over SSH, and changes nothing");
-    private static final String PASTED = "The pasted text";
 
     private final DesignSession session;
     private final DesignStore store;
     private final Dialogs dialogs;
     private final Tasks tasks;
-    private final RunningCluster running;
     private final CsvImport spreadsheets;
     private final Watcher watcher;
-    private BooleanSupplier mayMerge = () -> true;
+    private final ImportCommands imports;
 
     /// Hears what becomes of files.
     public interface Watcher {
@@ -115,21 +99,19 @@ public final class FileCommands {
         this.store = store;
         this.dialogs = dialogs;
         this.tasks = tasks;
-        this.running = running;
         this.spreadsheets = spreadsheets;
         this.watcher = watcher;
+        imports = new ImportCommands(this, session, store, dialogs, tasks, running, spreadsheets, watcher);
+    }
+
+    public ImportCommands imports() {
+        return imports;
     }
 
     public void bind(Actions actions) {
         actions.bind(Command.NEW_EMPTY, () -> begin(Design.EMPTY));
         actions.bind(Command.OPEN, () -> choose("Open", this::open));
-        actions.bind(Command.IMPORT, () -> new CommandChoice(actions, dialogs).ask(Command.Submenu.IMPORT, IMPORT_CHOICES));
-        actions.bind(Command.IMPORT_FILES, () -> choose(Command.IMPORT_FILES.title(), this::importFiles));
-        actions.bind(Command.IMPORT_FOLDER,
-                () -> dialogs.chooseFolder(Command.IMPORT_FOLDER.title(), store.folder()).map(List::of).ifPresent(this::importFiles));
-        actions.bind(Command.IMPORT_RUNNING, this::importRunning);
-        actions.bind(Command.IMPORT_INTO, () -> choose(Command.IMPORT_INTO.title(), this::importInto));
-        mayMerge = actions.get(Command.IMPORT_INTO).enabledProperty()::get;
+        imports.bind(actions);
         actions.bind(Command.SAVE, () -> save());
         actions.bind(Command.SAVE_AS, () -> saveAs());
         actions.bind(Command.SAVE_COPY, this::saveCopy);
@@ -253,7 +235,7 @@ public final class FileCommands {
         });
     }
 
-    private void show(String name, Opened read) {
+    void show(String name, Opened read) {
         store.open(read);
         read.path().ifPresent(watcher::used);
         read.path().ifPresent(_ -> watcher.opened());
@@ -267,80 +249,11 @@ public final class FileCommands {
         }
     }
 
-    private void importRunning() {
-        dialogs.ask(Command.IMPORT_RUNNING.title(), "SSH address of one cluster node, such as node1 or root@node1 (with sudo: ssh+sudo:node1)", "Import").ifPresent(node -> {
-            String name = RunningCluster.named(node);
-            tasks.run("Importing from " + node, progress -> FileReading.cluster(List.of(running.source(name, progress::isCancelled))), imported -> {
-                Found found = Found.on(name, imported);
-                place(node, () -> openImported(node, found), () -> merge(node, found));
-            },
-                    failure -> refused(node, failure));
-        });
-    }
-
-    /// Imports a cluster that is pasted into an empty window, as if the text were a file.
-    ///
-    /// @param otherwise runs if the window has a design, the text is no cluster, or its commands name no cluster node
-    public void importPasted(String text, Runnable otherwise) {
-        Optional<Source> source = isEmpty() && store.path().isEmpty() ? FileReading.pasted(text) : Optional.empty();
-        if (source.isEmpty()) {
-            otherwise.run();
-            return;
-        }
-        boolean isCommands = PastedCommands.areIn(text);
-        tasks.run("Importing the pasted text", _ -> FileReading.cluster(List.of(source.get())), imported -> {
-            if (isCommands && imported.design().topology().all(ClusterNode.class).findAny().isEmpty()) {
-                otherwise.run();
-            } else {
-                openImported(PASTED, Found.on(FileReading.PASTED, imported));
-            }
-        }, failure -> {
-            if (isCommands) {
-                otherwise.run();
-            } else {
-                refused(PASTED, failure);
-            }
-        });
-    }
-
-    private boolean isEmpty() {
+    boolean isEmpty() {
         return session.design().topology().elements().size() == 0;
     }
 
-    private void openImported(String name, Found found) {
-        if (mayLeave()) {
-            show(name, Opened.imported(found));
-        }
-    }
-
-    /// Asks whether a cluster is a design of its own, where there is one already.
-    private void place(String name, Runnable open, Runnable merge) {
-        String own = "Open as new design";
-        String into = "Merge into this design";
-        String verb = isEmpty() || !mayMerge.getAsBoolean() ? own
-                : dialogs.choose("How do you want to import the cluster from " + name + "?", "If you merge, Quorate first shows the differences and lets you accept or reject each one.",
-                        List.of(own, into, "Cancel"));
-        if (verb.equals(into)) {
-            merge.run();
-        } else if (verb.equals(own)) {
-            open.run();
-        }
-    }
-
-    /// A spreadsheet adds its hosts to the open design; for a cluster, the user decides.
-    private void importFiles(List<Path> files) {
-        Path first = files.getFirst();
-        if (!FileReading.containsTable(files)) {
-            place(String.valueOf(first.getFileName()), () -> open(files), () -> importInto(files));
-        } else if (mayMerge.getAsBoolean() && (!session.design().equals(Design.EMPTY) || store.path().isPresent())) {
-            spreadsheets.merge(first);
-        } else if (mayLeave()) {
-            watcher.opening(first.getFileName().toString());
-            openSpreadsheet(first, () -> { });
-        }
-    }
-
-    private void openSpreadsheet(Path file, Runnable then) {
+    void openSpreadsheet(Path file, Runnable then) {
         spreadsheets.open(file, () -> store.begin(Design.EMPTY), imported -> {
             if (!imported) {
                 watcher.refused();
@@ -349,49 +262,12 @@ public final class FileCommands {
         });
     }
 
-    private void importInto(List<Path> files) {
-        if (FileReading.containsTable(files)) {
-            spreadsheets.merge(files.getFirst());
-        } else {
-            String name = files.getFirst().getFileName().toString();
-            tasks.run("Reading " + name, progress -> FileReading.cluster(files), imported -> merge(name, Found.in(files, imported)), failure -> refused(name, failure));
-        }
-    }
-
-    /// Compares in the background, and once more when the design was edited meanwhile.
-    private void merge(String name, Found found) {
-        Design present = session.design();
-        tasks.run("Comparing with " + name, progress -> found.into(present), merged -> {
-            if (session.design() == present) {
-                offer(name, found, merged);
-            } else {
-                merge(name, found);
-            }
-        }, failure -> refused(name, failure));
-    }
-
-    private void offer(String name, Found found, Merged merged) {
-        Imported imported = found.last();
-        List<String> lines = new ArrayList<>(merged.changes());
-        imported.problems().forEach(problem -> lines.add(problem.toString()));
-        if (merged.changes().isEmpty()) {
-            store.find(found);
-            offerTimes(found, merged.design());
-            dialogs.tell(name + " contains no changes for this design.", String.join("\n", lines));
-            return;
-        }
-        watcher.imported(name, merged.design(), imported.problems().stream().map(FileProblem::toString).toList(), () -> {
-            store.find(found);
-            offerTimes(found, merged.design());
-        });
-    }
-
-    private void offerTimes(Found found, Design design) {
+    void offerTimes(Found found, Design design) {
         RecordedTimes times = new RecordedTimes(found.status());
         times.offer(design).ifPresent(text -> watcher.offerTimes(text, times.edit()));
     }
 
-    private void refused(String name, Exception failure) {
+    void refused(String name, Exception failure) {
         dialogs.tell(name + " cannot be opened.", why(failure));
     }
 
@@ -413,7 +289,7 @@ public final class FileCommands {
         return FileProblems.of(failure) + (isEmpty() ? "" : "\n\nThe open design is unchanged.");
     }
 
-    private void choose(String title, Consumer<List<Path>> then) {
+    void choose(String title, Consumer<List<Path>> then) {
         List<Path> files = dialogs.openFiles(title, FileReading.KINDS, store.folder());
         if (!files.isEmpty()) {
             then.accept(files);

@@ -1,0 +1,177 @@
+package org.quorate.app.files;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.quorate.app.action.Actions;
+import org.quorate.app.action.Command;
+import org.quorate.app.csv.CsvImport;
+import org.quorate.app.dialog.CommandChoice;
+import org.quorate.app.dialog.Dialogs;
+import org.quorate.app.document.DesignSession;
+import org.quorate.app.task.Tasks;
+import org.quorate.finding.FileProblem;
+import org.quorate.importing.Imported;
+import org.quorate.importing.Merged;
+import org.quorate.importing.source.PastedCommands;
+import org.quorate.importing.source.RunningCluster;
+import org.quorate.importing.source.Source;
+import org.quorate.model.ClusterNode;
+import org.quorate.model.Design;
+
+/// Imports files, a running cluster or pasted text, as a new design or into the open one.
+public final class ImportCommands {
+
+    private static final Map<Command, String> IMPORT_CHOICES = Map.of(
+            Command.IMPORT_FILES, "CIB, corosync.conf, pcs or crm text, archive or spreadsheet",
+            Command.IMPORT_FOLDER, "a cluster's files, or an unpacked support archive",
+            Command.IMPORT_RUNNING, "reads one node over SSH, and changes nothing");
+    private static final String PASTED = "The pasted text";
+
+    private final FileCommands commands;
+    private final DesignSession session;
+    private final DesignStore store;
+    private final Dialogs dialogs;
+    private final Tasks tasks;
+    private final RunningCluster running;
+    private final CsvImport spreadsheets;
+    private final FileCommands.Watcher watcher;
+    private BooleanSupplier mayMerge = () -> true;
+
+    ImportCommands(FileCommands commands, DesignSession session, DesignStore store, Dialogs dialogs, Tasks tasks, RunningCluster running,
+            CsvImport spreadsheets, FileCommands.Watcher watcher) {
+        this.commands = commands;
+        this.session = session;
+        this.store = store;
+        this.dialogs = dialogs;
+        this.tasks = tasks;
+        this.running = running;
+        this.spreadsheets = spreadsheets;
+        this.watcher = watcher;
+    }
+
+    void bind(Actions actions) {
+        actions.bind(Command.IMPORT, () -> new CommandChoice(actions, dialogs).ask(Command.Submenu.IMPORT, IMPORT_CHOICES));
+        actions.bind(Command.IMPORT_FILES, () -> commands.choose(Command.IMPORT_FILES.title(), this::importFiles));
+        actions.bind(Command.IMPORT_FOLDER,
+                () -> dialogs.chooseFolder(Command.IMPORT_FOLDER.title(), store.folder()).map(List::of).ifPresent(this::importFiles));
+        actions.bind(Command.IMPORT_RUNNING, this::askForNode);
+        actions.bind(Command.IMPORT_INTO, () -> commands.choose(Command.IMPORT_INTO.title(), this::importInto));
+        mayMerge = actions.get(Command.IMPORT_INTO).enabledProperty()::get;
+    }
+
+    private void askForNode() {
+        String label = "SSH address of one cluster node, such as node1 or root@node1 (with sudo: ssh+sudo:node1)";
+        dialogs.ask(Command.IMPORT_RUNNING.title(), label, "Import").ifPresent(this::importRunning);
+    }
+
+    private void importRunning(String node) {
+        String name = RunningCluster.named(node);
+        tasks.run("Importing from " + node, progress -> FileReading.cluster(List.of(running.source(name, progress::isCancelled))),
+                imported -> place(node, Found.on(name, imported)), failure -> commands.refused(node, failure));
+    }
+
+    private void place(String node, Found found) {
+        place(node, () -> openImported(node, found), () -> merge(node, found));
+    }
+
+    /// Imports a cluster that is pasted into an empty window, as if the text were a file.
+    ///
+    /// @param otherwise runs if the window has a design, the text is no cluster, or its commands name no cluster node
+    public void importPasted(String text, Runnable otherwise) {
+        Optional<Source> source = commands.isEmpty() && store.path().isEmpty() ? FileReading.pasted(text) : Optional.empty();
+        if (source.isEmpty()) {
+            otherwise.run();
+            return;
+        }
+        boolean isCommands = PastedCommands.areIn(text);
+        tasks.run("Importing the pasted text", _ -> FileReading.cluster(List.of(source.get())), imported -> {
+            if (isCommands && imported.design().topology().all(ClusterNode.class).findAny().isEmpty()) {
+                otherwise.run();
+            } else {
+                openImported(PASTED, Found.on(FileReading.PASTED, imported));
+            }
+        }, failure -> {
+            if (isCommands) {
+                otherwise.run();
+            } else {
+                commands.refused(PASTED, failure);
+            }
+        });
+    }
+
+    private void openImported(String name, Found found) {
+        if (commands.mayLeave()) {
+            commands.show(name, Opened.imported(found));
+        }
+    }
+
+    /// Asks whether to open or merge the cluster, if a design is open.
+    private void place(String name, Runnable open, Runnable merge) {
+        String own = "Open as new design";
+        String into = "Merge into this design";
+        String verb = commands.isEmpty() || !mayMerge.getAsBoolean() ? own
+                : dialogs.choose("How do you want to import the cluster from " + name + "?",
+                        "If you merge, Quorate first shows the differences and lets you accept or reject each one.",
+                        List.of(own, into, "Cancel"));
+        if (verb.equals(into)) {
+            merge.run();
+        } else if (verb.equals(own)) {
+            open.run();
+        }
+    }
+
+    /// A spreadsheet adds its hosts to the open design; for a cluster, the user decides.
+    private void importFiles(List<Path> files) {
+        Path first = files.getFirst();
+        if (!FileReading.containsTable(files)) {
+            place(String.valueOf(first.getFileName()), () -> commands.open(files), () -> importInto(files));
+        } else if (mayMerge.getAsBoolean() && (!session.design().equals(Design.EMPTY) || store.path().isPresent())) {
+            spreadsheets.merge(first);
+        } else if (commands.mayLeave()) {
+            watcher.opening(first.getFileName().toString());
+            commands.openSpreadsheet(first, () -> {});
+        }
+    }
+
+    private void importInto(List<Path> files) {
+        if (FileReading.containsTable(files)) {
+            spreadsheets.merge(files.getFirst());
+        } else {
+            String name = files.getFirst().getFileName().toString();
+            tasks.run("Reading " + name, progress -> FileReading.cluster(files), imported -> merge(name, Found.in(files, imported)),
+                    failure -> commands.refused(name, failure));
+        }
+    }
+
+    /// Compares in the background, and again if the design was edited meanwhile.
+    private void merge(String name, Found found) {
+        Design present = session.design();
+        tasks.run("Comparing with " + name, progress -> found.into(present), merged -> {
+            if (session.design() == present) {
+                offer(name, found, merged);
+            } else {
+                merge(name, found);
+            }
+        }, failure -> commands.refused(name, failure));
+    }
+
+    private void offer(String name, Found found, Merged merged) {
+        Imported imported = found.last();
+        List<String> lines = new ArrayList<>(merged.changes());
+        imported.problems().forEach(problem -> lines.add(problem.toString()));
+        if (merged.changes().isEmpty()) {
+            store.find(found);
+            commands.offerTimes(found, merged.design());
+            dialogs.tell(name + " contains no changes for this design.", String.join("\n", lines));
+            return;
+        }
+        watcher.imported(name, merged.design(), imported.problems().stream().map(FileProblem::toString).toList(), () -> {
+            store.find(found);
+            commands.offerTimes(found, merged.design());
+        });
+    }
+}
