@@ -33,6 +33,7 @@ import org.quorate.model.Switch;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.Placement;
+import org.quorate.text.Sentence;
 
 /// What it means to drop an element of the design onto another one.
 ///
@@ -153,7 +154,7 @@ public final class Relocation {
         }
         Optional<Node> node = draft.nodeOf(onto.get());
         return node.map(each -> onNode(moved, resource, each)).orElseGet(() -> Verdict.refused(
-                Words.upper(Words.a(draft, moved)) + " must run on a node, not in " + Words.a(draft, onto.get())));
+                Sentence.capitalised(Words.a(draft, moved)) + " must run on a node, not in " + Words.a(draft, onto.get())));
     }
 
     private Optional<Node> runsOn(Resource resource) {
@@ -211,7 +212,7 @@ public final class Relocation {
             return Verdict.refused(member.name() + " is already in " + draft.facts().resources().parent(member.name()).get().name());
         }
         if (draft.placedWith(member).isEmpty()) {
-            return Verdict.refused(Words.upper(Words.a(draft, member)) + " cannot be a member of a group");
+            return Verdict.refused(Sentence.capitalised(Words.a(draft, member)) + " cannot be a member of a group");
         }
         List<String> members = new ArrayList<>(group.members());
         members.add(member.name());
@@ -228,6 +229,6 @@ public final class Relocation {
     }
 
     private Verdict cannotStand(Element moved, Element onto) {
-        return Verdict.refused(Words.upper(Words.a(draft, moved)) + " cannot be placed in " + Words.a(draft, onto));
+        return Verdict.refused(Sentence.capitalised(Words.a(draft, moved)) + " cannot be placed in " + Words.a(draft, onto));
     }
 }

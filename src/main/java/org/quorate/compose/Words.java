@@ -27,8 +27,4 @@ final class Words {
             case OUTSIDE -> role.term();
         };
     }
-
-    static String upper(String words) {
-        return words.substring(0, 1).toUpperCase(java.util.Locale.ROOT) + words.substring(1);
-    }
 }

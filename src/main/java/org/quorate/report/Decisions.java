@@ -18,6 +18,7 @@ import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.ScenarioVerdict;
 import org.quorate.text.Groups;
 import org.quorate.text.Names;
+import org.quorate.text.Sentence;
 
 /// Lists what must be decided before sign-off: missed goals, failed scenarios, conditions, unknown verdicts, and outages without a goal.
 final class Decisions {
@@ -83,7 +84,7 @@ final class Decisions {
             List<GoalCell> cells = review.goals().cells().stream()
                     .filter(cell -> cell.isConditional() && cell.conditions().stream().anyMatch(own::contains)).toList();
             String services = Wording.services(cells.stream().map(cell -> cell.service().name()).distinct().toList());
-            add(Sign.UNKNOWN, Wording.capitalised(Promises.failures(review, cells)),
+            add(Sign.UNKNOWN, Sentence.capitalised(Promises.failures(review, cells)),
                     "The goal of %s is met only if %s.".formatted(services, alike.clause()),
                     "Specify the %s of %s, or accept the assumption.".formatted(alike.fact().label(), alike.objects()),
                     List.of("add data", "accept"));
@@ -95,7 +96,7 @@ final class Decisions {
                 review.goals().cells().stream().filter(cell -> cell.is(GoalVerdict.UNKNOWN) && !cell.isConditional()).toList();
         for (List<GoalCell> cells : Groups.of(unknown, cell -> cell.gap().map(GoalGap::label))) {
             String services = Wording.services(cells.stream().map(cell -> cell.service().name()).toList());
-            add(Sign.UNKNOWN, Wording.capitalised(Promises.failures(review, cells)),
+            add(Sign.UNKNOWN, Sentence.capitalised(Promises.failures(review, cells)),
                     "The goal of %s cannot be checked.".formatted(services),
                     cells.getFirst().gap().map(GoalGap::text).orElse(""));
         }

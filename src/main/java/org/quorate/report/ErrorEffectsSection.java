@@ -17,6 +17,7 @@ import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.membership.PartitionOutcome;
 import org.quorate.text.Ranges;
+import org.quorate.text.Sentence;
 
 /// Report section showing how unfixed errors affect startup, a split and the worst single failure.
 final class ErrorEffectsSection {
@@ -72,7 +73,7 @@ final class ErrorEffectsSection {
         String phrase = review.whatIf().words().phrase(event);
         if (!follows.isEmpty()) {
             boolean isName = review.design().topology().elements().stream().anyMatch(each -> phrase.startsWith(each.name() + " "));
-            table.row(event(isName ? phrase : phrase.substring(0, 1).toUpperCase(java.util.Locale.ROOT) + phrase.substring(1)), follows);
+            table.row(event(isName ? phrase : Sentence.capitalised(phrase)), follows);
         }
     }
 

@@ -13,6 +13,7 @@ import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.text.Groups;
 import org.quorate.text.Ranges;
+import org.quorate.text.Sentence;
 
 /// Names failures in a report.
 final class FailureWords {
@@ -80,7 +81,7 @@ final class FailureWords {
     String named(List<FailureResult> group) {
         List<List<FailureResult>> kinds = Groups.of(group, this::kind);
         int more = kinds.stream().skip(MOST_KINDS).mapToInt(List::size).sum();
-        return Wording.capitalised(kinds.stream().limit(MOST_KINDS).map(this::ofOneKind).collect(Collectors.joining(", or ")))
+        return Sentence.capitalised(kinds.stream().limit(MOST_KINDS).map(this::ofOneKind).collect(Collectors.joining(", or ")))
                 + (more == 0 ? "" : " or %d more".formatted(more));
     }
 

@@ -16,6 +16,7 @@ import org.quorate.export.picture.PdfWriter;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.text.DataFile;
+import org.quorate.text.Sentence;
 
 /// The report as one file that needs nothing else: no script, no link, fonts inside. The same review gives the same bytes.
 public final class ReportText {
@@ -153,7 +154,7 @@ public final class ReportText {
                 .collect(Collectors.joining(", "));
         return DataFile.text(ReportText.class, "report.css")
                 .replace("@@TITLE@@", css(review.title()))
-                .replace("@@REVISION@@", head.isEmpty() ? "" : head.substring(0, 1).toUpperCase(Locale.ROOT) + head.substring(1))
+                .replace("@@REVISION@@", Sentence.capitalised(head))
                 .replace("@@HASH@@", review.hash().substring(0, 12));
     }
 

@@ -2,7 +2,6 @@ package org.quorate.report;
 
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.analysis.Facts;
@@ -74,9 +73,5 @@ final class Wording {
         String listed = Ranges.sorted(names);
         int count = Set.copyOf(names).size();
         return count > ALWAYS_NAMED && listed.length() > LONGEST_LIST ? Count.of(count, "service") : listed;
-    }
-
-    static String capitalised(String text) {
-        return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
     }
 }

@@ -17,6 +17,7 @@ import org.quorate.model.Resource;
 import org.quorate.model.Term;
 import org.quorate.model.VirtualMachine;
 import org.quorate.simulate.Placement;
+import org.quorate.text.Sentence;
 
 /// Explains an object to an audience: its role, who manages it, and how it is fenced.
 record ObjectCaptions(Facts facts, Placement placement) {
@@ -30,13 +31,13 @@ record ObjectCaptions(Facts facts, Placement placement) {
         Optional<Primitive> resource = facts.topology().all(Primitive.class)
                 .filter(each -> each.machine().equals(Optional.of(element.id()))).findFirst();
         if (resource.isPresent()) {
-            String role = RoleWords.capitalised(MachineRole.OPAQUE.term()) + where(resource.get());
+            String role = Sentence.capitalised(MachineRole.OPAQUE.term()) + where(resource.get());
             return new Caption(
                     "%s · %s: has no vote and is no node. The cluster does not see its services.".formatted(element.name(), role),
                     "The cluster starts, stops and moves the VM as resource %s. Fencing: only with its host."
                             .formatted(resource.get().name()));
         }
-        String kind = RoleWords.capitalised(Term.of(element).one());
+        String kind = Sentence.capitalised(Term.of(element).one());
         if (element instanceof Machine) {
             return new Caption("%s · %s, %s".formatted(element.name(), kind, MachineRole.OUTSIDE.term()), "");
         }

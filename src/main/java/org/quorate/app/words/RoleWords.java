@@ -5,6 +5,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.model.Element;
 import org.quorate.simulate.Placement;
+import org.quorate.text.Sentence;
 
 /// Explains the role of a node in one sentence.
 public final class RoleWords {
@@ -15,7 +16,7 @@ public final class RoleWords {
     public static String of(Node node, Facts facts, Placement placement) {
         String where = holder(node, facts, placement)
                 .map(holder -> node.kind() == Node.Kind.GUEST ? " on " + holder : " connected through " + holder).orElse("");
-        String start = capitalised(node.kind().term()) + where;
+        String start = Sentence.capitalised(node.kind().term()) + where;
         return node.isClusterNode() ? start + ": has a vote, can be the DC and can fence other nodes."
                 : start + ": runs resources, but has no vote, cannot be the DC and cannot fence other nodes.";
     }
@@ -23,9 +24,5 @@ public final class RoleWords {
     /// Returns the cluster node that runs the connection of a remote or guest node.
     public static Optional<String> holder(Node node, Facts facts, Placement placement) {
         return node.isClusterNode() ? Optional.empty() : facts.topology().find(node.element()).map(Element::name).flatMap(placement::node);
-    }
-
-    public static String capitalised(String term) {
-        return Character.toUpperCase(term.charAt(0)) + term.substring(1);
     }
 }

@@ -8,6 +8,7 @@ import org.quorate.simulate.headroom.Headroom.Row;
 import org.quorate.text.Count;
 import org.quorate.text.MemorySize;
 import org.quorate.text.Names;
+import org.quorate.text.Sentence;
 
 /// The wording of headroom, shared by the window, the report and the command.
 public record HeadroomText(Headroom headroom) {
@@ -112,7 +113,7 @@ public record HeadroomText(Headroom headroom) {
         }
         String text = String.join("; ", parts)
                 + row.obstacle().map(each -> each == Headroom.Obstacle.QUORUM ? " (no quorum)" : " (fencing fails)").orElse("");
-        return Character.toUpperCase(text.charAt(0)) + text.substring(1);
+        return Sentence.capitalised(text);
     }
 
     private static String more(Row row) {

@@ -2,7 +2,6 @@ package org.quorate.app.goals.answer;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -29,6 +28,7 @@ import org.quorate.model.edit.Edit;
 import org.quorate.simulate.goal.AlikeConditions;
 import org.quorate.simulate.goal.Assumption;
 import org.quorate.text.Ranges;
+import org.quorate.text.Sentence;
 
 /// Asks for one fact, of one object or of several alike. The design changes only with Apply, as one undo step.
 final class AnswerCard extends VBox {
@@ -97,7 +97,7 @@ final class AnswerCard extends VBox {
         Field field = fields.getFirst().field();
         Editor<Object> created = ((EditorType<Object>) field.editor()).create(context, this::change);
         created.node().setId("answer-" + field.component());
-        String subject = field.label().isEmpty() ? label().substring(0, 1).toUpperCase(Locale.ROOT) + label().substring(1) : field.label();
+        String subject = field.label().isEmpty() ? Sentence.capitalised(label()) : field.label();
         Label caption = Labels.wrapped("%s of %s".formatted(subject, names(chosen)), "field-label");
         caption.setLabelFor(created.node());
         form.getChildren().setAll(new VBox(3, caption, created.node()));

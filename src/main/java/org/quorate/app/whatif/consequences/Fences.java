@@ -2,7 +2,6 @@ package org.quorate.app.whatif.consequences;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.quorate.app.whatif.consequences.Row.Sign;
 import org.quorate.app.whatif.consequences.Row.Verdict;
 import org.quorate.drawing.StandingsReading;
@@ -10,6 +9,7 @@ import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.playback.Snapshot;
 import org.quorate.simulate.whatif.playback.Snapshot.Progress;
 import org.quorate.simulate.whatif.playback.Snapshot.Target;
+import org.quorate.text.Sentence;
 
 /// Fencing at a moment: of each lost node by whom and how, or why not.
 final class Fences {
@@ -44,7 +44,7 @@ final class Fences {
 
     /// With a capital letter where it begins with one of our own words: a name stays as it is written.
     private static String sentence(String clause) {
-        return clause.startsWith("level ") || clause.startsWith("the ") ? clause.substring(0, 1).toUpperCase(Locale.ROOT) + clause.substring(1) : clause;
+        return clause.startsWith("level ") || clause.startsWith("the ") ? Sentence.capitalised(clause) : clause;
     }
 
     private static String how(FencingOutcome fencing) {
