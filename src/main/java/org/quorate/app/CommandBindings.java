@@ -71,7 +71,8 @@ final class CommandBindings {
         bindType(Command.MAKE_PROMOTABLE, ResourceType.PROMOTABLE);
         bindType(Command.MAKE_SINGLE, ResourceType.SINGLE);
         new FencingCommand(work.session(), work.selection(), actions, work.tasks(), dialogs, work.checker()).bind(layers);
-        new CableCommand(work.session(), work.selection(), work.tasks(), dialogs, work.checker()).bind(actions);
+        new CableCommand(work.session(), work.selection(), work.tasks(), dialogs, work.checker(), area.canvas().model()::frame)
+                .bind(actions);
         new BlueprintCommands(work.session(), actions, work.tasks(), dialogs, parts.program().themes().themeProperty(), work.checker(),
                 files.commands()::begin).bind(layers);
         bindOutput();
@@ -129,6 +130,7 @@ final class CommandBindings {
         });
         actions.bind(Command.RENAME,
                 Handler.when(() -> !work.selection().isEmpty(), () -> work.selection().primary().ifPresent(area::rename)));
+        canvas.renameByTyping(actions.get(Command.RENAME).enabledProperty()::get);
     }
 
     private void bindType(Command command, ResourceType type) {

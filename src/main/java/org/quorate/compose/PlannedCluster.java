@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
 import org.quorate.model.AgentName;
 import org.quorate.model.Clone;
@@ -76,12 +77,15 @@ public final class PlannedCluster {
     }
 
     private void quorumDevice(String host) {
-        if (!org.quorate.analysis.Addresses.isHost(host)) {
+        if (!Addresses.isHost(host)) {
             throw new IllegalArgumentException("Enter the name or address of the qnetd host.");
         }
         ElementId id = drop(PaletteItem.QUORUM_DEVICE, 1, List.of()).getFirst();
         design = Changes.element(design, id, QuorumDevice.class,
                 device -> device.withNet(Changes.option(device.net(), "host", Optional.of(host))));
+        if (!Addresses.isNumeric(host) && Naming.alone(design, id, host.split("\\.", 2)[0]) instanceof Verdict.Offers named) {
+            design = named.best().edit().apply(design);
+        }
     }
 
     private void services(List<ElementId> guests) {

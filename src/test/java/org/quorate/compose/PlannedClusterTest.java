@@ -47,6 +47,19 @@ class PlannedClusterTest {
                 Optional.of("10.0.5.1").filter(_ -> Plan.needsQuorumDevice(racks, nodes)), infrastructure));
     }
 
+    @Test
+    void theQuorumDeviceIsNamedAfterItsHostUnlessThatIsAnAddress() {
+        Plan.Machines none = new Plan.Machines(0, "");
+        Design named = PlannedCluster.of(new Plan("shop", 0, 2, 2, new Plan.Machines(2, "10.0.0.11"), Optional.empty(), none, none,
+                Optional.empty(), Optional.empty(), Optional.of("10.0.9.11"), "admin", true, Optional.of("umpire.example.org"),
+                Infrastructure.NONE));
+
+        assertThat(named.topology().quorumDevice().orElseThrow().name()).isEqualTo("umpire");
+        assertThat(named.topology().quorumDevice().orElseThrow().net()).containsEntry("host", "umpire.example.org");
+        assertThat(planned(2, 2, 0, 0, Plan.Service.values()[0], "10.0.0.200").topology().quorumDevice().orElseThrow().name())
+                .isEqualTo("qnetd1");
+    }
+
     private static void assertSound(Design design) {
         assertThat(new Checker(Rules.standard()).check(design).findings())
                 .filteredOn(finding -> finding.severity() != Severity.INFO || finding.rule().equals("FEN-60"))

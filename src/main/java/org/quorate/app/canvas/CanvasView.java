@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyDoubleProperty;
 import javafx.beans.property.ReadOnlyDoubleWrapper;
@@ -14,6 +15,7 @@ import javafx.geometry.Bounds;
 import javafx.geometry.Insets;
 import javafx.scene.Cursor;
 import javafx.scene.canvas.Canvas;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.Region;
 import org.quorate.agents.AgentDescriptions;
 import org.quorate.agents.AgentTrait;
@@ -307,6 +309,15 @@ public final class CanvasView extends Region implements DesignView {
         model.session().commit(pasted.edit());
         model.selection().set(offer.shows());
         return pasted.refusal();
+    }
+
+    /// Lets a typed letter start to rename the selected element.
+    public void renameByTyping(BooleanSupplier isAllowed) {
+        addEventHandler(KeyEvent.KEY_TYPED, typed -> {
+            if (isAllowed.getAsBoolean() && model.probe().isEmpty() && !pointer.isBusy()) {
+                rename.beginByTyping(typed);
+            }
+        });
     }
 
     /// Brings an element into view and edits its name there.

@@ -22,6 +22,7 @@ final class EmptyCanvasHint extends VBox {
         if (empty && getChildren().isEmpty()) {
             String hint = "Drag a cluster node here from the palette, or press %s to search.".formatted(KeyNames.of(Command.QUICK_ADD));
             getChildren().add(Labels.of(hint, "canvas-empty"));
+            getChildren().add(Labels.of("To rename the selected object, type its new name.", "canvas-empty"));
             applyCss();
         }
         resizeRelocate(0, 0, width, height);

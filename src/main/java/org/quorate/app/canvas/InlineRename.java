@@ -78,6 +78,20 @@ final class InlineRename {
         }
     }
 
+    /// Starts a new name for the only selected element with a typed letter. Digits are left to lessons.
+    void beginByTyping(KeyEvent typed) {
+        String text = typed.getCharacter();
+        boolean isCommand = typed.isControlDown() || typed.isMetaDown() || typed.isAltDown();
+        boolean isLetter = !isCommand && !text.isEmpty() && Character.isLetter(text.charAt(0));
+        if (isLetter && renamed == null && model.selection().ids().size() == 1) {
+            model.selection().primary().ifPresent(view::rename);
+        }
+        if (isLetter && renamed != null && typed.getTarget() == view) {
+            field.replaceSelection(text);
+            typed.consume();
+        }
+    }
+
     /// Follows the element when the view moves.
     void place() {
         Optional.ofNullable(renamed).flatMap(model.picture()::boundsOf).map(model.viewport()::screen).ifPresent(this::place);

@@ -89,7 +89,7 @@ final class FencingDialog extends VBox {
         forecasting = new Newest(tasks);
         grid = new EditableGrid<>(FencingTable.of(setup), GridLook.FITTED, new GridListener());
         grid.setId("fencing-table");
-        notices = new SetupNotices(grid::nextMissing, this::consent);
+        notices = new SetupNotices(grid, this::consent);
         setId("fencing-dialog");
         getStyleClass().add("sheet");
         setMinSize(0, 0);

@@ -9,6 +9,7 @@ import javafx.scene.layout.VBox;
 import org.quorate.app.control.Hints;
 import org.quorate.app.control.Icons;
 import org.quorate.app.control.Labels;
+import org.quorate.app.grid.EditableGrid;
 import org.quorate.compose.fencing.FencingSetup.Consent;
 import org.quorate.compose.fencing.FencingTable;
 import org.quorate.compose.fencing.SetupNotice;
@@ -21,12 +22,12 @@ final class SetupNotices extends VBox {
 
     private static final int MOST_REJECTED = 3;
 
-    private final Runnable nextMissing;
+    private final EditableGrid<FencingTable> grid;
     private final Consumer<Consent> consent;
     private List<SetupNotice> shown = List.of();
 
-    SetupNotices(Runnable nextMissing, Consumer<Consent> consent) {
-        this.nextMissing = nextMissing;
+    SetupNotices(EditableGrid<FencingTable> grid, Consumer<Consent> consent) {
+        this.grid = grid;
         this.consent = consent;
         getStyleClass().add("setup-notices");
     }
@@ -64,7 +65,12 @@ final class SetupNotices extends VBox {
             case LOCKED -> line(id, "mdi2l-lock-outline", "unknown-icon", notice.text());
         };
         switch (notice.kind()) {
-            case MISSING_VALUES -> link(line, "Next missing value", nextMissing);
+            case MISSING_VALUES -> {
+                link(line, "Next missing value", grid::nextMissing);
+                if (TableEdit.firstGap(grid.table()).isPresent()) {
+                    link(line, "Continue the series", grid::continueSeries);
+                }
+            }
             case LOCKED -> link(line, "Override…", () -> consent.accept(Consent.OVERRIDE));
             case DIFFERENT -> link(line, "Use these levels", () -> consent.accept(Consent.ALL_NODES));
             case DISABLED -> link(line, "Enable fencing", () -> consent.accept(Consent.ENABLE_FENCING));

@@ -174,6 +174,16 @@ public final class EditableGrid<T extends Table<T>> extends Region {
         return next.isPresent();
     }
 
+    /// Fills the first run of missing values with the series that the value above it starts.
+    public void continueSeries() {
+        endEdit();
+        TableEdit.firstGap(table).ifPresent(gap -> {
+            select(gap, false);
+            fillDown(true);
+            requestFocus();
+        });
+    }
+
     public void copy() {
         Copied.text(TableEdit.copy(table, range));
     }

@@ -129,6 +129,21 @@ public record TableEdit<T extends Table<T>>(T table, List<Rejection> rejected, K
                 .filter(at -> table.cell(at).state() == Table.State.MISSING).findFirst();
     }
 
+    /// Returns the first missing value, column by column, that has a value above it and so can continue a series.
+    public static Optional<Position> firstGap(Table<?> table) {
+        for (int column = 0; column < table.columns().size(); column++) {
+            for (int row = 1; row < table.rowCount(); row++) {
+                Position at = new Position(row, column);
+                Table.Cell above = table.cell(new Position(row - 1, column));
+                if (table.cell(at).state() == Table.State.MISSING && above.state() != Table.State.MISSING
+                        && above.text().matches(".*\\d.*")) {
+                    return Optional.of(at);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
     /// Implements [Table#with] for a table that takes one value at a time and no new rows.
     ///
     /// @param setter throws an IllegalArgumentException that says what is expected, if the text is no value for its cell

@@ -82,7 +82,7 @@ public record NodeFenceability(ByDevice row, List<FencingCase> exceptions) {
         return Optional.of("unless the %s%s fails too".formatted(others.isEmpty() ? "" : others + " or ", parts.getLast()));
     }
 
-    private static Optional<String> assumption(List<NodeFenceability> nodes) {
+    static Optional<String> assumption(List<NodeFenceability> nodes) {
         List<String> needs = new ArrayList<>();
         if (nodes.stream().anyMatch(node -> node.row.verdict().has(Cause.POWER_UNKNOWN))) {
             needs.add("has power");

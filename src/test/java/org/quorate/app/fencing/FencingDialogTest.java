@@ -3,6 +3,7 @@ package org.quorate.app.fencing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.IntStream;
+import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListView;
 import javafx.scene.input.KeyCode;
@@ -57,6 +58,21 @@ class FencingDialogTest {
         assertThat(Setups.device(window.design(), "fence-pdu-a2").parameter("pcmk_host_map")).contains("node1:6;node3:7");
         window.run(Command.UNDO);
         assertThat(window.design()).isEqualTo(before);
+    }
+
+    @Test
+    void aLinkContinuesTheFirstAddressAsASeries(TestWindow window) throws Exception {
+        window.open(Setups.rooms(3).design());
+        window.run(Command.FENCE_ALL);
+        FencingUser user = new FencingUser(window);
+        assertThat(window.lookup("Continue the series").tryQuery()).isEmpty();
+
+        user.enter("10.0.9.11");
+        Frames.after(window.lookup("Continue the series").queryAs(Hyperlink.class)::fire);
+        user.awaitForecast();
+        user.apply();
+
+        assertThat(Setups.device(window.design(), "fence-node3").parameter("ip")).contains("10.0.9.13");
     }
 
     @Test

@@ -39,6 +39,9 @@ public final class CanvasModel {
     /// of a fitted drawing, in pixels
     private static final double LEAST_ABOVE = 16;
     private static final double MOST_RAISED = 50;
+    /// A drawing grows to the right and down from its first node, and its switches appear above it. In pixels.
+    private static final double BESIDE_FIRST = 40;
+    private static final double ABOVE_FIRST = 72;
 
     private final DesignSession session;
     private final Selection selection;
@@ -376,7 +379,9 @@ public final class CanvasModel {
     /// somewhere by hand stays there.
     public void fitWithRoom() {
         Rect all = shown().bounds();
-        if (picture.design().diagram().spots().isEmpty() || viewport.fitting(all, 1, covered).zoom() < viewport.zoom()) {
+        if (picture.design().diagram().spots().isEmpty() && shown().children(BoxId.ROOT).size() == 1 && picture.facts().nodes().all().size() == 1) {
+            look(Viewport.of(viewport.width(), viewport.height()).panned(BESIDE_FIRST - all.x(), ABOVE_FIRST - all.y()));
+        } else if (picture.design().diagram().spots().isEmpty() || viewport.fitting(all, 1, covered).zoom() < viewport.zoom()) {
             fit(1);
         } else {
             reveal(all);
@@ -405,6 +410,16 @@ public final class CanvasModel {
     /// Moves just as far as is needed to show an area.
     public void reveal(Rect area) {
         look(viewport.revealing(area, covered));
+    }
+
+    /// Brings elements and their cables into view, and zooms out if they do not fit.
+    public void frame(Collection<ElementId> ids) {
+        catchUp();
+        Optional<Rect> area = ids.stream().flatMap(id -> picture.arrangement().show(id).stream()).map(Placed::footprint).reduce(Rect::union);
+        if (area.isPresent() && !shows(area.get())) {
+            Viewport fitting = viewport.fitting(area.get(), viewport.zoom(), covered);
+            look(fitting.zoom() < viewport.zoom() ? fitting : viewport.revealing(area.get(), covered));
+        }
     }
 
     /// Brings what is new into view.

@@ -52,12 +52,13 @@ final class DesignForms {
     }
 
     static List<Form<?>> all() {
-        return List.of(design(), info(), topology(), intentions(), cluster(), corosync(), link(), subsystem(), otherSection(), sbd(),
+        return List.of(design(), info(), topology(), intentions(), clusterName(), cluster(), corosync(), link(), subsystem(), otherSection(), sbd(),
                 settings(), waiver(), task());
     }
 
     static Form<Design> design() {
         return new Form<>(Design.class, List.of(
+                section("", Field.of("topology", "", RecordEditor.of(Form.of(Topology.class, Field.of("cluster", "", RecordEditor.of(clusterName())))))),
                 section("", Field.of("info", "", RecordEditor.of(info())), Field.of("topology", "", RecordEditor.of(topology()))),
                 section("Scenarios", Field.of("scenarios", "", ScenarioForms.list()))
                         .counting(record -> ((Design) record).scenarios().size()).folded(),
@@ -107,9 +108,12 @@ final class DesignForms {
                         Field.of("headroomRacks", "Rack failures to reserve capacity for", Editors.optional(Codec.number(1, 1000, ""), "1"))).folded()));
     }
 
+    private static Form<Cluster> clusterName() {
+        return Form.of(Cluster.class, Field.of("name", "Cluster name", Editors.text("none")));
+    }
+
     private static Form<Cluster> cluster() {
         return new Form<>(Cluster.class, List.of(
-                section("Cluster", Field.of("name", "Name", Editors.text("none"))),
                 section("Cluster properties", Field.of("properties", "", KnownParameters.of("property", KnownOptions::ofCluster,
                         SetForms.sets(names(OptionCatalogue.CLUSTER_PROPERTIES))))),
                 section("Resource defaults", Field.of("resourceDefaults", "", KnownParameters.of("default", KnownOptions::ofAllResources, SetForms.sets(names(OptionCatalogue.PRIMITIVE_META))))),
