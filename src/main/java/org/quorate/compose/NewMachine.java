@@ -98,8 +98,20 @@ final class NewMachine {
         String name = fresh.next(draft.all(Primitive.class).filter(each -> each.isRemoteConnection() && !isVm(each.machine()))
                 .map(Primitive::name), "remote1");
         Host host = newHost(name, place, MachineRole.REMOTE, List.of());
+        Primitive connection = connection(name, host.id());
         return Verdict.of(adding("Add remote node " + name, name + " becomes a remote node" + where(place) + ": no vote",
-                host, connection(name, host.id())));
+                withConnectionPort(host, connection), connection));
+    }
+
+    /// A host that has ports also needs one in the network of its connection address.
+    private Host withConnectionPort(Host host, Primitive connection) {
+        Optional<String> address = ConnectionPorts.address(connection);
+        Optional<ElementId> network = address.flatMap(draft.facts().endpoints()::network);
+        if (network.isEmpty() || host.ports().isEmpty() || host.ports().stream().anyMatch(port -> port.network().equals(network.get()))) {
+            return host;
+        }
+        Port port = new Port(network.get(), onlySwitch(network.get()), address);
+        return host.withPorts(Stream.concat(host.ports().stream(), Stream.of(port)).toList());
     }
 
     /// Refused unless the machine has no role in the cluster yet.

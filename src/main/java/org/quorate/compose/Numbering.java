@@ -12,6 +12,8 @@ import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.quorate.address.IpAddress;
+import org.quorate.address.Subnet;
 import org.quorate.analysis.Facts;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Corosync;
@@ -19,11 +21,10 @@ import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
-import org.quorate.model.NvSet;
+import org.quorate.model.Network;
 import org.quorate.model.Port;
 import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
-import org.quorate.model.Value;
 import org.quorate.model.edit.Edit;
 
 /// Numbers the addresses of all nodes in rows: cluster nodes on each corosync link, remote nodes, guest nodes.
@@ -31,7 +32,12 @@ public final class Numbering {
 
     private static final List<String> ON_LINK = List.of("10.0.0.11", "10.0.1.11", "10.0.2.11");
 
+    private static final int FIRST_MEMBER = 11;
+    private static final int FIRST_REMOTE = 61;
+    private static final int FIRST_GUEST = 101;
+
     private final Draft draft;
+    private final ConnectionPorts ports;
     private final List<Row> rows = new ArrayList<>();
 
     /// Addresses that follow each other.
@@ -40,9 +46,10 @@ public final class Numbering {
     /// @param first    the first one as it is, or as it is likely to be
     /// @param elements those that have one each
     /// @param read     the one that an element has
+    /// @param drawn    the one that its port has
     /// @param write    gives an element another one
     public record Row(String title, String first, List<? extends Element> elements, Function<Element, Optional<String>> read,
-            BiFunction<Element, String, Element> write) {
+            Function<Element, Optional<String>> drawn, BiFunction<Element, String, Element> write) {
 
         private Stream<String> present() {
             return elements.stream().flatMap(each -> read.apply(each).stream());
@@ -51,40 +58,60 @@ public final class Numbering {
 
     public Numbering(Design design, Facts facts) {
         draft = new Draft(design, facts);
+        ports = new ConnectionPorts(design.topology());
         List<ClusterNode> nodes = draft.all(ClusterNode.class).toList();
         int links =
                 Math.max(Math.max(1, corosync().links().size()), nodes.stream().mapToInt(node -> node.addresses().size()).max().orElse(0));
         for (int link = 0; link < links; link++) {
             int number = link;
             add(links == 1 ? "Cluster nodes" : "Cluster nodes, link " + link, nodes,
-                    node -> ((ClusterNode) node).addresses().stream().skip(number).findFirst(),
-                    ON_LINK.get(Math.min(link, ON_LINK.size() - 1)), (node, address) -> onLink((ClusterNode) node, number, address));
+                    node -> ((ClusterNode) node).addresses().stream().skip(number).findFirst(), node -> linkPortAddress((ClusterNode) node, number),
+                    likelyOnLink(link), (node, address) -> onLink((ClusterNode) node, number, address));
         }
-        add("Remote nodes", draft.all(Primitive.class).filter(Primitive::isRemoteConnection).toList(),
-                remote -> ((Primitive) remote).parameter("server"),
-                "10.0.0.61",
-                (remote, address) -> ((Primitive) remote)
-                        .withInstanceAttributes(with(((Primitive) remote).instanceAttributes(), "server", address)));
-        add("Guest nodes", draft.all(Primitive.class).filter(vm -> vm.guestNode().isPresent()).toList(),
-                vm -> ((Primitive) vm).meta("remote-addr"),
-                "10.0.0.101",
-                (vm, address) -> ((Primitive) vm).withMetaAttributes(with(((Primitive) vm).metaAttributes(), "remote-addr", address)));
+        addConnections("Remote nodes", draft.all(Primitive.class).filter(Primitive::isRemoteConnection).toList(), FIRST_REMOTE);
+        addConnections("Guest nodes", draft.all(Primitive.class).filter(vm -> vm.guestNode().isPresent()).toList(), FIRST_GUEST);
+    }
+
+    private String likelyOnLink(int link) {
+        return draft.topology().find(draft.facts().links().network(link), Network.class).flatMap(network -> host(network, FIRST_MEMBER))
+                .orElse(ON_LINK.get(Math.min(link, ON_LINK.size() - 1)));
+    }
+
+    private Optional<String> linkPortAddress(ClusterNode node, int link) {
+        Optional<ElementId> network = draft.facts().links().network(link);
+        return draft.topology().find(node.machine(), Machine.class).stream().flatMap(machine -> machine.ports().stream())
+                .filter(port -> network.equals(Optional.of(port.network()))).flatMap(port -> port.fixedAddress().stream()).findFirst();
+    }
+
+    private void addConnections(String title, List<Primitive> resources, int number) {
+        String likely = resources.stream().flatMap(resource -> ports.networks(machine(resource)).stream())
+                .flatMap(network -> host(network, number).stream()).findFirst().orElse("10.0.0." + number);
+        add(title, resources, resource -> ConnectionPorts.address((Primitive) resource),
+                resource -> machine((Primitive) resource).flatMap(ports::portAddress), likely,
+                (resource, address) -> ConnectionPorts.withAddress((Primitive) resource, address));
+    }
+
+    /// Returns the address with a number in an IPv4 network, or the first address of a smaller network.
+    private static Optional<String> host(Network network, int number) {
+        return network.subnet().map(String::strip).flatMap(Subnet::parse).flatMap(subnet -> subnet.host(number).or(() -> subnet.host(1)))
+                .map(IpAddress::toString).filter(address -> IpAddress.parseV4(address).isPresent());
+    }
+
+    private Optional<Machine> machine(Primitive resource) {
+        return draft.topology().find(resource.machine(), Machine.class);
     }
 
     private Corosync corosync() {
         return draft.cluster().corosync();
     }
 
-    private void add(String title, List<? extends Element> elements, Function<Element, Optional<String>> read, String likely,
-            BiFunction<Element, String, Element> write) {
+    private void add(String title, List<? extends Element> elements, Function<Element, Optional<String>> read,
+            Function<Element, Optional<String>> drawn, String likely, BiFunction<Element, String, Element> write) {
         if (!elements.isEmpty()) {
-            String first = elements.stream().flatMap(each -> read.apply(each).stream()).findFirst().orElse(likely);
-            rows.add(new Row(title, first, elements, read, write));
+            String first = elements.stream().flatMap(each -> read.apply(each).stream()).findFirst()
+                    .or(() -> elements.stream().flatMap(each -> drawn.apply(each).stream()).findFirst()).orElse(likely);
+            rows.add(new Row(title, first, elements, read, drawn, write));
         }
-    }
-
-    private static List<NvSet> with(List<NvSet> sets, String name, String address) {
-        return NvSet.with(sets, name, Optional.of(Value.of(address)));
     }
 
     /// a link's address is known only with those of the links before it
@@ -133,13 +160,19 @@ public final class Numbering {
     /// @param kept by its place, whether a row keeps the addresses that it has
     private Edit edit(List<String> firsts, IntPredicate kept) {
         Set<String> used = new HashSet<>(Addresses.used(draft.topology()));
-        IntStream.range(0, rows.size()).filter(kept.negate()).forEach(i -> rows.get(i).present().forEach(used::remove));
+        IntStream.range(0, rows.size()).filter(kept.negate()).forEach(i -> release(rows.get(i), firsts.get(i).strip(), used));
         Map<ElementId, Element> changed = new LinkedHashMap<>();
         for (int i = 0; i < rows.size(); i++) {
+            Row row = rows.get(i);
             AddressRow next = new AddressRow(firsts.get(i).strip(), used);
-            for (Element element : rows.get(i).elements()) {
-                if (!kept.test(i) || !firsts.get(i).isBlank() && rows.get(i).read().apply(element).isEmpty()) {
-                    changed.put(element.id(), rows.get(i).write().apply(changed.getOrDefault(element.id(), element), next.next()));
+            for (Element element : row.elements()) {
+                if (!kept.test(i) || (!firsts.get(i).isBlank() && row.read().apply(element).isEmpty())) {
+                    String address = (kept.test(i) ? row.drawn().apply(element) : Optional.<String>empty()).orElseGet(next::next);
+                    changed.put(element.id(), row.write().apply(changed.getOrDefault(element.id(), element), address));
+                    if (element instanceof Primitive resource) {
+                        machine(resource).map(machine -> ports.following(machine, ConnectionPorts.address(resource), address))
+                                .ifPresent(machine -> changed.put(machine.id(), machine));
+                    }
                 }
             }
         }
@@ -148,6 +181,21 @@ public final class Numbering {
                 .toList();
         machines.forEach(machine -> changed.put(machine.id(), machine));
         return Edit.put("Assign IP addresses", List.copyOf(changed.values()));
+    }
+
+    /// Frees the addresses that a row gives up when it starts again at another one, including those of the ports that follow.
+    private void release(Row row, String first, Set<String> used) {
+        row.present().forEach(used::remove);
+        for (Element element : row.elements()) {
+            if (element instanceof Primitive resource) {
+                machine(resource).ifPresent(machine -> {
+                    machine.ports().forEach(port -> port.fixedAddress().ifPresent(used::add));
+                    ports.portFor(machine, ConnectionPorts.address(resource), first).flatMap(Port::address).ifPresent(used::remove);
+                });
+            } else {
+                row.drawn().apply(element).ifPresent(used::remove);
+            }
+        }
     }
 
     /// The machine's ports on the links' networks have its node's addresses.

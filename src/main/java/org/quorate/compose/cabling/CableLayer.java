@@ -35,6 +35,7 @@ final class CableLayer {
     private final SwitchChoice switches;
     private final FreeAddresses addresses;
     private final RingLinks rings;
+    private final ConnectionAddresses connections;
     private final Map<ElementId, Integer> cables = new HashMap<>();
     private final List<String> misplaced = new ArrayList<>();
 
@@ -45,6 +46,7 @@ final class CableLayer {
         switches = new SwitchChoice(draft, devices);
         addresses = new FreeAddresses(design.topology());
         rings = new RingLinks(draft, facts, devices, addresses);
+        connections = new ConnectionAddresses(draft, facts, devices, addresses);
     }
 
     CablingResult lay() {
@@ -58,6 +60,7 @@ final class CableLayer {
         }
         devices.hosts().forEach(host -> cableBmc(draft.get(host.id(), Host.class)));
         devices.pdus().forEach(this::cablePdu);
+        connections.assign(wanted);
         List<String> added = draft.added(Switch.class).stream().map(Switch::name).toList();
         int uplinks = uplinks(draft.all(Switch.class).stream()) - uplinks(draft.original().all(Switch.class));
         return new CablingResult(rings.appliedTo(draft.result()), added, cables, uplinks, notes(added));
@@ -201,6 +204,7 @@ final class CableLayer {
         if (addresses.assigned() > 0) {
             notes.add("Assigns %s.".formatted(Count.of(addresses.assigned(), "free IP address", "free IP addresses")));
         }
+        connections.note().ifPresent(notes::add);
         if (!misplaced.isEmpty()) {
             notes.add("Not cabled, because no subnet contains the address: %s.".formatted(Names.listed(misplaced, NAMED)));
         }

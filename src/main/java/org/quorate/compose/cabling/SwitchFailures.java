@@ -13,6 +13,7 @@ import org.quorate.model.Machine;
 import org.quorate.model.Port;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Switch;
+import org.quorate.simulate.Placement;
 import org.quorate.simulate.sweep.SingleFailures;
 import org.quorate.simulate.sweep.SweepResult;
 import org.quorate.simulate.whatif.event.Event;
@@ -59,7 +60,7 @@ public record SwitchFailures(List<Impact> harmful, List<String> limits, boolean 
             String lacking = switches.isEmpty() ? "switches" : "cluster nodes";
             return new SwitchFailures(List.of(), List.of("No failure is simulated, because the design has no " + lacking + "."), false);
         }
-        SingleFailures singles = SingleFailures.of(facts);
+        SingleFailures singles = SingleFailures.of(Placement.startable(facts));
         SweepResult.Failure healthy = singles.result(List.of());
         if (!healthy.quorate()) {
             return new SwitchFailures(List.of(), List.of("No failure is simulated, because the cluster has no quorum to begin with."),
@@ -84,6 +85,8 @@ public record SwitchFailures(List<Impact> harmful, List<String> limits, boolean 
         List<String> limits = new ArrayList<>();
         if (singles.services().isEmpty()) {
             limits.add("No service runs in this design yet, so the simulation shows only quorum and fencing.");
+        } else if (Placement.assumesFencing(facts)) {
+            limits.add("Fencing is not set up yet. The simulation assumes that services can start, and does not cover fence devices.");
         }
         List<String> open = facts.topology().elements().stream().filter(element -> isOpen(facts, element)).map(Element::name).toList();
         if (!open.isEmpty()) {

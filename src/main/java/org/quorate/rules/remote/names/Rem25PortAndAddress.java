@@ -14,6 +14,7 @@ import org.quorate.analysis.Remote;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.Machine;
+import org.quorate.model.Network;
 import org.quorate.model.Port;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
@@ -56,23 +57,36 @@ final class Rem25PortAndAddress implements Rule {
                 .orElse(problem.as(Severity.INFO)));
     }
 
-    /// The machine has other addresses than the one at which the cluster looks for it. A port whose address nobody says may have that one.
+    /// The machine has other addresses than the one at which the cluster looks for it.
     private static Stream<Problem> other(Facts facts, Remote remote, String written) {
         List<String> drawn = drawnAddresses(facts, remote.node());
-        boolean isAll = ports(facts, remote.node()).allMatch(port -> port.fixedAddress().isPresent());
-        if (drawn.isEmpty() || !isAll || !Addresses.isNumeric(written) || !drawn.stream().allMatch(Addresses::isNumeric)
-                || drawn.stream().map(Addresses::plain).anyMatch(Addresses.plain(written)::equals)) {
+        List<Port> ports = ports(facts, remote.node()).toList();
+        if (ports.isEmpty() || !Addresses.isNumeric(written) || ports.stream().anyMatch(port -> mayHave(facts, port, ports, written))) {
             return Stream.empty();
         }
+        List<String> networks = ports.stream().flatMap(port -> facts.topology().find(port.network(), Network.class).stream())
+                .map(Network::name).distinct().toList();
+        String actual = drawn.isEmpty() ? "ports only in " + Names.listed(networks) : Names.listed(drawn);
         Problem problem = Problem.of("%s is configured with address %s, but its host has %s."
-                .formatted(capital(remote.node()), written, Names.listed(drawn)),
-                remote.node().element())
+                .formatted(capital(remote.node()), written, actual), remote.node().element())
                 .because("The cluster connects to the wrong host, or to none.")
                 .withCase("other-address").at(remote.addressOption());
         for (String address : drawn) {
             problem = problem.choice(set(remote, remote.addressOption(), Addresses.plain(address)));
         }
         return Stream.of(problem);
+    }
+
+    /// A port without an address can have any in its subnet, unless it is in a bond whose address another port has.
+    private static boolean mayHave(Facts facts, Port port, List<Port> all, String address) {
+        Optional<String> own = port.fixedAddress().filter(Addresses::isNumeric);
+        if (own.isPresent()) {
+            return Addresses.plain(own.get()).equals(Addresses.plain(address));
+        }
+        Optional<Network> network = facts.topology().find(port.network(), Network.class);
+        boolean isBonded = port.address().isEmpty() && (port.through().isPresent() || network.filter(Network::bonded).isPresent())
+                && all.stream().anyMatch(other -> other.network().equals(port.network()) && other.fixedAddress().isPresent());
+        return !isBonded && network.flatMap(Network::subnet).flatMap(subnet -> Addresses.isIn(address, subnet)).orElse(true);
     }
 
     private static Optional<String> drawnAddress(Facts facts, Node node) {
