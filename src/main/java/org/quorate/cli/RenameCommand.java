@@ -86,7 +86,7 @@ final class RenameCommand implements Callable<Integer> {
         if ((element instanceof ClusterElement || element instanceof Machine) && !ElementId.isValid(name)) {
             throw new Refusal("\"%s\" is not a valid name in a cluster. Use letters, digits, '.', '_' and '-'.".formatted(name));
         }
-        return switch (Naming.of(design, element.id(), name)) {
+        return switch (Naming.deployed(design, element.id(), name)) {
             case Verdict.Offers offers -> offers.best().edit();
             case Verdict.Refusal(String reason) -> throw new Refusal(reason + ". Choose another name.");
         };

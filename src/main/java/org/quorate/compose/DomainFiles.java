@@ -11,7 +11,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
 import org.quorate.model.edit.Assumed;
 
-/// The libvirt definition of a virtual machine keeps its path when the machine is renamed, since the file on the hosts has not moved.
+/// Reports the libvirt definitions that keep their path when a virtual machine is renamed. [GeneratedValues] changes the others.
 final class DomainFiles {
 
     private DomainFiles() {

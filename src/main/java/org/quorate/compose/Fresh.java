@@ -75,12 +75,13 @@ public final class Fresh {
         return like.startsWith("0") ? String.format(Locale.ROOT, "%0" + like.length() + "d", number) : Long.toString(number);
     }
 
-    /// The next name after those of a row that exists, or the first one.
+    /// The next name after the last one that ends in a number, or else the first name.
     ///
     /// @param existing names of the same kind of thing, in document order
     /// @param first    `node1`
     String next(Stream<String> existing, String first) {
-        return existing.reduce((_, last) -> last).map(this::next).orElseGet(() -> wanted(first));
+        return existing.filter(name -> name.matches("(?s).*\\d")).reduce((_, last) -> last).map(this::next)
+                .orElseGet(() -> names.add(first) ? first : next(first));
     }
 
     /// A name as wished for, with a number behind it where it is taken: `fence-node1-2`.

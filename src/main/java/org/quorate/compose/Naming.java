@@ -7,6 +7,8 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Fencing;
+import org.quorate.model.Bundle;
+import org.quorate.model.Clone;
 import org.quorate.model.ClusterElement;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Constraint;
@@ -15,10 +17,12 @@ import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
+import org.quorate.model.Group;
 import org.quorate.model.Machine;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.RemoteNodeEntry;
+import org.quorate.model.Resource;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Changes;
@@ -35,16 +39,22 @@ public final class Naming {
     private Naming() {
     }
 
+    /// Unless the design was imported, [GeneratedValues] and the generated names of groups, clones and bundles follow.
     public static Verdict of(Design design, ElementId id, String name) {
-        return of(design, id, name, true);
+        return of(design, id, name, true, Deployment.isImported(design.topology()));
+    }
+
+    /// For a cluster that may be deployed, where files and images keep their names.
+    public static Verdict deployed(Design design, ElementId id, String name) {
+        return of(design, id, name, true, true);
     }
 
     /// For the element alone: so a node gets another name than its machine.
     public static Verdict alone(Design design, ElementId id, String name) {
-        return of(design, id, name, false);
+        return of(design, id, name, false, Deployment.isImported(design.topology()));
     }
 
-    private static Verdict of(Design design, ElementId id, String name, boolean asOne) {
+    private static Verdict of(Design design, ElementId id, String name, boolean asOne, boolean isDeployed) {
         Optional<Element> found = design.topology().find(id);
         if (found.isEmpty()) {
             return Verdict.refused("Select an object to rename");
@@ -59,9 +69,33 @@ public final class Naming {
         }
         Optional<Element> clash = design.topology().elements().stream()
                 .filter(other -> !together.contains(other.id()) && clashes(element, other, name)).findFirst();
-        return clash.map(other -> Verdict.refused("The name " + name + " is already in use")).orElseGet(() ->
-                Verdict.of(new Offer(element.name() + " is renamed to " + name,
-                        withDomainFiles(design, withConstraints(edit(design, together, element.name(), name, asOne))), List.of(id))));
+        if (clash.isPresent()) {
+            return Verdict.refused("The name " + name + " is already in use");
+        }
+        Edit renaming = edit(design, together, element.name(), name, asOne);
+        Edit completed = isDeployed ? renaming : GeneratedValues.following(design, withParents(design, renaming, element, name));
+        return Verdict.of(new Offer(element.name() + " is renamed to " + name, withDomainFiles(design, withConstraints(completed)), List.of(id)));
+    }
+
+    /// `web-group` and `web-group-clone` are named after `web`.
+    private static Edit withParents(Design design, Edit renaming, Element renamed, String name) {
+        Optional<Resource> parent = design.topology().all(Resource.class)
+                .filter(each -> renamed instanceof Resource && generatedSuffix(each, renamed.name()).isPresent()).findFirst();
+        if (parent.isEmpty()) {
+            return renaming;
+        }
+        String wanted = name + generatedSuffix(parent.get(), renamed.name()).orElseThrow();
+        return withParents(design, renaming.then(whereFree(parent.get(), wanted)), parent.get(), wanted);
+    }
+
+    private static Optional<String> generatedSuffix(Resource parent, String child) {
+        Optional<String> suffix = switch (parent) {
+            case Group group when group.members().contains(child) -> Optional.of("-group");
+            case Clone clone when clone.child().equals(child) -> Optional.of("-clone");
+            case Bundle bundle when bundle.child().equals(Optional.of(child)) -> Optional.of("-bundle");
+            default -> Optional.empty();
+        };
+        return suffix.filter(each -> parent.name().equals(child + each));
     }
 
     private static Edit withDomainFiles(Design design, Edit renaming) {

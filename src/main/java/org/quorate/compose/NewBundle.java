@@ -36,7 +36,7 @@ final class NewBundle {
     /// A resource within needs a way to reach it: an address for each replica.
     private Offer adding(String name, Optional<String> child) {
         Map<String, String> container = new LinkedHashMap<>();
-        container.put("image", "localhost/" + child.orElse(name) + ":latest");
+        container.put("image", GeneratedValues.image(child.orElse(name)));
         container.put("replicas", "1");
         Map<String, String> network = new LinkedHashMap<>();
         child.flatMap(_ -> fresh.address(addresses())).ifPresent(address -> network.put("ip-range-start", address));

@@ -33,11 +33,15 @@ public final class NewService {
         this(draft, name(draft), draft.agent().orElse(STAND_IN));
     }
 
-    /// `nginx1`, `ip1`; `service1` where the agent is not chosen yet
+    /// `nginx`, then `nginx2`. An address and a service whose agent is not chosen yet are numbered from the start: `ip1`, `service1`.
     private static String name(Draft draft) {
-        String stem = draft.agent().map(agent -> AgentDescriptions.bundled().describe(agent).byDefault().is(AgentTrait.ADDRESS) ? "ip" : agent.type().toLowerCase(Locale.ROOT).replaceAll("[^a-z].*", ""))
-                .filter(letters -> !letters.isEmpty()).orElse("service");
-        return draft.fresh().next(draft.all(Primitive.class).map(Primitive::name).filter(each -> each.matches(stem + "\\d+")), stem + "1");
+        boolean isAddress = draft.agent().filter(agent -> AgentDescriptions.bundled().describe(agent).byDefault().is(AgentTrait.ADDRESS))
+                .isPresent();
+        Optional<String> ofAgent = draft.agent().map(agent -> agent.type().toLowerCase(Locale.ROOT).replaceAll("[^a-z].*", ""))
+                .filter(letters -> !isAddress && !letters.isEmpty());
+        String stem = ofAgent.orElse(isAddress ? "ip" : "service");
+        return draft.fresh().next(draft.all(Primitive.class).map(Primitive::name).filter(each -> each.matches(stem + "\\d+")),
+                ofAgent.orElse(stem + "1"));
     }
 
     /// @param name one that is free

@@ -67,9 +67,8 @@ class AssumedNotesTest {
     void aDefinitionIsToldWhenItWasNamedAfterItsGuest(TestWindow window) throws Exception {
         window.open(TestWindow.threeNodes());
         rename(window, "guest1", "mail");
-        rename(window, "mail", "post");
         assertThat(notes(window)).singleElement().asString()
-                .startsWith("Assumed libvirt definition: vm-mail still uses /etc/libvirt/qemu/guest1.xml.");
+                .startsWith("Assumed libvirt definition: vm-mail now uses /etc/libvirt/qemu/mail.xml.");
     }
 
     private static void rename(TestWindow window, String old, String name) {

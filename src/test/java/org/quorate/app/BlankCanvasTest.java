@@ -83,7 +83,7 @@ class BlankCanvasTest {
         assertThat(window.design().topology().all(Machine.class)).allMatch(each -> canvas.getLayoutBounds().contains(card(each.name())));
         assertThat(new Checker(Rules.standard()).check(window.design()).findings()).filteredOn(each -> each.severity() != Severity.INFO)
                 .as("only what the cards show: no fencing").extracting(Finding::rule).containsExactly("FEN-02");
-        assertStartsWith("pgsql1", "#field-name", "#field-agent");
+        assertStartsWith("pgsql", "#field-name", "#field-agent");
         for (String machine : List.of("guest1", "vm1", "remote1")) {
             assertStartsWith(machine, "#field-name", "#field-role", "#field-agent");
         }

@@ -125,9 +125,9 @@ class EveryKeyInTheWindowTest {
         addService(window);
         connect(window, "site1", "site2");
         for (Command command : List.of(Command.COLOCATE_SELECTED, Command.ORDER_SELECTED)) {
-            select(window, "dummy1", "dummy2");
+            select(window, "dummy", "dummy2");
             window.actions().run(command);
-            select(window, "dummy1", "dummy2", "dummy3");
+            select(window, "dummy", "dummy2", "dummy3");
             window.actions().run(command);
         }
         select(window, "node1", "node2");

@@ -122,7 +122,7 @@ class EverydayEditingTest {
         window.settle();
         assertThat(canvas.model().viewport().zoom()).isLessThanOrEqualTo(1);
         assertThat(bounds(Host.class, "node1").contains(bounds(VirtualMachine.class, "guest1"))).isTrue();
-        assertThat(bounds(VirtualMachine.class, "guest1").contains(bounds(Primitive.class, "dummy1"))).isTrue();
+        assertThat(bounds(VirtualMachine.class, "guest1").contains(bounds(Primitive.class, "dummy"))).isTrue();
         assertThat(window.lookup("#canvas-unfenced").query().isVisible()).isTrue();
 
         Frames.after(window.lookup((Hyperlink link) -> link.getText().equals(Command.FENCE_ALL.text())).queryAs(Hyperlink.class)::fire);

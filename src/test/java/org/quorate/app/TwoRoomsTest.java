@@ -95,7 +95,7 @@ class TwoRoomsTest {
         insert(user, "pgsql");
         user.chooseOffer("A promotable clone");
         user.press(TABLE_VIEW);
-        user.selectCells("resources", "parameters", "pgsql1", "pgsql1");
+        user.selectCells("resources", "parameters", "pgsql", "pgsql");
         user.type(TAB, "rep_mode=sync node_list='guest1 guest2' master_ip=10.20.0.200");
         insert(user, "vip");
         user.type(ENTER, "10.20.0.200");
@@ -109,7 +109,7 @@ class TwoRoomsTest {
             selectResources(user, "remote" + first, "remote" + (first + 1));
             addTwoFileSystems(user, first);
         }
-        selectResources(user, "filesystem1", "filesystem4");
+        selectResources(user, "filesystem", "filesystem4");
         insert(user, "shared storage");
     }
 
@@ -128,7 +128,7 @@ class TwoRoomsTest {
         assertHardware(design);
         assertPlacement(design, opaqueVm);
         assertThat(Files.readString(window.home().resolve("remotes.xml"))).contains("id=\"remote1\"", "id=\"remote2\"", "id=\"remote3\"",
-                "id=\"remote4\"").doesNotContain("id=\"pgsql1\"");
+                "id=\"remote4\"").doesNotContain("id=\"pgsql\"");
         // The window's script can be for Debian 13, whose pcs is newer than the one that builds it here.
         assertThat(window.home().resolve("rooms.sh")).content().contains("node1", "remote4");
         OfflineBuild.assertBuilds(design, new PcsExporter().export(design, ExportOptions.DEFAULT.withTarget("pcs-0.11")).text(), folder);
@@ -175,7 +175,7 @@ class TwoRoomsTest {
         }
         // the whole design is too small to show resources
         user.press("Shortcut+Equals");
-        user.select("filesystem1", "filesystem2", "filesystem3", "filesystem4");
+        user.select("filesystem", "filesystem2", "filesystem3", "filesystem4");
         insert(user, "shared storage");
         user.press("Shortcut+1");
     }
@@ -255,10 +255,10 @@ class TwoRoomsTest {
         Placement placement = Placement.estimate(facts);
 
         assertThat(placement.nodes()).doesNotContainValue(Optional.empty());
-        assertThat(allowed(facts, "pgsql1")).containsExactly("guest1", "guest2");
+        assertThat(allowed(facts, "pgsql")).containsExactly("guest1", "guest2");
         assertThat(placement.promoted()).singleElement()
                 .satisfies(primary -> assertThat(placement.node("ip1")).isEqualTo(placement.node(primary)));
-        assertThat(List.of(0, 1, 2, 3)).extracting(instance -> placement.node("nginx1:" + instance).orElseThrow())
+        assertThat(List.of(0, 1, 2, 3)).extracting(instance -> placement.node("nginx:" + instance).orElseThrow())
                 .containsExactlyInAnyOrder("guest3", "guest4", "guest5", "guest6");
         for (int number = 1; number <= 4; number++) {
             assertThat(allowed(facts, "filesystem" + number))

@@ -35,7 +35,7 @@ class AgentPathsTest {
 
         Design after = Room.best(DEBIAN, PaletteDrop.of(draft, PaletteItem.SERVICE, Optional.empty()));
 
-        assertThat(Room.get(after, Primitive.class, "pgsql1").parameter("pgctl")).contains("/usr/lib/postgresql/17/bin/pg_ctl");
+        assertThat(Room.get(after, Primitive.class, "pgsql").parameter("pgctl")).contains("/usr/lib/postgresql/17/bin/pg_ctl");
     }
 
     @Test

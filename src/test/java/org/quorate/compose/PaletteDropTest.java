@@ -256,17 +256,17 @@ class PaletteDropTest {
     @Test
     void a_pdu_in_a_rack_uses_the_feed_that_serves_it_least_and_brings_one_where_there_is_none() {
         Design after = best(room, drop(room, PDU, on("rack-b")));
-        Pdu pdu = get(after, Pdu.class, "pdu-b2");
+        Pdu pdu = get(after, Pdu.class, "pdu-1");
         assertThat(pdu.rack()).contains(id("rack-b"));
         assertThat(after.topology().find(pdu.feed(), PowerFeed.class).orElseThrow().letter()).contains("A");
         Design withSecondFeed = best(after, drop(after, PDU, on("hall")));
         Design second = best(withSecondFeed, drop(withSecondFeed, PDU, on("rack-b")));
-        assertThat(second.topology().find(get(second, Pdu.class, "pdu-b3").feed(), PowerFeed.class).orElseThrow().letter()).contains("B");
+        assertThat(second.topology().find(get(second, Pdu.class, "pdu-2").feed(), PowerFeed.class).orElseThrow().letter()).contains("B");
     }
 
     @Test
     void places_and_equipment_stand_where_they_are_dropped() {
-        assertThat(get(best(room, drop(room, RACK, on("hall"))), Rack.class, "rack-b2").site()).contains(id("hall"));
+        assertThat(get(best(room, drop(room, RACK, on("hall"))), Rack.class, "rack-1").site()).contains(id("hall"));
         assertThat(best(room, drop(room, SITE, Optional.empty())).topology().all(Site.class)).hasSize(2);
         assertThat(best(room, drop(room, STORAGE, on("rack-a"))).topology().all(SharedStorage.class)).singleElement()
                 .satisfies(storage -> assertThat(storage.place()).contains(id("rack-a")));

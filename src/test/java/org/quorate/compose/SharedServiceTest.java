@@ -26,25 +26,25 @@ class SharedServiceTest {
 
         assertThat(offers).hasSize(2);
         assertThat(after.topology().all(Clone.class)).isEmpty();
-        assertThat(allowed(after, "filesystem1")).containsExactlyInAnyOrder("node1", "remote1");
+        assertThat(allowed(after, "filesystem")).containsExactlyInAnyOrder("node1", "remote1");
     }
 
     @Test
     void aWebServerIsClonedOnThem() {
         Design after = offers("nginx").getFirst().edit().apply(room);
 
-        assertThat(Room.get(after, Clone.class, "nginx1-clone").meta("clone-max")).contains("2");
-        assertThat(allowed(after, "nginx1-clone")).containsExactlyInAnyOrder("node1", "remote1");
+        assertThat(Room.get(after, Clone.class, "nginx-clone").meta("clone-max")).contains("2");
+        assertThat(allowed(after, "nginx-clone")).containsExactlyInAnyOrder("node1", "remote1");
     }
 
     @Test
     void anAddressFollowsThePromotedDatabase() {
         Design cloned = offers("pgsql").getFirst().edit().apply(room);
         Design after = Room.best(cloned,
-                PaletteDrop.of(draft(cloned, "IPaddr2"), PaletteItem.SERVICE, Optional.of(Room.id(cloned, Primitive.class, "pgsql1"))));
+                PaletteDrop.of(draft(cloned, "IPaddr2"), PaletteItem.SERVICE, Optional.of(Room.id(cloned, Primitive.class, "pgsql"))));
 
-        assertThat(Room.get(after, Clone.class, "pgsql1-clone").isPromotable()).isTrue();
-        assertThat(Room.get(after, Primitive.class, "pgsql1").operations()).anyMatch(each -> "Promoted".equals(each.options().get("role")));
+        assertThat(Room.get(after, Clone.class, "pgsql-clone").isPromotable()).isTrue();
+        assertThat(Room.get(after, Primitive.class, "pgsql").operations()).anyMatch(each -> "Promoted".equals(each.options().get("role")));
         assertThat(after.topology().all(ColocationConstraint.class)).singleElement().returns(Optional.of("Promoted"),
                 ColocationConstraint::withRole);
         assertThat(after.topology().all(OrderConstraint.class)).singleElement().returns(Optional.of("promote"),

@@ -86,7 +86,7 @@ class PalettePanelTest {
         window.push(KeyCode.ENTER);
         assertThat(selected(window).agent()).hasToString("ocf:heartbeat:pgsql");
         assertThat(window.design().topology().all(LocationConstraint.class).map(LocationConstraint::name))
-                .containsExactly("location-pgsql1-remote1-INFINITY");
+                .containsExactly("location-pgsql-remote1-INFINITY");
         window.run(Command.UNDO);
         assertThat(window.design()).isEqualTo(before);
     }
