@@ -102,7 +102,7 @@ final class CommandBindings {
         actions.bind(Command.PLAN,
                 () -> new PlanChoice(dialogs, parts.program().themes().themeProperty(), work.tasks(), work.checker()).ask()
                         .ifPresent(commands::begin));
-        actions.bind(Command.NEW_FROM_TEMPLATE, () -> new TemplateChoice(dialogs).ask().ifPresent(commands::begin));
+        actions.bind(Command.NEW_FROM_TEMPLATE, () -> new TemplateChoice(dialogs).ask().ifPresent(commands::beginWithSample));
     }
 
     private void bindEditing() {

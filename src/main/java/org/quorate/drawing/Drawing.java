@@ -71,7 +71,7 @@ public final class Drawing {
         names = new BoxNames(scene, directory);
         Crowns crowns = new Crowns(scene, prospect.now());
         hosts = new HostLook(scene, directory, names, prospect);
-        machines = new MachineLook(scene, directory, names, crowns, prospect.hasShields());
+        machines = new MachineLook(scene, directory, names, crowns, prospect);
         services = new ServiceLook(scene, directory, names, crowns);
         containers = new ContainerLook(scene, directory, names);
         pdus = new PduLook(scene, directory);

@@ -73,9 +73,10 @@ final class FoldedLayout {
         double bottom = listed.isEmpty() ? border.bottom() - PlaceHead.PADDING : listed.getFirst().bounds().y() - PlaceHead.PITCH;
         double left = border.x() + PlaceHead.PADDING;
         Rect room = new Rect(left, head.bottom(), head.contentsRight() - left, bottom - head.bottom());
+        List<BoxId> inHead = head.boxes().stream().map(Placed::id).toList();
         List<Placed> contents = new ArrayList<>();
         for (Placed box : all) {
-            if (box.kind() != Kind.SWITCH && box.kind() != Kind.NETWORK) {
+            if (isContent(box) && !inHead.contains(box.id())) {
                 contents.add(new Placed(box.box().withoutPorts(), box.bounds(), box.parent(), box.compact()));
             }
         }
@@ -87,6 +88,10 @@ final class FoldedLayout {
         }
         keep(place, Stream.of(head.boxes(), body, listed).flatMap(List::stream).toList());
         body.stream().filter(box -> box.box().isOpenPlace()).forEach(this::layOut);
+    }
+
+    private static boolean isContent(Placed box) {
+        return box.kind() != Kind.SWITCH && box.kind() != Kind.NETWORK;
     }
 
     private static List<Placed> ofKind(List<Placed> boxes, Kind kind) {
@@ -186,7 +191,9 @@ final class FoldedLayout {
     /// Moves the contents together, so that trunks have tracks right of them and above each site or rack.
     private List<Placed> withTracks(Placed place, List<Placed> contents, Rect room) {
         Rect original = place.kind() == Kind.ROOT ? arrangement.bounds() : arrangement.find(place.id()).orElseThrow().bounds();
-        Rect natural = Inside.moved(Inside.around(contents), original, place.bounds());
+        // The contents also get the room of the cards that the head shows.
+        List<Placed> withHeadRows = arrangement.children(place.id()).stream().filter(FoldedLayout::isContent).toList();
+        Rect natural = Inside.moved(Inside.around(withHeadRows), original, place.bounds());
         int tracks = place.box().cabling().tracks();
         double corridor = tracks == 0 ? 0 : (tracks + 1) * PlaceHead.PITCH;
         double left = Math.max(natural.x(), room.x());

@@ -87,7 +87,7 @@ final class HostLook implements Look {
     private List<String> second(ElementId id, Optional<Node> node) {
         Optional<String> hypervisor = scene.topology().find(id, Host.class).flatMap(Host::hypervisor);
         if (node.isEmpty()) {
-            return hypervisor.map(kind -> List.of("hypervisor", kind, "not in the cluster")).orElse(List.of("not in the cluster"));
+            return hypervisor.map(kind -> List.of("hypervisor", "not in the cluster", kind)).orElse(List.of("not in the cluster"));
         }
         List<String> parts = new ArrayList<>(directory.roleAndVotes(node.get()));
         directory.address(id).ifPresent(parts::add);

@@ -42,6 +42,7 @@ public enum Icon {
     UNDER_WAY("sync", 0xF04E6),
     STOPPED("stop", 0xF04DB),
     PAUSED("pause", 0xF03E4),
+    WAITING("clock-outline", 0xF0150),
     DISCONNECTED("link-off", 0xF0338),
     REFUSED("cancel", 0xF073A),
     /// it runs elsewhere now

@@ -2,8 +2,10 @@ package org.quorate.drawing;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Drift;
 import org.quorate.analysis.Node;
@@ -41,20 +43,20 @@ public record Legend(String title, String remark, List<Entry> entries) {
 
     /// What is drawn whatever the drawing speaks of.
     public static Legend general() {
-        return general(_ -> true);
+        return general(kind -> kind != Kind.VOTES && kind != Kind.SERVICE_KIND);
     }
 
     /// The same without the signs of what a design does not have.
     public static Legend general(Scene scene, boolean isMarked) {
         Topology topology = scene.topology();
         return general(kind -> switch (kind) {
-            case CLUSTER_NODE -> scene.facts().nodes().of(Node.Kind.CLUSTER).findAny().isPresent();
+            case CLUSTER_NODE, VOTES -> scene.facts().nodes().of(Node.Kind.CLUSTER).findAny().isPresent();
             case REMOTE_NODE -> scene.facts().nodes().of(Node.Kind.REMOTE).findAny().isPresent();
             case GUEST_NODE -> scene.facts().nodes().of(Node.Kind.GUEST).findAny().isPresent();
             case CABLE -> hasPort(scene, lead -> lead.to().isPresent());
             case OPEN_PORT -> hasPort(scene, lead -> lead.to().isEmpty());
             case UPLINK -> topology.all(Switch.class).anyMatch(device -> !device.uplinks().isEmpty());
-            case SERVICE -> topology.all(Primitive.class).anyMatch(Drift::isService);
+            case SERVICE, SERVICE_KIND -> topology.all(Primitive.class).anyMatch(Drift::isService);
             case PROMOTED -> scene.arrangement().boxes().stream().anyMatch(placed -> scene.arrangement().isPromoted(placed.id()));
             case SHIELD -> scene.facts().nodes().all().stream().anyMatch(node -> node.kind() != Node.Kind.GUEST);
             case FEED -> topology.all(PowerFeed.class).findAny().isPresent();
@@ -62,18 +64,43 @@ public record Legend(String title, String remark, List<Entry> entries) {
         });
     }
 
+    /// The same without the icons and vote blocks that a picture does not have. These depend on its zoom.
+    public Legend limitedTo(DisplayList picture) {
+        List<Shape> drawn = picture.groups().stream().flatMap(group -> group.shapes().stream()).toList();
+        Set<Icon> icons = icons(drawn);
+        boolean hasVotes = hasVoteBlock(drawn);
+        return new Legend(title, remark,
+                entries.stream().filter(entry -> icons.containsAll(icons(entry.sample())) && (hasVotes || !hasVoteBlock(entry.sample())))
+                        .toList());
+    }
+
+    private static Set<Icon> icons(List<Shape> shapes) {
+        return shapes.stream().filter(Shape.Glyph.class::isInstance).map(shape -> ((Shape.Glyph) shape).icon()).collect(Collectors.toSet());
+    }
+
+    /// The other areas in the colour of cluster nodes are upright bars and squares.
+    private static boolean hasVoteBlock(List<Shape> shapes) {
+        return shapes.stream().anyMatch(
+                shape -> shape instanceof Shape.Fill(Rect area, Ink ink, double _) && ink == Token.MEMBER && area.width() > 1.05 * area.height());
+    }
+
     private static boolean hasPort(Scene scene, Predicate<Lead> wanted) {
         return scene.arrangement().boxes().stream().flatMap(placed -> placed.box().cabling().ports().stream()).anyMatch(wanted);
     }
 
-    private enum Kind { CLUSTER_NODE, REMOTE_NODE, GUEST_NODE, CABLE, OPEN_PORT, UPLINK, SERVICE, PROMOTED, SHIELD, FEED, ERROR }
+    private enum Kind {
+        CLUSTER_NODE, VOTES, REMOTE_NODE, GUEST_NODE, CABLE, OPEN_PORT, UPLINK, SERVICE, SERVICE_KIND, PROMOTED, SHIELD, FEED, ERROR
+    }
 
     private static Legend general(Predicate<Kind> isThere) {
         return new Legend("Legend", "", Stream.of(
                 Map.entry(Kind.CLUSTER_NODE, entry(pen -> pen.icon(11, 0, 18, Icon.HOST, Token.MEMBER), "cluster node")),
+                Map.entry(Kind.VOTES, block(Token.MEMBER, "1", "votes")),
                 Map.entry(Kind.REMOTE_NODE, entry(pen -> pen.icon(11, 0, 18, Icon.REMOTE_HOST, Token.REMOTE), "remote node")),
                 Map.entry(Kind.GUEST_NODE, entry(pen -> pen.icon(12, 1, 16, Icon.VM, Token.GUEST), "guest node")),
                 Map.entry(Kind.SERVICE, entry(pen -> pen.icon(12, 1, 16, Icon.SERVICE, Token.SVC), "service")),
+                Map.entry(Kind.SERVICE_KIND, entry(pen -> pen.icon(12, 1, 16, Icon.WEB, Token.SVC), "web server")),
+                Map.entry(Kind.SERVICE_KIND, entry(pen -> pen.icon(12, 1, 16, Icon.DATABASE, Token.SVC), "database")),
                 Map.entry(Kind.PROMOTED, promoted()),
                 Map.entry(Kind.CABLE, trunk()),
                 Map.entry(Kind.OPEN_PORT, arrow(LinkKind.OPEN_PORT, Link.End.QUESTION, "switch not stated")),

@@ -24,14 +24,14 @@ final class MachineLook implements Look {
     private final Directory directory;
     private final BoxNames names;
     private final Crowns crowns;
-    private final boolean hasShields;
+    private final Prospect prospect;
 
-    MachineLook(Scene scene, Directory directory, BoxNames names, Crowns crowns, boolean hasShields) {
+    MachineLook(Scene scene, Directory directory, BoxNames names, Crowns crowns, Prospect prospect) {
         this.scene = scene;
         this.directory = directory;
         this.names = names;
         this.crowns = crowns;
-        this.hasShields = hasShields;
+        this.prospect = prospect;
     }
 
     @Override
@@ -66,7 +66,7 @@ final class MachineLook implements Look {
             if (x > 5 && resource.isPresent()) {
                 pen.whole(x + 6, middle + 3.7, resource.get(), Font.text(10, Weight.REGULAR), Token.MUTED, edge);
             } else if (x > 5 && scene.seen(pen.view()).children(placed).isEmpty()) {
-                content(placed.box(), x + 8, middle + 3.7, Math.min(edge, pen.right() - 4), 10, pen);
+                content(placed.box(), x + 5, middle + 3.7, Math.min(edge, pen.right() - 4), 10, pen);
             }
         }
     }
@@ -102,7 +102,7 @@ final class MachineLook implements Look {
         boolean hasTwoRows = !placed.compact() && (voter.isPresent() || !ports(id).isEmpty() || directory.address(id).isPresent());
         double middle = placed.compact() ? pen.height() / 2 : hasTwoRows ? 12 : 18;
         pen.icon(9, placed.compact() ? middle - 8 : 10, 16, role == MachineRole.OPAQUE ? Icon.OPAQUE_VM : Icon.VM, color(role));
-        Optional<NodeShield> shield = voter.filter(_ -> hasShields).flatMap(node -> NodeShield.of(placed, node, scene.facts(), directory::fencing));
+        Optional<NodeShield> shield = voter.filter(_ -> prospect.hasShields()).flatMap(node -> NodeShield.of(placed, node, scene.facts(), directory::fencing));
         double right = shield.map(found -> found.draw(pen) - 4).orElseGet(() -> pin(id, pen.right() - 8, middle - 9, pen));
         if (crowns.isOn(placed, pen.view())) {
             Crowns.draw(right - 14, middle - 7, 14, pen);
@@ -162,16 +162,21 @@ final class MachineLook implements Look {
         return right - 18;
     }
 
-    /// What is inside of a machine that is drawn as one row: the first service and how many more, else how many.
+    /// What is inside of a machine that is drawn as one row: the first service and how many more, else its icon.
+    /// The services of a machine that is on its way up appear when they run.
     private void content(Box box, double left, double baseline, double right, double size, Pen pen) {
         int count = box.children().size();
-        if (count == 0) {
+        boolean isPending = prospect.now().of(box.id()).map(Standing::state)
+                .filter(state -> state == Standing.State.STARTING || state == Standing.State.WAITING).isPresent();
+        if (count == 0 || isPending) {
             return;
         }
         Font font = Font.text(size, Weight.REGULAR);
         String first = box.children().getFirst().id().element().flatMap(scene.topology()::find).orElseThrow().name();
-        if (pen.whole(left, baseline, count == 1 ? first : first + "  +" + (count - 1), font, Token.INK, right) == left) {
-            pen.whole(left, baseline, "+" + count, font, Token.MUTED, right);
+        if (pen.whole(left, baseline, count == 1 ? first : first + "  +" + (count - 1), font, Token.INK, right) == left
+                && left + size <= right) {
+            pen.icon(left, baseline - 0.87 * size, size, sign(box), Token.SVC);
+            pen.whole(left + size + 1, baseline, count == 1 ? "" : "×" + count, font, Token.MUTED, right);
         }
     }
 

@@ -30,6 +30,7 @@ final class PlaceHead {
     private static final double NARROWEST_CARD = 17;
     private static final double COUNT_CARD = 26;
     private static final int OPEN_MARK = 3;
+    private static final int MOST_ROWS = 4;
     /// The distance of a track from a box beside it, and from the bundle card.
     private static final double CLEARANCE = 0.45 * PITCH;
     private static final double STUB = 0.8 * PITCH;
@@ -69,7 +70,7 @@ final class PlaceHead {
         }
     }
 
-    /// The switches and the bundle card.
+    /// The switches, the bundle card, and the cards that are rows above it.
     List<Placed> boxes() {
         return boxes;
     }
@@ -233,8 +234,28 @@ final class PlaceHead {
         return SWITCH + (isHigh && !NameSizes.twoRows(names.name(box), width).isEmpty() ? Summary.ROW : 0);
     }
 
+    /// Puts a few arrays or PDUs directly above their cables, because a heading would name them a second time. Returns whether they fit.
+    private boolean addNamedRows(double left, double right) {
+        double cables = bundles.size() * (Summary.ROW + 1);
+        boolean fit = bottom + (named.size() + 2) * Pixels.LINE + cables <= border.bottom() && right - left >= NARROWEST_CARD;
+        if (named.isEmpty() || named.size() > MOST_ROWS || !fit
+                || !named.stream().allMatch(card -> Summary.isCard(card) && card.kind() != Kind.HOST)) {
+            return false;
+        }
+        for (Placed card : named) {
+            boxes.add(new Placed(card.box().withoutPorts(), new Rect(left, bottom, right - left, Summary.ROW + 1), card.parent(), true));
+            bottom += Summary.ROW + 1;
+        }
+        boxes.add(Summary.bundles(place.id(), bundles, List.of(), new Rect(left, bottom, right - left, cables)));
+        bottom += cables + PADDING + 1;
+        return true;
+    }
+
     /// In a low place the card is narrow, and beside the contents. It is left out if it has no room there either.
     private void addCard(double left, double right) {
+        if (addNamedRows(left, right)) {
+            return;
+        }
         double height = (bundles.size() + (named.isEmpty() ? 0 : 1)) * (Summary.ROW + 1);
         if (bundles.isEmpty() || right - left < NARROWEST_CARD || bottom + height > border.bottom() - 1) {
             return;

@@ -20,7 +20,7 @@ public record Standing(State state, String words, String brief, String least) {
         return switch (state) {
             case DEAD -> before.state == State.DEAD || before.state == State.LOST;
             case FENCED, UNFENCEABLE, BLOCKED, LOST, UNAVAILABLE -> before.state == state;
-            case UNQUORATE, CUT_OFF, DEGRADED, RESTING, STARTING, RECOVERED, MOVED -> before.equals(this);
+            case UNQUORATE, CUT_OFF, DEGRADED, RESTING, WAITING, STARTING, RECOVERED, MOVED -> before.equals(this);
         };
     }
 
@@ -40,6 +40,8 @@ public record Standing(State state, String words, String brief, String least) {
         DEGRADED(Icon.ACCEPTED, Token.WARNING, Token.WARNING_SOFT),
         /// a node that was taken out of service on purpose
         RESTING(Icon.PAUSED, Token.WARNING, Token.WARNING_SOFT),
+        /// it is stopped, and starts in a later step
+        WAITING(Icon.WAITING, Token.WARNING, Token.WARNING_SOFT),
         /// on its way up
         STARTING(Icon.UNDER_WAY, Token.WARNING, Token.WARNING_SOFT),
         /// it runs again where it is drawn
@@ -79,7 +81,7 @@ public record Standing(State state, String words, String brief, String least) {
         boolean isOut() {
             return switch (this) {
                 case DEAD, FENCED, UNFENCEABLE, MOVED -> true;
-                case UNQUORATE, CUT_OFF, DEGRADED, RESTING, STARTING, RECOVERED, BLOCKED, LOST, UNAVAILABLE -> false;
+                case UNQUORATE, CUT_OFF, DEGRADED, RESTING, WAITING, STARTING, RECOVERED, BLOCKED, LOST, UNAVAILABLE -> false;
             };
         }
     }

@@ -52,7 +52,7 @@ final class StandingLook {
                     pen.border(Token.DIM);
                 }
             }
-            case STARTING, RECOVERED -> pen.brackets(Token.RECOVER, Math.min(14, pen.height() / 2), 3);
+            case WAITING, STARTING, RECOVERED -> pen.brackets(Token.RECOVER, Math.min(14, pen.height() / 2), 3);
             case UNQUORATE -> pen.fill(0, 0, pen.width(), pen.px(6), Token.ERROR);
             case CUT_OFF, DEGRADED, RESTING -> pen.strongFrame(Token.WARNING);
             case BLOCKED, LOST, UNAVAILABLE -> pen.strongFrame(Token.ERROR);

@@ -210,6 +210,13 @@ public final class StandingsReading {
                     .ifPresent(vm -> states.put(vm.id(), stopped ? new Standing(State.LOST, fate.instance() + " stopped")
                             : new Standing(State.UNAVAILABLE, fate.instance() + " unavailable", "down")));
         }
+        boolean awaitsStart = snapshot.awaitsStart(run);
+        if ((awaitsStart || starts) && box(fate).isEmpty()) {
+            Standing pending = starts ? new Standing(State.STARTING, fate.instance() + " starting", "starting")
+                    : new Standing(State.WAITING, fate.instance() + " waiting", "waiting");
+            boxes.of(fate).flatMap(arrangement::visible).filter(around -> around.kind() == Box.Kind.VM)
+                    .ifPresent(vm -> states.computeIfPresent(vm.id(), (_, own) -> own.state() == State.RECOVERED ? pending : own));
+        }
         box(fate).ifPresent(box -> {
             if (stopped) {
                 states.put(box.id(), fate.turn() == Turn.BLOCKED ? new Standing(State.BLOCKED, "blocked") : new Standing(State.LOST, "stopped"));
@@ -225,6 +232,8 @@ public final class StandingsReading {
                 states.put(box.id(), starts ? new Standing(State.STARTING, "starting")
                         : new Standing(State.RECOVERED, first.map(node -> box.compact() ? "moved" : "from " + node).orElse("started")));
                 first.flatMap(this::machine).ifPresent(left -> moves.add(new Move(fate.instance(), left.id(), box.id(), true)));
+            } else if (awaitsStart) {
+                states.put(box.id(), new Standing(State.WAITING, "waiting to start", "waiting"));
             } else if (at.isEmpty() && fate.from().filter(this::livesOn).isPresent()) {
                 states.putIfAbsent(box.id(), new Standing(State.CUT_OFF, "may still run"));
             } else if (at.isEmpty()) {

@@ -10,6 +10,8 @@ import org.quorate.analysis.Facts;
 import org.quorate.drawing.DisplayList;
 import org.quorate.drawing.Drawing;
 import org.quorate.drawing.Group;
+import org.quorate.drawing.Legend;
+import org.quorate.drawing.LegendFoot;
 import org.quorate.drawing.Level;
 import org.quorate.drawing.LinkSet;
 import org.quorate.drawing.NamedBoxes;
@@ -43,6 +45,11 @@ final class HardwareFitting {
     /// Lines and marks reach beyond the boxes, so the first zoom can be too large.
     private static final int MOST_CORRECTIONS = 3;
 
+    /// Boxes are widened by at most this factor, and only if they gain at least [#WORTHWHILE].
+    private static final double MOST_WIDENING = 1.5;
+    /// The share of the width that widened boxes may take. Arrows need the rest.
+    private static final double WIDENED_SHARE = 0.95;
+
     private final HardwarePicture picture;
     private final Design design;
     private final Facts facts;
@@ -50,7 +57,6 @@ final class HardwareFitting {
     private final PictureArea area;
     private final Placement placement;
     private final Scene own;
-    private final Optional<Group> legend;
     private final PictureArea free;
 
     HardwareFitting(HardwarePicture picture, Design design, Facts facts, ExportOptions options, PictureArea area) {
@@ -61,9 +67,12 @@ final class HardwareFitting {
         this.area = area;
         placement = Placement.estimate(facts);
         own = Scene.of(design, facts, placement);
+        free = area.shortened(foot(HardwarePicture.legend(own, options)).map(group -> group.bounds().height()).orElse(0.0));
+    }
+
+    private Optional<Group> foot(Optional<Legend> legend) {
         DisplayList nothing = new DisplayList(View.at(1), new Rect(0, 0, area.bounds().width(), 0), List.of());
-        legend = HardwarePicture.withLegend(nothing, own, options).groups().stream().findFirst();
-        free = area.shortened(legend.map(group -> group.bounds().height()).orElse(0.0));
+        return legend.map(present -> LegendFoot.under(nothing, own, present).groups().getFirst());
     }
 
     FittedPicture fit() {
@@ -116,9 +125,16 @@ final class HardwareFitting {
         return free.zoom(scene.arrangement().bounds());
     }
 
+    /// Gives the spare width to the boxes, unless they show all details already.
+    private Scene widened(Scene scene) {
+        Rect bounds = scene.arrangement().bounds();
+        double factor = Math.min(MOST_WIDENING, WIDENED_SHARE * free.bounds().width() / (bounds.width() * free.scale(bounds)));
+        return factor < WORTHWHILE || Level.at(zoom(scene)) == Level.FULL ? scene : scene.widened(factor);
+    }
+
     private FittedPicture drawn(Scene normal) {
         LinkSet links = HardwarePicture.links(options);
-        Drawing drawing = picture.drawing(normal, options).showing(links);
+        Drawing drawing = picture.drawing(widened(normal), options).showing(links);
         DisplayList list = drawing.list(View.at(zoom(drawing.scene())), links);
         for (int i = 0; i < MOST_CORRECTIONS && free.zoom(list.bounds()) < list.view().zoom(); i++) {
             list = drawing.list(View.at(free.zoom(list.bounds()) * (1 - 0.005 * (i + 1))), links);
@@ -128,6 +144,7 @@ final class HardwareFitting {
         List<FittedPicture.Target> targets = scene.seen(list.view()).boxes().stream().filter(box -> box.id().element().isPresent())
                 .filter(box -> box.kind() != Kind.TRAY && box.kind() != Kind.FENCE_STRIP)
                 .map(box -> new FittedPicture.Target(box.id(), box.bounds(), names.named().contains(box.id()))).toList();
+        Optional<Group> legend = foot(HardwarePicture.legend(own, options, list));
         FittedPicture fitted = FittedPicture.of(list, targets, legend, area).omitting(omitted(scene));
         boolean hasAllNames = scene.arrangement().boxes().stream().filter(box -> ESSENTIAL.contains(box.kind()))
                 .allMatch(box -> names.identified().contains(box.id()));

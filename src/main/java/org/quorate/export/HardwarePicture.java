@@ -45,7 +45,9 @@ public record HardwarePicture(Optional<Snapshot> step, boolean hasShields) imple
         View view = View.at(Math.min(1, options.look().scale())).withSpare(step.isPresent());
         DisplayList list = selected(drawing, view, links(options), options.select());
         long objects = drawing.scene().arrangement().boxes().stream().filter(placed -> placed.id().isElement()).count();
-        return new Drawn(withLegend(list, drawing.scene(), options), "Cluster design with " + objects + " objects");
+        Optional<Legend> legend = legend(drawing.scene(), options, list);
+        DisplayList explained = legend.map(present -> LegendFoot.under(list, drawing.scene(), present)).orElse(list);
+        return new Drawn(explained, "Cluster design with " + objects + " objects");
     }
 
     @Override
@@ -66,14 +68,18 @@ public record HardwarePicture(Optional<Snapshot> step, boolean hasShields) imple
         return new LinkSet(Set.copyOf(options.select()), options.look().overlay().kinds());
     }
 
-    /// Adds the legend if the options ask for it.
-    static DisplayList withLegend(DisplayList list, Scene scene, ExportOptions options) {
+    /// Returns the longest legend that a picture of a scene can need, if the options ask for one.
+    static Optional<Legend> legend(Scene scene, ExportOptions options) {
         if (!options.look().legend()) {
-            return list;
+            return Optional.empty();
         }
         Overlay overlay = options.look().overlay();
-        Legend legend = overlay == Overlay.NONE ? Legend.general(scene, !options.look().marks().isEmpty()) : overlay.legend();
-        return LegendFoot.under(list, scene, legend);
+        return Optional.of(overlay == Overlay.NONE ? Legend.general(scene, !options.look().marks().isEmpty()) : overlay.legend());
+    }
+
+    /// The same for one picture. The legend of an overlay stays whole, because it also says what is absent.
+    static Optional<Legend> legend(Scene scene, ExportOptions options, DisplayList drawn) {
+        return legend(scene, options).map(all -> options.look().overlay() == Overlay.NONE ? all.limitedTo(drawn) : all);
     }
 
     /// Returns the part of a drawing that shows some objects.

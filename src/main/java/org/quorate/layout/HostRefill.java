@@ -23,7 +23,7 @@ record HostRefill(Placed host, List<Placed> seats) {
 
     /// Tries the present columns, then narrower ones. Empty if the contents do not fit.
     Optional<Laid> with(Box contents) {
-        int present = Math.max(1, (int) (room() / (Sizes.VM_WIDTH + Sizes.VM_GAP)));
+        int present = Math.max(1, (int) (room() / widestPitch()));
         return IntStream.rangeClosed(present, (int) (room() / (NARROWEST + Sizes.VM_GAP))).boxed()
                 .flatMap(count -> Stream.of(Compact.values()).map(compact -> columns(contents, count, count == present, compact)))
                 .filter(children -> bottom(children) <= host.bounds().height() - Sizes.foot(contents)).findFirst()
@@ -36,12 +36,17 @@ record HostRefill(Placed host, List<Placed> seats) {
                 host.footprint().width(), host.bounds().height(), children, false);
     }
 
+    /// After a [Widening], the columns are wider than usual.
+    private double widestPitch() {
+        return seats.stream().mapToDouble(seat -> seat.bounds().width()).reduce(Sizes.VM_WIDTH, Math::max) + Sizes.VM_GAP;
+    }
+
     private double room() {
         return host.bounds().width() - host.box().cabling().width() - Sizes.PADDING;
     }
 
     private List<Child> columns(Box contents, int count, boolean keepColumns, Compact compact) {
-        double pitch = Math.min(Sizes.VM_WIDTH + Sizes.VM_GAP, Math.floor(room() / count));
+        double pitch = Math.min(widestPitch(), Math.floor(room() / count));
         double[] heights = new double[count];
         List<Child> children = new ArrayList<>();
         for (Box box : contents.children().stream().sorted(Comparator.comparingDouble(this::formerTop)).toList()) {

@@ -71,7 +71,11 @@ final class FrontPage {
             }
         }
         counts.add(Count.of(Services.of(review.facts()).names().size(), "service"));
-        return (revision.isBlank() ? "" : "Revision " + revision + " · ") + String.join(", ", counts) + origin();
+        String size = String.join(", ", counts);
+        List<String> parts =
+                new ArrayList<>(List.of(revision.isBlank() ? "" : "Revision " + revision, review.title().contains(size) ? "" : size, origin()));
+        parts.removeIf(String::isEmpty);
+        return String.join(" · ", parts);
     }
 
     /// A design that began as a cluster may have been corrected since, and the cluster not.
@@ -80,11 +84,11 @@ final class FrontPage {
         String epoch = Optional.ofNullable(cluster.cibAttributes().get("epoch")).map(", CIB epoch "::concat).orElse("")
                 + Optional.ofNullable(cluster.cibAttributes().get("cib-last-written")).map(", written "::concat).orElse("");
         if (!review.files().isEmpty()) {
-            return " · Imported from " + Names.listed(review.files(), 4) + epoch;
+            return "Imported from " + Names.listed(review.files(), 4) + epoch;
         }
         return cluster.validateWith().isEmpty() ? ""
-                : review.changes().flatMap(Changes::asFound).isPresent() ? " · Imported from a cluster" + epoch
-                : " · Imported from a cluster%s. This report checks the design. Later edits affect the cluster only after you apply them."
+                : review.changes().flatMap(Changes::asFound).isPresent() ? "Imported from a cluster" + epoch
+                : "Imported from a cluster%s. This report checks the design. Later edits affect the cluster only after you apply them."
                         .formatted(epoch);
     }
 

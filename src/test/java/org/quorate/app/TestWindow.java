@@ -261,6 +261,11 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
         Frames.after(() -> window.open(List.of(file)));
     }
 
+    /// Begins with a sample, as the welcome page does.
+    public void beginWithSample(Design sample) {
+        Frames.after(() -> window.files().commands().beginWithSample(sample));
+    }
+
     public static Design read(Path file) {
         try {
             return DesignFile.read(file).design();

@@ -120,9 +120,9 @@ class StandingsTest {
                 .findFirst().orElseThrow();
         Placed machine = arrangement.show(facts.resources().find(moved.instance()).orElseThrow().id()).orElseThrow();
         long plan = time(outcome, TimelineStep.Kind.FENCING);
-        assertThat(at(outcomes, plan - 1).moves()).isEmpty();
+        assertThat(at(outcomes, plan).moves()).isEmpty();
         long up = outcome.timeline().getLast().typical();
-        assertThat(at(outcomes, plan).of(machine.id())).hasValueSatisfying(standing -> assertThat(standing.state()).isEqualTo(Standing.State.STARTING));
+        assertThat(at(outcomes, plan + 1).of(machine.id())).hasValueSatisfying(standing -> assertThat(standing.state()).isEqualTo(Standing.State.STARTING));
         assertThat(at(outcomes, up).of(machine.id())).contains(new Standing(Standing.State.MOVED, "on " + moved.to().orElseThrow()));
         assertThat(at(outcomes, up).arrivals().get(box("host:" + moved.to().orElseThrow()).id())).extracting(Standings.Arrival::name).contains(moved.instance().replace("vm-", ""));
         assertThat(at(outcomes, up).moves()).extracting(Standings.Move::name).contains(moved.instance());

@@ -202,4 +202,13 @@ class SignOffTest {
                     .doesNotContain("more row");
         }
     }
+
+    @Test
+    void theSubtitleDoesNotRepeatTheTitle() throws UnusableFileException {
+        Design design = DesignText.parse("two", """
+                quorate: 4
+                cluster: {name: "2 cluster nodes, 0 services", nodes: [{node: node1..node2}]}
+                """).design();
+        assertThat(new FrontPage(review(design), 0, List.of()).head().toString()).containsOnlyOnce("2 cluster nodes, 0 services");
+    }
 }

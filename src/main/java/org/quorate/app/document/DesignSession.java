@@ -235,6 +235,12 @@ public final class DesignSession {
         tellSaved();
     }
 
+    /// Records that the present design can be created again, so that only later edits count as unsaved. It is still in no file.
+    public void markReproducible() {
+        history.markSaved(design());
+        tellSaved();
+    }
+
     /// Says whether the file has ceased to hold what was saved.
     public void markLost(boolean lost) {
         history.markLost(lost);

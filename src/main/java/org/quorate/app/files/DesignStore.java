@@ -30,6 +30,7 @@ public final class DesignStore {
     private final List<Runnable> importListeners = new CopyOnWriteArrayList<>();
     private volatile Optional<Path> path = Optional.empty();
     private volatile Comments comments = Comments.NONE;
+    private Optional<String> origin = Optional.empty();
     private Runnable positionSource = () -> { };
     private FollowingDevices devices = FollowingDevices.NONE;
     private Optional<FileState> state = Optional.empty();
@@ -64,9 +65,9 @@ public final class DesignStore {
         return path;
     }
 
-    /// What the window calls the design: the file's name.
+    /// What the window calls the design: the file's name, or the title of its sample or template.
     public String name() {
-        return path.map(file -> file.getFileName().toString()).orElse("Untitled");
+        return path.map(file -> file.getFileName().toString()).or(() -> origin).orElse("Untitled");
     }
 
     /// Where files beside the design's are proposed, or beside those that it was imported from; empty: it has none yet.
@@ -110,6 +111,7 @@ public final class DesignStore {
         found = found.filter(_ -> isSameFile);
         merges.clear();
         path = opened.path();
+        origin = Optional.empty();
         comments = opened.comments();
         state = opened.state();
         devices = opened.devices();
@@ -125,6 +127,14 @@ public final class DesignStore {
     /// A new design without a file.
     public void begin(Design design) {
         open(Opened.fresh(design, List.of()));
+    }
+
+    /// Begins with a sample or template, which needs no saving until it is edited.
+    public void beginWithSample(Design design) {
+        begin(design);
+        origin = Optional.of(design.title().strip()).filter(title -> !title.isEmpty());
+        session.markReproducible();
+        listeners.forEach(Runnable::run);
     }
 
     /// Sets the action that adds the shown positions to the design.

@@ -125,6 +125,13 @@ public final class FileCommands {
         }
     }
 
+    /// The same for a sample or template.
+    public void beginWithSample(Design design) {
+        if (mayLeave()) {
+            store.beginWithSample(design);
+        }
+    }
+
     /// Opens a design, or imports the files of a cluster. What cannot be used is told, and the present design stays.
     public void open(List<Path> files) {
         if (mayLeave()) {

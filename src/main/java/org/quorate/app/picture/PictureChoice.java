@@ -21,7 +21,7 @@ final class PictureChoice extends GridPane {
     private static final double WIDTH = 270;
 
     private final ComboBox<PictureFormat> format = box("picture-format", List.of(PictureFormat.values()), PictureFormat::title);
-    private final ComboBox<Boolean> selected;
+    private final ComboBox<Content> selected;
     private final ComboBox<Overlay> overlay = box("picture-overlay", List.of(Overlay.values()), PictureChoice::title);
     private final ComboBox<Palette> colours =
             box("picture-colours", List.of(Palette.PRINT, Palette.LIGHT, Palette.DARK, Palette.HIGH_CONTRAST),
@@ -31,11 +31,21 @@ final class PictureChoice extends GridPane {
     private final CheckBox legend = new CheckBox("Title and legend below the diagram");
     private final CheckBox slide = new CheckBox("16:9 slide with readable names");
 
+    enum Content {
+        WHOLE("Whole design"), AFFECTED("Affected part, or all if it fits"), SELECTION("Selection");
+
+        private final String title;
+
+        Content(String title) {
+            this.title = title;
+        }
+    }
+
     /// @param present what the window shows, which is proposed
     /// @param hardware whether the view is Hardware, which alone has overlays and an editable format
     PictureChoice(boolean isSelected, Overlay present, boolean hardware) {
-        selected =
-                box("picture-selected", isSelected ? List.of(false, true) : List.of(false), only -> only ? "Selection" : "Whole design");
+        selected = box("picture-selected", isSelected ? List.of(Content.WHOLE, Content.SELECTION) : List.of(Content.WHOLE),
+                content -> content.title);
         overlay.setValue(hardware ? present : Overlay.NONE);
         overlay.setDisable(!hardware);
         format.getItems().removeIf(each -> !hardware && each == PictureFormat.DRAWIO);
@@ -54,6 +64,28 @@ final class PictureChoice extends GridPane {
         slide.setId("picture-slide");
         slide.disableProperty().bind(format.valueProperty().map(chosen -> !chosen.hasSize()));
         scale.disableProperty().bind(slide.disableProperty().or(slide.selectedProperty()));
+    }
+
+    /// Lets a slide show only what a what-if step affects, and proposes that.
+    void offerAffected() {
+        Runnable offer = () -> {
+            if (isSlide() == selected.getItems().contains(Content.AFFECTED)) {
+                return;
+            }
+            Content chosen = selected.getValue();
+            if (isSlide()) {
+                selected.getItems().add(Content.AFFECTED);
+            } else {
+                selected.getItems().remove(Content.AFFECTED);
+            }
+            selected.setValue(chosen == Content.SELECTION ? chosen : isSlide() ? Content.AFFECTED : Content.WHOLE);
+        };
+        slide.selectedProperty().subscribe(offer);
+        format.valueProperty().subscribe(offer);
+    }
+
+    boolean isWhole() {
+        return selected.getValue() == Content.WHOLE;
     }
 
     /// Proposes a slide, which needs its room for the diagram.
@@ -94,6 +126,6 @@ final class PictureChoice extends GridPane {
     ExportOptions options(List<ElementId> selection, List<Finding> findings) {
         Look look = Look.PRINT.withColours(colours.getValue()).withOverlay(overlay.getValue(), findings).withLegend(legend.isSelected())
                 .withScale(scale.getValue());
-        return ExportOptions.DEFAULT.withLook(look).withSelect(selected.getValue() ? selection : List.of());
+        return ExportOptions.DEFAULT.withLook(look).withSelect(selected.getValue() == Content.SELECTION ? selection : List.of());
     }
 }

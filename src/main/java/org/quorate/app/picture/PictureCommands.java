@@ -72,6 +72,9 @@ public final class PictureCommands {
                 new PictureChoice(!selection.isEmpty(), shown.overlay().get(), shown.view().get() instanceof HardwarePicture);
         String heading = "Export a picture" + (store.found().isPresent() ? " of the design, with all changes since the import" : "");
         Presentation presentation = shown.presentation();
+        if (presentation.framesStep()) {
+            choice.offerAffected();
+        }
         if (presentation.isOn()) {
             choice.proposeSlide();
         }
@@ -96,7 +99,8 @@ public final class PictureCommands {
     private ExportOptions options(PictureChoice choice, ViewPicture view, Caption caption) {
         ExportOptions chosen = choice.options(selected(), shown.findings().get());
         ExportOptions plain = chosen.withLook(chosen.look().withSeen(session.facts().observed()).withView(view));
-        return choice.isSlide() ? SlidePicture.options(plain, caption.text(), caption.detail(), shown.presentation().frames()) : plain;
+        boolean frames = shown.presentation().frames() && !choice.isWhole();
+        return choice.isSlide() ? SlidePicture.options(plain, caption.text(), caption.detail(), frames) : plain;
     }
 
     private void say(String message) {

@@ -62,6 +62,9 @@ record ObjectCaptions(Facts facts, Placement placement) {
     }
 
     private static String fencing(Shield shield) {
-        return String.join("; ", shield.description()) + ".";
+        List<String> lines = shield.description();
+        // The first line would repeat the condition of a level.
+        boolean levelsSayAll = shield.state() == Shield.State.LIMITED && !shield.levels().isEmpty();
+        return (levelsSayAll ? "Fencing: " + String.join("; ", lines.subList(1, lines.size())) : String.join("; ", lines)) + ".";
     }
 }

@@ -42,7 +42,11 @@ final class PresentButtons {
         whatIf = running(Command.WHAT_IF_MODE);
         scenarios = button("scenarios", Command.SCENARIOS.icon().orElseThrow(), "Simulate a saved scenario", this::showScenarios);
         frame = button("frame", "mdi2f-fit-to-page-outline", "Show everything, or only what is affected", presentation::toggleFraming);
-        picture = running(Command.EXPORT_PICTURE);
+        picture = button(Command.EXPORT_PICTURE.id(), Command.EXPORT_PICTURE.icon().orElseThrow(),
+                ("Save this picture as a slide  " + actions.get(Command.EXPORT_PICTURE).keyText()).strip(),
+                () -> actions.run(Command.EXPORT_PICTURE));
+        picture.setText("Slide…");
+        picture.getStyleClass().remove("icon-button");
         leave = button("leave", "mdi2c-close", "Leave  Esc", presentation::leave);
     }
 

@@ -113,6 +113,11 @@ public final class Presentation {
         return frames && host.canvas().model().probe().map(Probe::showsShields).orElse(true);
     }
 
+    /// Whether the window shows a step that a slide may limit to what it affects.
+    public boolean framesStep() {
+        return frames() && playback().filter(Playback::hasSteps).isPresent();
+    }
+
     /// Returns the words for a slide of what the window shows.
     public Caption slideCaption() {
         Optional<Caption> ofStep = playback().filter(Playback::hasSteps).map(Playback::caption);

@@ -14,6 +14,7 @@ import org.quorate.app.control.Hints;
 import org.quorate.app.control.Labels;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
+import org.quorate.model.Design;
 
 /// The content of the status bar: the to-do list or the lines of a mode, the selected diagram line, and the save state.
 public final class StatusItems {
@@ -52,7 +53,8 @@ public final class StatusItems {
         selectedLine.managedProperty().bind(selectedLine.textProperty().isNotEmpty());
         Hints.on(selectedLine, selectedLine::getText);
         Runnable show = () -> {
-            saved.setText(session.isUnsaved() ? "Not saved" : "Saved");
+            boolean isInNoFile = session.saved().isEmpty() && !session.design().equals(Design.EMPTY);
+            saved.setText(session.isUnsaved() || isInNoFile ? "Not saved" : "Saved");
             selectedLine.setText(link.get().map(caption -> "Selected: " + caption).orElse(""));
         };
         selection.listen(show);

@@ -16,7 +16,7 @@ public record Reason(Key key, List<String> arguments) {
         MAJORITY("%s, %s required"),
         TWO_NODE("two_node: one vote is enough"),
         TIE_BREAKER("auto_tie_breaker: half of the votes, including %s"),
-        DEVICE("%s including %s from the quorum device, %s required"),
+        DEVICE("%s, %s required"),
         LAST_MAN_STANDING("last_man_standing: expected votes reduced to %s, %s present"),
         TOO_FEW("%s, %s required%s"),
         LAST_MAN_STOPPED("last_man_standing stops at two nodes without auto_tie_breaker: %s, %s required"),
@@ -56,11 +56,16 @@ public record Reason(Key key, List<String> arguments) {
         }
         boolean awaitsAll = waiting && total != votes.expected();
         if (awaitsAll && total >= votes.quorum()) {
-            return of(Key.WAIT_FOR_ALL, Count.of(total, "vote"), votes.expected());
+            return of(Key.WAIT_FOR_ALL, count(total, deviceVotes), votes.expected());
         }
         boolean tie = !awaitsAll && total == votes.expected() / 2 && !none;
-        return tie ? of(Key.TIE_LOST, rules.tieBreak().words()) : of(Key.TOO_FEW, Count.of(total, "vote"), votes.quorum(),
+        return tie ? of(Key.TIE_LOST, rules.tieBreak().words()) : of(Key.TOO_FEW, count(total, deviceVotes), votes.quorum(),
                 awaitsAll ? "; wait_for_all requires all %d to regain quorum".formatted(votes.expected()) : "");
+    }
+
+    /// Names the quorum device's share, without which the votes would not match the nodes.
+    private static String count(int total, int deviceVotes) {
+        return Count.of(total, "vote") + (deviceVotes > 0 ? " including %d from the quorum device".formatted(deviceVotes) : "");
     }
 
     private static Reason quorate(VoteRules rules, NodeVotes votes, int deviceVotes) {
@@ -72,10 +77,10 @@ public record Reason(Key key, List<String> arguments) {
             return of(Key.TWO_NODE);
         }
         if (deviceVotes > 0 && total - deviceVotes < votes.quorum()) {
-            return of(Key.DEVICE, Count.of(total, "vote"), deviceVotes, votes.quorum());
+            return of(Key.DEVICE, count(total, deviceVotes), votes.quorum());
         }
         boolean shrunk = rules.lastManStanding() && total < rules.expectedAtStart() / 2 + 1;
-        return shrunk ? of(Key.LAST_MAN_STANDING, votes.expected(), total) : of(Key.MAJORITY, Count.of(total, "vote"), votes.quorum());
+        return shrunk ? of(Key.LAST_MAN_STANDING, votes.expected(), total) : of(Key.MAJORITY, count(total, deviceVotes), votes.quorum());
     }
 
     static Optional<Reason> refusal(VoteRules rules) {

@@ -206,6 +206,19 @@ class SavingTest {
     }
 
     @Test
+    void aSampleHasItsNameAndNeedsSavingOnlyAfterAnEdit(TestWindow window) throws Exception {
+        Design sample = TestWindow.read(Path.of("samples/three-roles-of-a-vm.yaml"));
+        window.beginWithSample(sample);
+        assertThat(window.stage().getTitle()).isEqualTo(sample.title() + " – Quorate");
+        assertThat(window.labels(".status-bar .label")).contains("Not saved");
+        window.beginWithSample(sample);
+        assertThat(window.dialogs().asked()).isEmpty();
+        window.commit(Edit.of("Replace", _ -> TestWindow.threeNodes()));
+        assertThat(window.session().isUnsaved()).isTrue();
+        assertThat(window.stage().getTitle()).startsWith("• ");
+    }
+
+    @Test
     void anImportedDesignIsNotSavedUntilItIsInAFile(TestWindow window) throws Exception {
         String cib = new CibExporter().export(TestWindow.threeNodes(), ExportOptions.DEFAULT).text();
         window.open(Files.writeString(window.home().resolve("cib.xml"), cib));

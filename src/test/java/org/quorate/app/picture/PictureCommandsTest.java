@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -85,7 +86,7 @@ class PictureCommandsTest {
         Frames.after(() -> {
             PictureChoice choice = new PictureChoice(true, Overlay.POWER, true);
             assertThat(choice.options(List.of(NODE), List.of()).select()).as("a finding may have made the selection").isEmpty();
-            ((ComboBox<Boolean>) choice.lookup("#picture-selected")).setValue(true);
+            ((ComboBox<PictureChoice.Content>) choice.lookup("#picture-selected")).setValue(PictureChoice.Content.SELECTION);
             ((ComboBox<Palette>) choice.lookup("#picture-colours")).setValue(Palette.DARK);
             ((CheckBox) choice.lookup("#picture-legend")).setSelected(true);
             asked.set(choice.options(List.of(NODE), List.of()));
@@ -95,5 +96,20 @@ class PictureCommandsTest {
         });
         assertThat(asked.get().select()).containsExactly(NODE);
         assertThat(asked.get().look()).isEqualTo(new ExportOptions.Look(Palette.DARK, Overlay.POWER, true, 1, List.of(), Optional.empty()));
+    }
+
+    @Test
+    void aSlideOfAStepSaysThatItShowsTheAffectedPart() throws Exception {
+        List<Object> contents = new ArrayList<>();
+        Frames.after(() -> {
+            PictureChoice choice = new PictureChoice(false, Overlay.NONE, true);
+            ComboBox<?> content = (ComboBox<?>) choice.lookup("#picture-selected");
+            choice.offerAffected();
+            choice.proposeSlide();
+            contents.add(content.getValue());
+            ((CheckBox) choice.lookup("#picture-slide")).setSelected(false);
+            contents.add(content.getValue());
+        });
+        assertThat(contents).containsExactly(PictureChoice.Content.AFFECTED, PictureChoice.Content.WHOLE);
     }
 }

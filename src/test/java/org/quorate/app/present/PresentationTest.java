@@ -130,7 +130,9 @@ class PresentationTest {
         presentOnAProjector();
 
         click("node3");
-        assertThat(caption()).contains("Cluster node: has a vote", "does not start, stop or move this VM", "Level 1");
+        assertThat(caption()).contains("Cluster node in a VM on kvm1: has a vote", "does not start, stop or move this VM", "Level 1")
+                .containsOnlyOnce("kvm1 is up and runs node3");
+        assertThat(texts()).extracting(Shape.Text::text).anyMatch(text -> text.contains("not in the cluster"));
         click("mail");
         assertThat(caption()).contains("has no vote and is no node", "vm-mail");
         click("shop");
@@ -143,10 +145,11 @@ class PresentationTest {
         assertReadable("node01", "node16");
         type("node05");
         press(KeyCode.ENTER);
-        assertThat(caption()).contains("node05", "Step 1 of");
+        assertThat(caption()).contains("Host node05 fails.", "Step 1 of");
         press(KeyCode.END);
         assertThat(caption()).contains("If host node05 fails, 4 services are down", "Showing 5 of 16 hosts.");
-        assertReadable("node05", "node06", "node09", "guest05", "guest21", "guest37", "guest53");
+        assertReadable("node05", "node06", "node09", "guest05", "guest21", "guest37", "guest53", "web05", "db53");
+        assertThat(window.lookup("#present-export-picture").queryButton().getText()).isEqualTo("Slide…");
         assertThat(diagram().getWidth() * diagram().getHeight()).isGreaterThan(0.75 * 1280 * 720);
         for (Node button : window.lookup("#present-buttons .button").queryAll()) {
             assertThat(scene().getRoot().getLayoutBounds().contains(button.localToScene(button.getLayoutBounds()))).isTrue();

@@ -102,10 +102,13 @@ class SnapshotTest {
         String machine = outcomes.getLast().fates(Turn.MOVED).map(Fate::instance).filter(name -> name.startsWith("vm-")).findFirst().orElseThrow();
         String inside = outcomes.getLast().fates(Turn.RESTARTED).map(Fate::instance).findFirst().orElseThrow();
         Snapshot fenced = Snapshot.of(facts, outcomes, time(outcomes, Kind.FENCING));
-        assertThat(run(fenced, machine).progress()).isEqualTo(Progress.STARTING);
+        assertThat(run(fenced, machine).progress()).as("the step shows the fencing alone").isEqualTo(Progress.WAITING);
+        assertThat(run(Snapshot.of(facts, outcomes, fenced.millis() + 1), machine).progress()).isEqualTo(Progress.STARTING);
         assertThat(run(fenced, inside).progress()).isEqualTo(Progress.WAITING);
         assertThat(run(fenced, inside).waits()).as("no fencing").isEmpty();
-        assertThat(run(Snapshot.of(facts, outcomes, time(outcomes, Kind.CONNECTION)), inside).progress()).isEqualTo(Progress.STARTING);
+        Snapshot connected = Snapshot.of(facts, outcomes, time(outcomes, Kind.CONNECTION));
+        assertThat(connected.awaitsStart(run(connected, inside))).isTrue();
+        assertThat(run(Snapshot.of(facts, outcomes, connected.millis() + 1), inside).progress()).isEqualTo(Progress.STARTING);
     }
 
     @Test

@@ -196,7 +196,7 @@ class TimelineTest {
                 Arguments.of(three(), "standby:node1", "STOP", "web stops on node1."),
                 Arguments.of(Designs.cluster().hosts(3).remote("remote1").fenceEach(), "remote1-host", "DETECTION",
                         "The connection monitor detects the loss of remote1."),
-                Arguments.of(Designs.cluster().host("a").node("a").on("a", "a").host("b").node("b").on("b", "b"), "host:a", "EVENT", "host a fails."));
+                Arguments.of(Designs.cluster().host("a").node("a").on("a", "a").host("b").node("b").on("b", "b"), "host:a", "EVENT", "Host a fails."));
     }
 
     @ParameterizedTest(name = "{1}: {3}")

@@ -223,7 +223,7 @@ public final class TimelineBar extends VBox implements Playback {
             // "continues unchanged" would hide an outage that the cluster does not notice
             boolean isUnnoticed = outcome.timeline().size() == 1 && !outcome.unavailable().isEmpty();
             words.setText(playthrough.summary().filter(_ -> isUnnoticed).map(ImpactSummary::verdict)
-                    .orElseGet(() -> sentence(moment.step().text())));
+                    .orElseGet(() -> moment.step().text()));
             detail.setText(detail(moment));
         }
         words.setTooltip(new Tooltip(words.getText()));
@@ -238,10 +238,6 @@ public final class TimelineBar extends VBox implements Playback {
     }
 
     /// With a capital letter where it begins with an article: a name stays as it is written.
-    private static String sentence(String text) {
-        return text.replaceFirst("^the ", "The ").replaceFirst("^a network ", "A network ");
-    }
-
     private String detail(Playthrough.Moment moment) {
         List<String> parts = new ArrayList<>(List.of(number()));
         if (moment.step().kind() != TimelineStep.Kind.EVENT) {

@@ -44,6 +44,23 @@ final class EventPhrases {
         };
     }
 
+    /// Whether the phrase of an event begins with a name, which keeps its case at the start of a sentence.
+    boolean beginsWithName(Event event) {
+        return switch (event) {
+            case Event.Fail(Part part) -> isBareName(part);
+            case Event.Crash(Part part, var _) -> isBareName(part);
+            case Event.Return(Part part) -> isBareName(part);
+            case Event.Shutdown(Part node) -> isBareName(node);
+            case Event.Standby _, Event.Maintenance _, Event.StartFails _, Event.StopFails _, Event.Reachability _, Event.Move _ -> true;
+            case Event.Ticket _, Event.Split _, Event.Cut _, Event.ColdStart _, Event.Join _ -> false;
+        };
+    }
+
+    private boolean isBareName(Part part) {
+        boolean isWhole = part.aspect() == Part.Aspect.WHOLE || part.aspect() == Part.Aspect.API;
+        return isWhole && elements.find(part.element()).map(element -> names.of(element).equals(element.name())).orElse(true);
+    }
+
     private String part(Part part) {
         String name = name(part.element());
         return switch (part.aspect()) {

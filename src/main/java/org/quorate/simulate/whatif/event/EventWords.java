@@ -238,6 +238,11 @@ public final class EventWords {
         return phrases.of(event);
     }
 
+    /// Whether the phrase of an event begins with a name, which must not be capitalised.
+    public boolean beginsWithName(Event event) {
+        return phrases.beginsWithName(event);
+    }
+
     public String of(Event event) {
         return switch (event) {
             case Event.Fail(Part part) -> of(part);

@@ -18,6 +18,11 @@ public record RequestedMoves(Decision decision, List<Fate> fates) {
                 : words.phrase(event);
     }
 
+    /// Whether the phrase of an event begins with a name.
+    public boolean beginsWithName(Event event, EventWords words) {
+        return event instanceof Event.Move move ? arrives(move) : words.beginsWithName(event);
+    }
+
     /// Returns a clause such as `web does not move to node2` for each move without a lasting effect.
     public List<String> refusals(List<Event> events) {
         return events.stream().filter(Event.Move.class::isInstance).map(Event.Move.class::cast).filter(move -> !arrives(move))

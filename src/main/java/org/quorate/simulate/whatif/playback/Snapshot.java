@@ -239,9 +239,9 @@ public final class Snapshot {
             return new Run(fate, Progress.SETTLED, fate.to(), List.of());
         }
         if (fate.turn() == Turn.PROMOTED || fate.turn() == Turn.DEMOTED || fate.turn() == Turn.MIGRATED) {
-            return new Run(fate, starts.stream().anyMatch(step -> millis >= step.begin()) ? Progress.STARTING : Progress.UNTOUCHED, fate.from(), List.of());
+            return new Run(fate, starts.stream().anyMatch(this::hasBegun) ? Progress.STARTING : Progress.UNTOUCHED, fate.from(), List.of());
         }
-        if (starts.stream().anyMatch(step -> millis >= step.begin())) {
+        if (starts.stream().anyMatch(this::hasBegun)) {
             return new Run(fate, Progress.STARTING, Optional.empty(), List.of());
         }
         Optional<TimelineStep> failure = failure(fate.resource()).or(() -> fate.from().flatMap(this::machine).flatMap(this::failure));
@@ -255,6 +255,21 @@ public final class Snapshot {
             return new Run(fate, Progress.UNTOUCHED, fate.from(), List.of());
         }
         return isNoticed(lost) ? new Run(fate, Progress.WAITING, Optional.empty(), pending(lost, starts)) : new Run(fate, Progress.UNNOTICED, Optional.empty(), List.of());
+    }
+
+    /// A step begins at the instant at which its cause ends. That instant shows the cause alone: fencing first, then the start.
+    private boolean hasBegun(TimelineStep step) {
+        return millis > step.begin() || millis >= step.typical();
+    }
+
+    /// Whether an instance only awaits its start: it was stopped cleanly, or the VM of its guest node is on its way up or back.
+    public boolean awaitsStart(Run run) {
+        if (run.progress() != Progress.WAITING || isObserved()) {
+            return false;
+        }
+        Optional<Fate> machine = run.fate().from().flatMap(this::machine).flatMap(now::fate).filter(fate -> fate.turn() != Turn.KEPT);
+        return run.fate().to().isPresent() && (machine.filter(fate -> run(fate).node().isPresent()).isPresent()
+                || steps(run.fate()).stream().anyMatch(step -> step.kind() == Kind.STOP && millis >= step.typical()));
     }
 
     /// the resource that brings a remote or guest node

@@ -23,6 +23,7 @@ import org.quorate.simulate.whatif.timeline.TimelineStep.Ending;
 import org.quorate.simulate.whatif.timeline.TimelineStep.Kind;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
+import org.quorate.text.Sentence;
 
 /// When things happen: a typical time and the worst that the design's timeouts allow, phase after phase. Typical times of fencing and
 /// booting are experience, not configuration.
@@ -95,7 +96,8 @@ public final class Timeline {
             case Event.Ticket _, Event.Split _, Event.Join _, Event.Reachability _ -> Stream.empty();
         }).toList();
         String what = events.stream().map(event -> moves.phrase(event, words)).collect(Collectors.joining(", "));
-        return new TimelineStep(Kind.EVENT, Lane.EVENTS, Ending.DONE, 0, 0, 0, what, what + end, elements, "");
+        String start = events.isEmpty() || moves.beginsWithName(events.getFirst(), words) ? what : Sentence.capitalised(what);
+        return new TimelineStep(Kind.EVENT, Lane.EVENTS, Ending.DONE, 0, 0, 0, what, start + end, elements, "");
     }
 
     private Stream<ElementId> element(String node) {

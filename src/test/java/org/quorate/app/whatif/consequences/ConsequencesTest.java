@@ -207,7 +207,7 @@ class ConsequencesTest {
         List<Row> waiting = rows(Snapshot.of(facts, outcomes, fenced - 1), false);
         assertThat(verdict(waiting, "node3 waits for fencing until ").sign()).isEqualTo(Sign.WAITING);
         assertThat(all(waiting, Instance.class)).isNotEmpty().allSatisfy(row -> assertThat(row.turn() + " " + row.why()).isEqualTo("waiting for fencing of node3"));
-        assertThat(all(rows(Snapshot.of(facts, outcomes, fenced), false), Instance.class)).extracting(Instance::turn).contains("starting");
+        assertThat(all(rows(Snapshot.of(facts, outcomes, fenced + 1), false), Instance.class)).extracting(Instance::turn).contains("starting");
     }
 
     @Test
