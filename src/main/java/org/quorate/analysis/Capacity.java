@@ -140,7 +140,23 @@ public final class Capacity {
     ///
     /// @param allowed whether a virtual machine may run on a node
     public List<Primitive> homeless(Collection<Node> hosts, BiPredicate<Primitive, Node> allowed) {
-        List<Free> free = hosts.stream().map(host -> new Free(host, new LinkedHashMap<>(offer(host)))).toList();
+        return pack(empty(hosts), allowed);
+    }
+
+    /// Returns the capacity that each node has left in the arrangement of [#homeless].
+    public Map<Node, Map<String, Integer>> left(Collection<Node> hosts, BiPredicate<Primitive, Node> allowed) {
+        List<Free> free = empty(hosts);
+        pack(free, allowed);
+        Map<Node, Map<String, Integer>> left = new LinkedHashMap<>();
+        free.forEach(host -> left.put(host.node, host.left));
+        return left;
+    }
+
+    private List<Free> empty(Collection<Node> hosts) {
+        return hosts.stream().map(host -> new Free(host, new LinkedHashMap<>(offer(host)))).toList();
+    }
+
+    private List<Primitive> pack(List<Free> free, BiPredicate<Primitive, Node> allowed) {
         Map<String, Integer> whole = new LinkedHashMap<>();
         free.forEach(host -> host.left.forEach((name, amount) -> whole.merge(name, amount, Integer::sum)));
         Set<ElementId> homeless = new HashSet<>();

@@ -71,12 +71,14 @@ final class SecondPaths {
     private Optional<Consequence> lacking(SecondPaths other, boolean isWorse) {
         Set<Purpose> purposes = EnumSet.noneOf(Purpose.class);
         Set<Part> exposed = new LinkedHashSet<>();
+        Set<String> sources = new LinkedHashSet<>();
         for (Need need : chains.keySet()) {
             boolean differs = other.chains.containsKey(need) && !Objects.equals(chains.get(need), other.chains.get(need));
             List<Part> parts = differs ? exposed(need, other) : List.of();
             if (!parts.isEmpty()) {
                 purposes.add(need.purpose());
                 exposed.addAll(parts);
+                sources.add(need.source());
             }
         }
         if (exposed.isEmpty()) {
@@ -84,6 +86,10 @@ final class SecondPaths {
         }
         String redundant = "a second path exists";
         String single = "no second path around " + Ranges.of(exposed.stream().map(this::name).toList());
+        if (isWorse && purposes.equals(Set.of(Purpose.QUORUM_DEVICE))) {
+            single += ": after such a failure, %s cannot reach the qnetd host. The votes of the cluster nodes still count"
+                    .formatted(Ranges.of(List.copyOf(sources)));
+        }
         return Optional.of(new Consequence(KEY + isWorse,
                 purposes.stream().map(Purpose::label).collect(Collectors.joining(", ", "Paths (", ")")),
                 Optional.of(Severity.WARNING).filter(_ -> isWorse), isWorse ? redundant : single, isWorse ? single : redundant,

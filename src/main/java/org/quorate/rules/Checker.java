@@ -26,6 +26,7 @@ import org.quorate.model.Topology;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalSearch;
+import org.quorate.simulate.goal.Overloads;
 import org.quorate.simulate.goal.Requirements;
 import org.quorate.simulate.goal.SearchLimits;
 
@@ -167,8 +168,9 @@ public final class Checker {
 
     private GoalMatrix withDoubts(GoalMatrix simulated, Design design, Facts facts, Supplier<CheckResult> checked) {
         Facts described = described(design, facts);
-        GoalMatrix matrix = simulated.withEmptyGoals(new Requirements(described, design).emptyGoals());
-        if (matrix.cells().stream().noneMatch(GoalDoubts::canChange)) {
+        GoalMatrix matrix =
+                Overloads.of(described).inPlainCells(simulated).withEmptyGoals(new Requirements(described, design).emptyGoals());
+        if (matrix.cells().stream().noneMatch(cell -> GoalDoubts.canChange(cell, described))) {
             return matrix;
         }
         List<GoalDoubts.Known> doubts = withUsualSeverities(checked.get(), design, facts).stream()

@@ -71,16 +71,17 @@ final class GoalDoubts {
                 && known.page(rule.id()).filter(page -> page.kind() == RulePage.Kind.CHECK).isPresent();
     }
 
-    /// Whether a service must survive, and the simulation has found no open counterexample.
-    static boolean canChange(GoalCell cell) {
-        return !cell.is(GoalVerdict.NOT_MET) && cell.requirement().filter(Requirement::mustSurvive).isPresent();
+    /// Whether a service must survive, and the simulation has found no open counterexample or has overlooked an overload.
+    static boolean canChange(GoalCell cell, Facts facts) {
+        return cell.requirement().filter(Requirement::mustSurvive).isPresent()
+                && (!cell.is(GoalVerdict.NOT_MET) || !Overloads.of(facts).misses(cell, List.of()).isEmpty());
     }
 
     GoalMatrix apply(GoalMatrix matrix) {
         List<FailureKind> fenced =
                 matrix.columns().stream().filter(column -> column.hardestFencing().isPresent()).map(GoalColumn::kind).toList();
         return matrix.withCells(
-                matrix.cells().stream().map(cell -> canChange(cell) ? apply(cell, fenced.contains(cell.kind())) : cell).toList());
+                matrix.cells().stream().map(cell -> canChange(cell, facts) ? apply(cell, fenced.contains(cell.kind())) : cell).toList());
     }
 
     private GoalCell apply(GoalCell simulated, boolean needsFencing) {

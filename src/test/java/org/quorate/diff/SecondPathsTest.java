@@ -13,6 +13,7 @@ import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
+import org.quorate.simulate.goal.WeakDesigns;
 
 class SecondPathsTest {
 
@@ -27,6 +28,14 @@ class SecondPathsTest {
             assertThat(lost.now()).contains("sw-san", "n1/port3");
         });
         assertThat(paths(one, two)).singleElement().matches(Consequence::isGain);
+    }
+
+    @Test
+    void aSingleLinkToTheQnetdHostIsExplained() {
+        Design moved = WeakDesigns.read("two-buildings", "place: site1", "place: qnetd-site");
+
+        assertThat(paths(WeakDesigns.read("two-buildings"), moved)).singleElement()
+                .satisfies(lost -> assertThat(lost.now()).contains("Suedbau-qnetd-site", "kelp3", "cannot reach the qnetd host"));
     }
 
     @Test

@@ -38,7 +38,7 @@ class GoalFixPricesTest {
         GoalAdvice.Found found = found(design, "pg-clone", FailureKind.SITE);
         Design changed = found.edit().apply(design);
 
-        assertThat(found.summary()).startsWith("Needs 1 site, 2 site links and 1 qnetd host.").doesNotContain("only if");
+        assertThat(found.summary()).startsWith("Needs 1 site and 2 site links.").doesNotContain("only if");
         assertThat(found.changes()).containsExactly(firstFixOfQuorum(design));
         assertThat(changed.topology().find(changed.topology().quorumDevice().orElseThrow().place(), Site.class)).map(Site::name)
                 .contains("qnetd-site");
@@ -48,7 +48,7 @@ class GoalFixPricesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             north | Add a direct site link between north and west             | [1 site link]
-            east  | Run the qnetd host qnetd in north with a new link to west | [1 site link, 1 qnetd host]
+            east  | Run the qnetd host qnetd in north with a new link to west | [1 site link]
             """)
     void aThirdSiteWithOneLinkGetsTheSecond(String place, String change, String hardware) {
         Design design = read("qnetd-in-east", "  siteLinks:\n", "    - {name: north}\n$0    - {name: east-north, from: east, to: north}\n",
@@ -63,7 +63,7 @@ class GoalFixPricesTest {
     void aDesignWithoutSiteLinksGetsNone() {
         Design design = read("qnetd-in-east", "  siteLinks:\n.*\n", "");
 
-        assertThat(found(design, "pg-clone", FailureKind.SITE).hardware()).containsExactly("1 site", "1 qnetd host");
+        assertThat(found(design, "pg-clone", FailureKind.SITE).hardware()).containsExactly("1 site");
     }
 
     @Test

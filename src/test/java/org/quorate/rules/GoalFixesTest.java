@@ -75,8 +75,7 @@ class GoalFixesTest {
         Design changed = found.edit().apply(design);
 
         assertThat(found.changes()).hasSize(3);
-        assertThat(found.hardware()).containsExactly("1 site", "1 array", "1 switch", "2 site links", "1 port", "4 power connections",
-                "1 qnetd host");
+        assertThat(found.hardware()).containsExactly("1 site", "1 array", "1 switch", "2 site links", "1 port", "4 power connections");
         GoalCell cell = matrix(changed).cell("shop", FailureKind.SITE).orElseThrow();
         assertIsMetOnStatedConditions(cell, found, design);
         assertThat(cell.conditions()).extracting(Assumption::name).containsOnly("feed-a", "feed-b");

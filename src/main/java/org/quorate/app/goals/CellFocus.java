@@ -14,6 +14,7 @@ import org.quorate.simulate.goal.GoalRow;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.sweep.ServiceEffect;
+import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
 import org.quorate.text.Ranges;
 
@@ -73,13 +74,20 @@ record CellFocus(GoalMatrix matrix, GoalRow row, GoalCell cell, Optional<GoalTri
 
     private String effect(ServiceEffect effect, int subjects) {
         List<String> parts = new ArrayList<>();
-        effect.downtime().ifPresent(time -> parts.add("%s down for %s %d s".formatted(Count.form(subjects, "is", "are"),
-                time.isPartial() ? "more than" : "about", time.seconds())));
+        effect.downtime().ifPresent(time -> parts.add(downtime(time, subjects)));
         if (effect.instances() < cell.service().instances()) {
             parts.add("%s %d of %d instances".formatted(Count.form(subjects, "keeps", "keep"), effect.instances(),
                     cell.service().instances()));
         }
         return effect.isDown() || parts.isEmpty() ? effect.state().text(subjects) : String.join(" and ", parts);
+    }
+
+    /// A recovery that meets the goal is worded as a success.
+    private String downtime(Downtime time, int subjects) {
+        if (verdict().equals(Optional.of(GoalVerdict.MET))) {
+            return "%s in about %d s%s".formatted(Count.form(subjects, "recovers", "recover"), time.seconds(), time.addition());
+        }
+        return "%s down for %s %d s".formatted(Count.form(subjects, "is", "are"), time.isPartial() ? "more than" : "about", time.seconds());
     }
 
     /// Names the services of other rows that the same failure can take down.

@@ -32,6 +32,7 @@ import org.quorate.model.FailureKind;
 import org.quorate.model.Settings;
 import org.quorate.simulate.goal.CauseChain;
 import org.quorate.simulate.goal.ClusterRows;
+import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalColumn;
 import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.goal.GoalMatrix;
@@ -86,8 +87,12 @@ final class GoalDetails extends VBox {
         requirement(focus);
         focus.cell().finding().filter(finding -> !finding.isOpen()).ifPresent(finding -> add(Labels.wrapped(finding.text())));
         focus.cell().gap().filter(_ -> !focus.cell().isConditional()).ifPresent(gap -> add(Labels.wrapped(gap.text())));
-        getChildren().addAll(answers.cards(focus.row().cells(focus.cell().kind())));
+        List<GoalCell> cells = focus.row().cells(focus.cell().kind());
+        int beforeExplanation = getChildren().size();
         focus.trial().ifPresent(trial -> explain(focus, trial));
+        // Questions come first only if the verdict depends on them.
+        boolean isSettled = cells.stream().allMatch(cell -> cell.gap().isEmpty() && cell.conditions().isEmpty());
+        getChildren().addAll(isSettled ? getChildren().size() : beforeExplanation, answers.cards(cells));
     }
 
     private void requirement(CellFocus focus) {
@@ -113,7 +118,7 @@ final class GoalDetails extends VBox {
 
     void showMissingData(GoalMatrix matrix) {
         begin("Missing data", Optional.empty());
-        getChildren().addAll(answers.cards(matrix.required()));
+        getChildren().addAll(answers.allCards(matrix.required()));
     }
 
     private void explain(CellFocus focus, GoalTrial trial) {
@@ -212,6 +217,10 @@ final class GoalDetails extends VBox {
         if (lost.isEmpty()) {
             showText("Quorum", column.failures().isEmpty() ? "The design has no object that can fail in this way."
                     : "After each failure of this kind, one partition keeps quorum.");
+            if (!column.quorumInDoubt().isEmpty()) {
+                note("This holds only if missing locations and cables are as assumed. Otherwise quorum is lost if %s."
+                        .formatted(column.quorumInDoubt().getFirst().phrase()));
+            }
             if (ClusterRows.isRequiredDuringMaintenance(matrix, column.kind())) {
                 note("This row is without maintenance. The rows of the services include it.");
             }
@@ -222,6 +231,10 @@ final class GoalDetails extends VBox {
     }
 
     void showFencing(GoalColumn column) {
+        if (column.lacksQuorumToFence()) {
+            showText("No node can fence if " + column.withoutQuorum().getFirst().phrase(), "Reason: no partition has quorum.");
+            return;
+        }
         column.hardestFencing().ifPresentOrElse(fencing -> {
             String means = fencing.devices().isEmpty() ? fencing.doer() : String.join(" and ", fencing.devices());
             showText(fencing.node() + (fencing.possible() ? " is fenced by " + means : " cannot be fenced"),

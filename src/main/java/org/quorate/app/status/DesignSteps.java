@@ -1,10 +1,12 @@
 package org.quorate.app.status;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
+import org.quorate.analysis.UncabledQnetd;
 import org.quorate.analysis.Votes;
 import org.quorate.app.action.Command;
 import org.quorate.app.finding.Mark;
@@ -67,6 +69,13 @@ public record DesignSteps(StepState quorum, StepState cables, StepState addresse
         if (!bare.isEmpty()) {
             return StepState.of(Mark.OPEN, "missing for " + (bare.size() == 1 ? bare.getFirst() : bare.size() + " devices"), dialog,
                     "The design specifies no network port for " + Names.listed(bare, MOST_NAMES) + ".").withBrief("missing");
+        }
+        Optional<UncabledQnetd> qnetd = UncabledQnetd.in(facts).filter(each -> !each.switches().isEmpty());
+        if (open.isEmpty() && qnetd.isPresent()) {
+            String name = qnetd.get().device().name();
+            return StepState.of(Mark.OPEN, "missing for " + name, new Destination.Run(Command.VIEW_HARDWARE),
+                    "The design specifies no network port for the qnetd host %s.".formatted(name),
+                    "Add a host with ports, and select it as the location of the quorum device.").withBrief("missing");
         }
         if (open.isEmpty()) {
             return StepState.of(Mark.DONE, "complete", new Destination.Run(Command.VIEW_HARDWARE),

@@ -14,13 +14,14 @@ import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalSearch;
 import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.goal.Premises;
 import org.quorate.simulate.goal.ScenarioVerdict;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// A goal matrix with the texts that the Goals view shows.
 ///
-/// @param causes sentences on missed and unknown goals; it can be empty
+/// @param causes sentences on missed and unknown goals, and on the premises of the others; it can be empty
 public record GoalOverview(GoalMatrix matrix, GoalTable table, String causes) {
 
     private static final int NAMED = 3;
@@ -52,6 +53,7 @@ public record GoalOverview(GoalMatrix matrix, GoalTable table, String causes) {
         if (!gaps.isEmpty()) {
             sentences.add("Some goals cannot be decided: %s.".formatted(Names.first(gaps, NAMED)));
         }
+        sentences.addAll(new Premises(facts).of(matrix, matrix.required()));
         return String.join(" ", sentences);
     }
 

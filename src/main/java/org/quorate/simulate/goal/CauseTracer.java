@@ -80,8 +80,11 @@ final class CauseTracer {
         }
         if (trial.effect().state() == ServiceEffect.State.OVERLOADED) {
             chain.add(service, trial.effect().state().text(1));
+            Optional<MissingRoom> room = Overloads.of(facts).missingRoom(trial);
+            room.ifPresent(each -> chain.add(each.node().name(), each.text(), Optional.of(each.node().element())));
+            String amount = room.map(each -> " (%s %s)".formatted(each.node().name(), each.text())).orElse("");
             return chain.end(Kind.RESOURCE, List.of(trial.effect().state().name()),
-                    Phrase.of("the remaining nodes lack capacity, and Pacemaker overloads them"));
+                    Phrase.of("the remaining nodes lack capacity%s, and Pacemaker overloads them", amount));
         }
         if (!trial.effect().isDown()) {
             return trial.effect().downtime().filter(_ -> !countsInstances).map(time -> slow(service, time))

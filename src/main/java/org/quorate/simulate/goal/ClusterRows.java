@@ -64,9 +64,7 @@ public record ClusterRows(Facts facts) {
     public Entry quorum(GoalColumn column, GoalMatrix matrix) {
         List<GoalFailure> lost = column.withoutQuorum();
         if (lost.isEmpty()) {
-            boolean isAssumed = matrix.cells().stream().filter(cell -> cell.kind() == column.kind() && cell.isConditional())
-                    .flatMap(cell -> cell.conditions().stream()).anyMatch(each -> each.fact() != MissingFact.TIMES
-                            && each.fact() != MissingFact.REPLICATION);
+            boolean isAssumed = !column.quorumInDoubt().isEmpty();
             String limit = isRequiredDuringMaintenance(matrix, column.kind()) ? "if all nodes run" : isAssumed ? "as assumed" : "";
             return column.failures().isEmpty() ? NOTHING : new Entry("Kept", limit);
         }
@@ -84,8 +82,11 @@ public record ClusterRows(Facts facts) {
         return new Entry("Fencing", "highest level needed");
     }
 
-    /// Returns the level and its method, or `Not fenced` with a node that cannot be fenced.
+    /// Returns the level and its method, or `Not fenced` with a node that cannot be fenced or with the lack of quorum.
     public Entry fencing(GoalColumn column) {
+        if (column.lacksQuorumToFence()) {
+            return new Entry("Not fenced", "no quorum");
+        }
         boolean losesGuest = column.kind() == FailureKind.CRASH && facts.nodes().of(Node.Kind.GUEST).findAny().isPresent();
         return column.hardestFencing().map(this::fencing).orElse(losesGuest ? new Entry("VM stop", "") : NOTHING);
     }

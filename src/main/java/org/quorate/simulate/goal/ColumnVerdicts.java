@@ -45,8 +45,9 @@ final class ColumnVerdicts {
         List<GoalCell> cells = requirements.stream().map(each -> cell(service, atRest, each, gap)).filter(ColumnVerdicts::applies).toList();
         if (cells.isEmpty()) {
             GoalCell plain = cell(service, atRest, SURVIVAL, gap);
-            return new GoalCell(service, kind, Optional.empty(), Optional.empty(), plain.trials().stream().findFirst(), List.of(),
-                    plain.trials(), plain.gap(), List.of());
+            // The cell shows the trial that it would show with a goal.
+            return new GoalCell(service, kind, Optional.empty(), Optional.empty(), plain.worst(), List.of(), plain.trials(), plain.gap(),
+                    List.of());
         }
         GoalCell worst = Collections.min(cells,
                 Comparator.comparing((GoalCell cell) -> cell.verdict().orElseThrow()).thenComparing(GoalCell::isConditional)

@@ -41,7 +41,7 @@ public record GoalCell(GoalService service, FailureKind kind, Optional<Requireme
         return new GoalCell(service, kind, requirement, atBestAccepted(), worst, misses, trials, gap, conditions, Optional.of(doubt));
     }
 
-    /// Adds counterexamples to a cell that has no open one. They replace the results of the same failures.
+    /// Adds counterexamples. They replace the results of the same failures.
     public GoalCell withMisses(List<GoalMiss> proved) {
         if (proved.isEmpty()) {
             return this;

@@ -20,7 +20,6 @@ import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Scenario;
 import org.quorate.model.Settings;
-import org.quorate.model.SharedStorage;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.TicketConstraint;
@@ -127,7 +126,10 @@ public final class GoalSearch {
 
     private GoalColumn column(FailureKind kind) {
         List<GoalFailure> failures = search(kind, false).failures();
-        return new GoalColumn(kind, failures, failures.stream().filter(each -> !plan(each).isQuorate()).toList(),
+        List<GoalFailure> withoutQuorum = failures.stream().filter(each -> !plan(each).isQuorate()).toList();
+        List<GoalFailure> inDoubt = withoutQuorum.isEmpty()
+                ? worstCases.computeIfAbsent(kind, this::worstCases).get().withoutQuorum(Set.copyOf(failures)) : List.of();
+        return new GoalColumn(kind, failures, withoutQuorum, inDoubt,
                 failures.stream().map(this::plan).filter(FencingPlan::isQuorate).flatMap(plan -> plan.duties().stream())
                         .map(whatIf().fencingStage()::result).max(BY_DIFFICULTY));
     }
@@ -183,7 +185,8 @@ public final class GoalSearch {
     private List<Assumption> assumptions(List<GoalColumn> columns) {
         SweepAssumptions outside = SweepAssumptions.of(facts);
         return Stream.of(facts.gaps().stream().map(gap -> gap.text() + "."), outside.quorum().stream(), outside.fencing().stream(),
-                outside.storage().stream(), mirrors(facts), cabling(columns), columns.stream().flatMap(GoalSearch::restarts))
+                outside.storage().stream(), new Premises(facts).all(), cabling(columns),
+                columns.stream().flatMap(GoalSearch::restarts))
                 .flatMap(each -> each).distinct().map(Assumption::note).toList();
     }
 
@@ -193,14 +196,6 @@ public final class GoalSearch {
             case COLD_START -> Stream.of(ColdStartCaveats.BOOT, ColdStartCaveats.BMC).map(gap -> gap.text() + ".");
             default -> Stream.empty();
         };
-    }
-
-    /// Returns the condition on which mirrored volumes count as redundant.
-    private static Stream<String> mirrors(Facts facts) {
-        List<String> volumes = facts.topology().all(SharedStorage.class).flatMap(storage -> storage.luns().stream())
-                .filter(lun -> !lun.mirrors().isEmpty()).map(SharedStorage.Lun::name).distinct().toList();
-        return volumes.isEmpty() ? Stream.empty() : Stream.of(
-                "Assuming that the mirroring of %s is synchronous and fails over automatically.".formatted(ChainBuilder.listed(volumes)));
     }
 
     /// Names the missing cabling on which the failures of switches and site links depend.

@@ -31,6 +31,8 @@ public enum MissingFact {
     VOLUME("volume"),
     /// The typical start and promote times of a database.
     TIMES("typical time"),
+    /// The memory of a machine, or the utilization of a node or VM resource. It makes no verdict conditional.
+    CAPACITY("capacity"),
     /// Whether a replica or a mirror has all commits. The object is the replicated resource, or a storage with a copy of the volume.
     REPLICATION("replication mode"),
     /// Something that the design cannot state, or that makes no verdict conditional. The assumption has no object.

@@ -44,14 +44,39 @@ public final class Overloads {
         List<GoalMiss> misses = new ArrayList<>();
         GoalService service = cell.service();
         for (GoalTrial trial : isPossible ? cell.trials() : List.<GoalTrial>of()) {
-            ServiceEffect effect = trial.service().equals(service.name()) ? effect(service, events(trial), trial.effect()) : trial.effect();
-            if (effect.state() == ServiceEffect.State.OVERLOADED) {
-                GoalTrial missed = new GoalTrial(trial.service(), trial.preparation(), trial.condition(), trial.failure(), effect);
+            GoalTrial missed = corrected(service, trial);
+            if (missed.effect().state() == ServiceEffect.State.OVERLOADED) {
                 Optional<Settings.Waiver> waiver = waivers.stream().filter(each -> trial.failure().isAccepted(service, each)).findFirst();
                 misses.add(new GoalMiss(service, cell.kind(), cell.requirement().orElseThrow(), missed, waiver));
             }
         }
         return misses;
+    }
+
+    /// Shows the overloads in the cells that no goal requires, so that a failure has the same result with and without a goal.
+    public GoalMatrix inPlainCells(GoalMatrix matrix) {
+        return isPossible ? matrix.withCells(matrix.cells().stream().map(cell -> cell.verdict().isEmpty() ? plain(cell) : cell).toList())
+                : matrix;
+    }
+
+    private GoalCell plain(GoalCell cell) {
+        List<GoalTrial> trials = cell.trials().stream().map(trial -> corrected(cell.service(), trial)).toList();
+        if (trials.equals(cell.trials())) {
+            return cell;
+        }
+        List<GoalTrial> sorted = trials.stream().sorted(GoalTrial.BY_IMPACT.reversed()).toList();
+        Optional<GoalTrial> worst = cell.worst().filter(trial -> trial.effect().isDown()).or(() -> Optional.of(sorted.getFirst()));
+        return new GoalCell(cell.service(), cell.kind(), Optional.empty(), Optional.empty(), worst, List.of(), sorted, Optional.empty(),
+                List.of());
+    }
+
+    private GoalTrial corrected(GoalService service, GoalTrial trial) {
+        ServiceEffect effect = trial.service().equals(service.name()) ? effect(service, events(trial), trial.effect()) : trial.effect();
+        return new GoalTrial(trial.service(), trial.preparation(), trial.condition(), trial.failure(), effect);
+    }
+
+    Optional<MissingRoom> missingRoom(GoalTrial trial) {
+        return MissingRoom.on(facts, remainingNodes(events(trial)));
     }
 
     private List<Event> events(GoalTrial trial) {

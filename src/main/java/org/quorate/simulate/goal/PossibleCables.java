@@ -17,6 +17,7 @@ import org.quorate.analysis.Flow;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.PortSwitches;
+import org.quorate.analysis.UncabledQnetd;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
@@ -26,6 +27,8 @@ import org.quorate.model.Pdu;
 import org.quorate.model.Port;
 import org.quorate.model.Primitive;
 import org.quorate.model.SharedStorage;
+import org.quorate.model.Site;
+import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 
@@ -53,6 +56,8 @@ final class PossibleCables {
             found.topology.all(Primitive.class).forEach(found::addClients);
             found.addRemoteAddresses();
             found.addUplinks();
+            UncabledQnetd.in(facts).ifPresent(found::addQnetd);
+            found.topology.all(Site.class).forEach(found::addTransit);
         }
         return found.all;
     }
@@ -80,6 +85,24 @@ final class PossibleCables {
         Part bmc = Part.controller(host.id());
         for (ManagementController controller : host.controller().stream().toList()) {
             addAppliance(bmc, "the BMC of " + host.name(), controller.port(), controller.address(), List.of(bmc));
+        }
+    }
+
+    private void addQnetd(UncabledQnetd qnetd) {
+        Part whole = Part.of(qnetd.device().id());
+        all.add(new PossibleDependency(MissingFact.PORTS, whole, qnetd.device().name(), qnetd.switches(), List.of(whole)));
+    }
+
+    /// A site link names no switch. A site between two others is assumed to pass their traffic only while one of its switches works.
+    private void addTransit(Site site) {
+        List<SiteLink> links =
+                topology.all(SiteLink.class).filter(link -> link.from().equals(site.id()) || link.to().equals(site.id())).toList();
+        long neighbours = links.stream().map(link -> link.from().equals(site.id()) ? link.to() : link.from()).distinct().count();
+        if (neighbours > 1) {
+            List<ElementId> own = switches.stream().map(Element::id)
+                    .filter(id -> facts.endpoints().of(Part.of(id)).site().equals(Optional.of(site.id()))).toList();
+            all.add(new PossibleDependency(MissingFact.UPLINKS, Part.of(site.id()), "the route through " + site.name(), own,
+                    links.stream().map(link -> Part.of(link.id())).toList(), own));
         }
     }
 

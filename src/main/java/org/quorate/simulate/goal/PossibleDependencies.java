@@ -16,6 +16,7 @@ import org.quorate.analysis.Flow;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.StorageUse;
+import org.quorate.analysis.UncabledQnetd;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Equipment;
@@ -96,7 +97,7 @@ final class PossibleDependencies {
                 .forEach(feed -> add(MissingFact.PLACE, feed, sites, whole(feed)));
         topology.all(Pdu.class).filter(pdu -> pdu.rack().isEmpty())
                 .forEach(pdu -> add(MissingFact.PLACE, pdu, joined(sites, ids(Rack.class)), whole(pdu)));
-        addQnetd(joined(places, ids(Host.class, this::isHypervisor)));
+        addQnetd(joined(places, ids(Host.class, this::isHypervisor), sources, switches));
     }
 
     private void addQnetd(List<ElementId> candidates) {
@@ -159,6 +160,7 @@ final class PossibleDependencies {
         }
         topology.all(Pdu.class).filter(pdu -> pdu.feed().isEmpty())
                 .forEach(pdu -> add(MissingFact.FEED, pdu, ids(PowerFeed.class), whole(pdu)));
+        UncabledQnetd.in(facts).ifPresent(qnetd -> add(MissingFact.SUPPLY, qnetd.device(), qnetd.sources(), whole(qnetd.device())));
     }
 
     /// Data on no known storage can be on any. If the design has none, it still has a place and a power source.

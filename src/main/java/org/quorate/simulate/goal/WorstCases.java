@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -89,6 +90,12 @@ final class WorstCases {
     /// Returns the failures whose result a missing fact may change.
     Stream<GoalFailure> failures() {
         return origins.values().stream().map(Origin::failure);
+    }
+
+    /// Returns those of some failures after which no partition has quorum if the answers are the worst.
+    List<GoalFailure> withoutQuorum(Set<GoalFailure> among) {
+        return origins.entrySet().stream().filter(each -> among.contains(each.getValue().failure()))
+                .filter(each -> !context.runner().plan(each.getKey()).isQuorate()).map(each -> each.getValue().failure()).toList();
     }
 
     /// @param isAccepted whether the risk of a failure is accepted for the service

@@ -173,7 +173,7 @@ final class GoalCombinations {
             return Optional.empty();
         }
         Optional<GoalAdvice> faster = target.tightestRecovery(after).filter(Recovery::isThin).flatMap(thin -> withSpareTime(changed, thin));
-        return faster.or(() -> Optional.of(changed.advice(start.design(), target.result(after), guard.prices())));
+        return faster.or(() -> Optional.of(changed.advice(start.design(), target.result(after, changed.facts()), guard.prices())));
     }
 
     private Optional<String> objection(GoalMatrix after, ChangeGuard guard) {
@@ -194,7 +194,7 @@ final class GoalCombinations {
             ChangeGuard guard = ChangeGuard.ofGoalFix(unchanged, checked);
             boolean isFaster = target.tightestRecovery(after).filter(each -> each.secondsLeft() > thin.secondsLeft()).isPresent();
             if (isFaster && target.missesIn(after).isEmpty() && objection(after, guard).isEmpty()) {
-                return Optional.of(variant.advice(start.design(), target.result(after), guard.prices()));
+                return Optional.of(variant.advice(start.design(), target.result(after, variant.facts()), guard.prices()));
             }
         }
         return Optional.empty();

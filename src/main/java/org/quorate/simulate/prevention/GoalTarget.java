@@ -3,7 +3,9 @@ package org.quorate.simulate.prevention;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
 import org.quorate.model.FailureKind;
 import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.GoalCell;
@@ -11,6 +13,7 @@ import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.MissingFact;
+import org.quorate.simulate.goal.Premises;
 import org.quorate.simulate.goal.Requirement;
 import org.quorate.simulate.safety.GoalChanges;
 import org.quorate.text.Ranges;
@@ -56,8 +59,9 @@ record GoalTarget(GoalMatrix before, List<GoalCell> cells) {
         return targets(after).flatMap(Recovery::of).min(Recovery.TIGHTEST_FIRST);
     }
 
-    /// Returns a sentence such as `Afterwards shop can survive any network failure.`, with the conditions that remain.
-    String result(GoalMatrix after) {
+    /// Returns a sentence such as `Afterwards shop can survive any network failure.`, with the conditions that remain,
+    /// and one for each of its [Premises].
+    String result(GoalMatrix after, Facts facts) {
         FailureKind kind = cells.getFirst().kind();
         List<GoalCell> gained = before.cells().stream().filter(cell -> cell.kind() == kind && cell.is(GoalVerdict.NOT_MET))
                 .flatMap(cell -> same(cell, after).stream()).filter(GoalChanges::isPromised).toList();
@@ -65,8 +69,9 @@ record GoalTarget(GoalMatrix before, List<GoalCell> cells) {
         Requirement common = all.stream().map(each -> each.text(kind)).distinct().count() == 1 ? all.getFirst()
                 : new Requirement(Optional.empty(), all.stream().allMatch(Requirement::mustSurvive), Optional.empty(), 1, false);
         boolean hasRisks = gained.stream().anyMatch(cell -> cell.is(GoalVerdict.ACCEPTED) || !cell.misses().isEmpty());
-        return "Afterwards %s can %s%s%s.".formatted(Ranges.of(gained.stream().map(cell -> cell.service().name()).toList()),
+        String result = "Afterwards %s can %s%s%s.".formatted(Ranges.of(gained.stream().map(cell -> cell.service().name()).toList()),
                 common.text(kind), hasRisks ? ", apart from accepted risks" : "", conditions(gained));
+        return Stream.concat(Stream.of(result), new Premises(facts).of(after, gained).stream()).collect(Collectors.joining(" "));
     }
 
     /// The time that is left for a database comes first, so that it is always named.

@@ -7,7 +7,6 @@ import java.util.function.ToLongFunction;
 import org.quorate.analysis.Endpoints;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Element;
-import org.quorate.model.ElementId;
 import org.quorate.model.Equipment;
 import org.quorate.model.Host;
 import org.quorate.model.Machine;
@@ -53,7 +52,7 @@ final class NeededHardware {
                 needed.add(Count.of(added, item.one(), item.many()));
             }
         }
-        if (!placesOfQnetd(before).containsAll(placesOfQnetd(after))) {
+        if (hasSeparateQnetd(after) && !hasSeparateQnetd(before)) {
             needed.add("1 qnetd host");
         }
         return List.copyOf(needed);
@@ -64,10 +63,9 @@ final class NeededHardware {
                 + topology.all(Host.class).filter(host -> host.controller().flatMap(ManagementController::power).isPresent()).count();
     }
 
-    /// Returns the place of a qnetd host that is not one of the design's machines. The place itself can be unknown.
-    private static List<Optional<ElementId>> placesOfQnetd(Topology topology) {
+    /// Whether a design has a qnetd host that is not one of its machines. Such a host can be moved.
+    private static boolean hasSeparateQnetd(Topology topology) {
         Endpoints endpoints = Facts.withoutFixes(topology, Optional.empty()).endpoints();
-        return topology.all(QuorumDevice.class).map(endpoints::place).filter(place -> topology.find(place, Machine.class).isEmpty())
-                .toList();
+        return topology.all(QuorumDevice.class).map(endpoints::place).anyMatch(place -> topology.find(place, Machine.class).isEmpty());
     }
 }

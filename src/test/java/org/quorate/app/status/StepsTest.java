@@ -16,6 +16,7 @@ import org.quorate.model.Design;
 import org.quorate.model.Host;
 import org.quorate.model.Network;
 import org.quorate.model.Port;
+import org.quorate.simulate.goal.WeakDesigns;
 import org.quorate.simulate.sweep.Fenceability;
 
 class StepsTest {
@@ -62,6 +63,12 @@ class StepsTest {
         assertThat(steps(cabled(1)).cables().destination()).isEqualTo(new Destination.OpenPort(Part.port(Designs.id("host1"), 1)));
         assertThat(steps(cabled(2)).cables().destination()).isEqualTo(new Destination.Run(Command.CABLE));
         assertThat(steps(Designs.cluster().hosts(3).design()).cables().mark()).isEqualTo(Mark.OPEN);
+    }
+
+    @Test
+    void aQnetdHostNeedsACableOnlyInASiteWithSwitches() {
+        assertThat(steps(WeakDesigns.read("two-buildings")).cables().words()).isEqualTo("missing for umpire");
+        assertThat(steps(WeakDesigns.read("two-buildings", "place: site1", "place: qnetd-site")).cables().mark()).isEqualTo(Mark.DONE);
     }
 
     @Test

@@ -40,12 +40,23 @@ public final class Answers {
         this.requests = requests;
     }
 
-    /// Whether [#cards] has anything to show.
+    /// Whether [#allCards] has anything to show.
     public boolean existFor(List<GoalCell> cells) {
-        return cells.stream().anyMatch(cell -> !cell.conditions().isEmpty()) || !new UnstatedFacts(session.facts()).of(cells).isEmpty();
+        UnstatedFacts unstated = new UnstatedFacts(session.facts());
+        return cells.stream().anyMatch(cell -> !cell.conditions().isEmpty()) || !unstated.of(cells).isEmpty()
+                || !unstated.capacities().isEmpty();
     }
 
     public List<Node> cards(List<GoalCell> cells) {
+        return cards(cells, List.of());
+    }
+
+    /// Also asks for the capacities, which concern no single cell.
+    public List<Node> allCards(List<GoalCell> cells) {
+        return cards(cells, new UnstatedFacts(session.facts()).capacities());
+    }
+
+    private List<Node> cards(List<GoalCell> cells, List<Question> general) {
         List<Assumption> conditions = cells.stream().flatMap(cell -> cell.conditions().stream()).distinct().toList();
         FactFields finder = new FactFields(forms.get(), session.design().topology(), session.facts());
         List<FactField> fields = new ArrayList<>();
@@ -59,6 +70,7 @@ public final class Answers {
                 withoutField.add(plainCard(first));
             }
         }
+        general.forEach(question -> fields.addAll(finder.of(question)));
         new UnstatedFacts(session.facts()).of(cells).stream().filter(question -> !isAsked(question, conditions))
                 .forEach(question -> fields.addAll(finder.of(question)));
         List<List<FactField>> groups = Groups.of(fields, field -> List.of(field.likeness(), field.question().assumptions().isEmpty()));

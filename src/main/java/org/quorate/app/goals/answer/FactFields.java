@@ -7,9 +7,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
+import org.quorate.analysis.SlowOperations;
 import org.quorate.analysis.StorageUse;
 import org.quorate.app.inspector.editor.Controls;
 import org.quorate.app.inspector.editor.Field;
+import org.quorate.app.inspector.editor.Form;
+import org.quorate.app.inspector.editor.RecordEditor;
 import org.quorate.app.inspector.form.Forms;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
@@ -25,6 +28,7 @@ import org.quorate.model.QuorumDevice;
 import org.quorate.model.Rack;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Topology;
+import org.quorate.model.TypicalTimes;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
@@ -62,7 +66,7 @@ record FactFields(Forms forms, Topology topology, Facts facts) {
             case Primitive resource -> resource.machine();
             default -> Optional.empty();
         };
-        boolean isOwn = fact == MissingFact.MACHINE || fact == MissingFact.TIMES
+        boolean isOwn = fact == MissingFact.MACHINE || fact == MissingFact.TIMES || fact == MissingFact.CAPACITY
                 || (fact == MissingFact.ADDRESS && object instanceof ClusterNode);
         return isOwn ? object : machine.flatMap(topology::find).orElse(object);
     }
@@ -72,7 +76,7 @@ record FactFields(Forms forms, Topology topology, Facts facts) {
             return Optional.of(FieldPath.of("addresses"));
         }
         boolean isNode = object instanceof ClusterNode || (object instanceof Primitive resource && resource.isRemoteConnection());
-        if (isNode && question.fact() != MissingFact.TIMES) {
+        if (isNode && question.fact() != MissingFact.TIMES && question.fact() != MissingFact.CAPACITY) {
             return Optional.of(FieldPath.of("machine"));
         }
         return Optional.ofNullable(switch (question.fact()) {
@@ -88,6 +92,7 @@ record FactFields(Forms forms, Topology topology, Facts facts) {
             case VOLUME -> FieldPath.of(
                     object instanceof VirtualMachine ? "storage" : object instanceof SharedStorage ? "luns" : "instanceAttributes");
             case TIMES -> FieldPath.of("times");
+            case CAPACITY -> FieldPath.of(object instanceof Machine ? "memory" : "utilization");
             case SITE_LINKS, REPLICATION, OTHER -> null;
         });
     }
@@ -153,10 +158,23 @@ record FactFields(Forms forms, Topology topology, Facts facts) {
         // Ports of different networks rarely share a switch, and the supplies of one object should not share a source.
         Object slot = question.fact() == MissingFact.SWITCH ? port(question.part(), object).map(Port::network) : question.part().number();
         boolean isUnique = UNIQUE.contains(path.last());
-        List<Object> likeness = List.of(question.fact(), owner, path.last(), isUnique ? object.id() : slot);
+        List<Object> likeness = List.of(question.fact(), owner, path.last(), isUnique ? object.id() : slot, isPromotable(object));
         return forms.of(owner).fields().filter(field -> field.component().equals(path.last())).findFirst()
+                .map(field -> question.fact() == MissingFact.TIMES ? recoveryTimes(object) : field)
                 .map(field -> new FactField(question, object.name() + question.part().suffix(), object, path.first(), field,
                         path.read(record), edit, likeness));
+    }
+
+    /// Returns a field with only the times that a recovery lacks. The inspector has the others.
+    private Field recoveryTimes(Element resource) {
+        Set<String> needed = isPromotable(resource) ? Set.of("start", "promote") : Set.of("start");
+        List<Field> fields = forms.of(TypicalTimes.class).fields().filter(field -> needed.contains(field.component())).toList();
+        Form<TypicalTimes> form = new Form<>(TypicalTimes.class, List.of(Form.section("", fields.toArray(Field[]::new))));
+        return Field.of("times", "", RecordEditor.of(form));
+    }
+
+    private boolean isPromotable(Element object) {
+        return object instanceof Primitive resource && SlowOperations.isPromotable(facts, resource);
     }
 
     /// Returns the device paths that are on no volume. Those of a fence device are the SBD disks.

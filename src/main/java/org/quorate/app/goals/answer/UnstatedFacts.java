@@ -1,5 +1,6 @@
 package org.quorate.app.goals.answer;
 
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -10,13 +11,16 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.StorageUse;
+import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Host;
+import org.quorate.model.Primitive;
 import org.quorate.model.Rack;
 import org.quorate.model.VirtualMachine;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.MissingFact;
+import org.quorate.simulate.goal.Premises;
 import org.quorate.simulate.goal.Requirement;
 import org.quorate.simulate.whatif.timeline.Downtime;
 
@@ -31,6 +35,19 @@ record UnstatedFacts(Facts facts) {
         unknown.stream().map(GoalCell::kind).distinct().flatMap(this::ofKind).forEach(questions::add);
         cells.stream().filter(cell -> cell.conditions().isEmpty()).flatMap(this::times).forEach(questions::add);
         return List.copyOf(questions);
+    }
+
+    /// Asks for the sizes without which the VMs are assumed to fit.
+    List<Question> capacities() {
+        boolean isByUtilization = facts.capacity().isByUtilization();
+        List<ElementId> objects = new ArrayList<>();
+        for (Node node : new Premises(facts).nodesWithoutCapacity()) {
+            (isByUtilization ? Optional.of(node.element()) : node.machine()).ifPresent(objects::add);
+        }
+        for (Primitive vm : facts.capacity().unsized()) {
+            (isByUtilization ? Optional.of(vm.id()) : vm.machine()).ifPresent(objects::add);
+        }
+        return objects.stream().map(id -> question(MissingFact.CAPACITY, Part.of(id))).toList();
     }
 
     private Stream<Question> times(GoalCell cell) {

@@ -20,6 +20,7 @@ import org.quorate.model.Primitive;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalSearch;
 import org.quorate.simulate.goal.MissingFact;
+import org.quorate.simulate.goal.WeakDesigns;
 
 class FactFieldsTest {
 
@@ -71,6 +72,14 @@ class FactFieldsTest {
 
         assertThat(new UnstatedFacts(facts).of(cells))
                 .containsExactly(new Question(MissingFact.TIMES, Part.of(id(design, "httpd")), List.of()));
+    }
+
+    @Test
+    void theMemoryOfHostsAndVmsIsAskedFor() {
+        Design design = WeakDesigns.read("two-buildings", " +memory: 65536\n", "", "memory: 32768, ", "");
+
+        assertThat(new UnstatedFacts(Facts.of(design.topology())).capacities()).hasSize(5)
+                .allSatisfy(question -> assertThat(field(design, question.fact(), question.part()).component()).isEqualTo("memory"));
     }
 
     @Test

@@ -1,0 +1,60 @@
+package org.quorate.simulate.goal;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.quorate.analysis.Capacity;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
+import org.quorate.model.Primitive;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
+
+/// The capacity that a node lacks for a resource that fits nowhere.
+///
+/// @param node    the eligible node that lacks the least
+/// @param amounts by utilization attribute
+/// @param others  the number of further resources that fit nowhere
+record MissingRoom(Primitive resource, Node node, Map<String, Integer> amounts, boolean isMemory, int others) {
+
+    static Optional<MissingRoom> on(Facts facts, List<Node> nodes) {
+        Capacity capacity = facts.capacity();
+        List<Primitive> homeless = capacity.homeless(nodes, facts.locations()::allows).stream()
+                .filter(each -> nodes.stream().anyMatch(node -> facts.locations().allows(each, node))).toList();
+        if (homeless.isEmpty()) {
+            return Optional.empty();
+        }
+        Primitive resource = homeless.getFirst();
+        Map<String, Integer> demand = capacity.demand(resource);
+        List<MissingRoom> choices = new ArrayList<>();
+        capacity.left(nodes, facts.locations()::allows).forEach((node, left) -> {
+            if (facts.locations().allows(resource, node)) {
+                choices.add(new MissingRoom(resource, node, lacking(demand, left), !capacity.isByUtilization(), homeless.size() - 1));
+            }
+        });
+        return choices.stream().min(Comparator.comparingDouble(each -> each.shareOf(demand)));
+    }
+
+    private static Map<String, Integer> lacking(Map<String, Integer> demand, Map<String, Integer> left) {
+        Map<String, Integer> lacking = new LinkedHashMap<>(demand);
+        lacking.replaceAll((name, amount) -> amount - left.getOrDefault(name, 0));
+        lacking.values().removeIf(amount -> amount <= 0);
+        return lacking;
+    }
+
+    private double shareOf(Map<String, Integer> demand) {
+        return amounts.entrySet().stream().mapToDouble(each -> each.getValue() / Math.max(1.0, demand.getOrDefault(each.getKey(), 0)))
+                .sum();
+    }
+
+    /// Returns the words after the node's name: `needs 8192 MiB more memory for vm1`.
+    String text() {
+        String form = isMemory ? "%d MiB more %s" : "%d more %s";
+        List<String> parts = amounts.entrySet().stream().map(each -> form.formatted(each.getValue(), each.getKey())).toList();
+        String more = others == 0 ? "" : "; %s not fit".formatted(Count.of(others, "more resource does", "more resources do"));
+        return "needs %s for %s%s".formatted(Names.listed(parts), resource.name(), more);
+    }
+}

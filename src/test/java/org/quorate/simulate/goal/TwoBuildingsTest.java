@@ -1,0 +1,126 @@
+package org.quorate.simulate.goal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.model.FailureKind.RACK;
+import static org.quorate.model.FailureKind.SITE;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.quorate.analysis.Facts;
+import org.quorate.drawing.goals.GoalOverview;
+import org.quorate.model.Design;
+import org.quorate.model.FailureKind;
+import org.quorate.rules.Checker;
+import org.quorate.rules.GoalFixes;
+import org.quorate.rules.Rules;
+import org.quorate.simulate.prevention.GoalAdvice;
+
+/// A guest in two sites with one rack each, mirrored arrays and a quorum device.
+class TwoBuildingsTest {
+
+    private static final Checker CHECKER = new Checker(Rules.standard());
+    private static final String GOAL = "survive: \\[rack, site]";
+
+    private static Design read(String... replacements) {
+        return WeakDesigns.read("two-buildings", replacements);
+    }
+
+    private static Design withThirdSite(String... replacements) {
+        return read(Stream.concat(Stream.of("place: site1", "place: qnetd-site"), Stream.of(replacements)).toArray(String[]::new));
+    }
+
+    private static GoalMatrix matrix(Design design) {
+        Facts facts = Facts.of(design.topology());
+        return CHECKER.goalsIncluding(design, facts, List.of(RACK, SITE));
+    }
+
+    private static GoalCell cell(Design design, FailureKind kind) {
+        return matrix(design).cell("lis-db", kind).orElseThrow();
+    }
+
+    private static GoalCell simulatedRack(Design design) {
+        return GoalSearch.of(Facts.of(design.topology())).required(design, LocalDate.EPOCH).cell("lis-db", RACK).orElseThrow();
+    }
+
+    @Test
+    void aQnetdHostWithoutPortsMayNeedTheSwitchesAndPowerOfItsSite() {
+        GoalCell cell = cell(read(), RACK);
+
+        assertThat(cell.isConditional()).isTrue();
+        assertThat(cell.conditions()).extracting(Assumption::condition)
+                .contains("umpire keeps its power when rack-1 fails", "umpire stays connected when rack-1 fails");
+        assertThat(cell(withThirdSite(), RACK).verdict()).contains(GoalVerdict.MET);
+    }
+
+    @Test
+    void aRouteThroughASiteNeedsOneOfItsSwitches() {
+        assertThat(simulatedRack(withThirdSite(" +- \\{name: Suedbau-qnetd-site.*\n", "")).conditions()).extracting(Assumption::condition)
+                .containsExactly("the route through Nordbau stays connected when rack-1 fails");
+    }
+
+    @Test
+    void anArrayWithoutPortsMayNeedTheSwitchesOfAnyRack() {
+        Design design = withThirdSite("      ports: \\[\\{network: storage, through: sw-4.*\n", "");
+
+        assertThat(simulatedRack(design).conditions()).extracting(Assumption::name).contains("vault-s");
+    }
+
+    @Test
+    void theClusterRowsShowTheWorstCaseWithoutAGoal() {
+        Design design = read().withGoals(List.of());
+        GoalMatrix matrix = matrix(design);
+        ClusterRows rows = new ClusterRows(Facts.of(design.topology()));
+
+        assertThat(rows.quorum(matrix.columns().getFirst(), matrix)).isEqualTo(new ClusterRows.Entry("Kept", "as assumed"));
+        assertThat(rows.fencing(matrix.columns().getLast())).isEqualTo(new ClusterRows.Entry("Not fenced", "no quorum"));
+    }
+
+    @Test
+    void anOverloadIsShownWithAnyGoalAndNamesTheMissingMemory() {
+        for (String goal : List.of("survive: [crash]", "survive: [rack]", "survive: [rack], within: 10")) {
+            Design design = withThirdSite(GOAL, goal, "(rack-2\n +cores: 16\n +memory:) 65536", "$1 24576");
+            GoalCell cell = cell(design, RACK);
+
+            assertThat(cell.value()).as(goal).isEqualTo("Does not fit");
+            assertThat(CauseChain.of(GoalSearch.of(Facts.of(design.topology())).whatIf(), cell.worst().orElseThrow()).summary())
+                    .contains("kelp3 needs 8192 MiB more memory for vm-labsys");
+        }
+    }
+
+    @Test
+    void anOutageHasOneNameWithAndWithoutAGoal() {
+        Design design = withoutWatchdogs();
+
+        assertThat(cell(design.withGoals(List.of()), SITE).worst()).isEqualTo(cell(design, SITE).worst());
+    }
+
+    private static Design withoutWatchdogs() {
+        return read("  sbd: .*\n", "", "  properties: .*\n", "", "(?s)    - primitive: watchdog.*?(  constraints:)", "$1",
+                "(?s)  fencingLevels:.*", "");
+    }
+
+    @Test
+    void theFixMovesTheQnetdHostAndNamesTheWitness() {
+        Design design = read();
+        GoalAdvice advice = new GoalFixes(CHECKER, design, Facts.of(design.topology())).meeting("lis-db", SITE).orElseThrow();
+
+        assertThat(advice).isInstanceOfSatisfying(GoalAdvice.Found.class,
+                found -> assertThat(found.summary()).contains("needs a storage witness").doesNotContain("qnetd host"));
+    }
+
+    @Test
+    void aMetGoalStatesItsPremises() {
+        Design sized = withThirdSite();
+        Design unsized = withThirdSite(" +memory: 65536\n", "");
+
+        assertThat(causes(sized)).contains("needs a storage witness").doesNotContain("memory");
+        assertThat(causes(unsized)).contains("the memory of kelp1, kelp3, kelp2 and kelp4 is unknown");
+        assertThat(causes(withThirdSite(GOAL, "survive: [host]"))).isEmpty();
+    }
+
+    private static String causes(Design design) {
+        return GoalOverview.of(matrix(design), Facts.of(design.topology())).causes();
+    }
+}
