@@ -66,7 +66,7 @@ class PredictionLayoutTest {
                   failure        backup-1   remote1   sw-1                            rack-a             hall-1
                   goal           met
                 Quorum           Kept       Kept      Kept      Kept       Kept       Kept               Lost
-                Fencing          VM stop    Level 1   Level 1   –          –          Level 3            –
+                Fencing          VM stop    Level 1   Level 1   –          –          Level 3            Not fenced
 
                 SERVICE          NODES
                 db-3             63 s + ?

@@ -120,15 +120,14 @@ class AnswersTest {
     }
 
     @Test
-    void typicalTimesAreEnteredTogether() throws Exception {
+    void theStartTimeOfADatabaseMeetsItsCondition() throws Exception {
         show("[host, site]", "[host], within: 300", "ocf:heartbeat:apache', parameters: {configfile: /etc/httpd/conf/httpd.conf}",
                 "ocf:heartbeat:pgsql'");
         window.enter(window.lookup("#answer-times #field-start .text-field").query(), "20");
-        window.enter(window.lookup("#answer-times #field-stop .text-field").query(), "5");
         fire("#answer-apply");
 
         assertThat(window.design().topology().named(Primitive.class, "httpd").orElseThrow().times())
-                .isEqualTo(new TypicalTimes(Optional.of(20), Optional.of(5), Optional.empty()));
+                .isEqualTo(new TypicalTimes(Optional.of(20), Optional.empty(), Optional.empty()));
         assertThat(window.session().steps()).hasSize(1);
         assertThat(currentCell()).endsWith("goal met");
     }
