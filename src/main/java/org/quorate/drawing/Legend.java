@@ -43,7 +43,7 @@ public record Legend(String title, String remark, List<Entry> entries) {
 
     /// What is drawn whatever the drawing speaks of.
     public static Legend general() {
-        return general(kind -> kind != Kind.VOTES && kind != Kind.SERVICE_KIND);
+        return general(kind -> kind != Kind.VOTES && kind != Kind.SERVICE_KIND && kind != Kind.SHIELD_GAP);
     }
 
     /// The same without the signs of what a design does not have.
@@ -58,7 +58,7 @@ public record Legend(String title, String remark, List<Entry> entries) {
             case UPLINK -> topology.all(Switch.class).anyMatch(device -> !device.uplinks().isEmpty());
             case SERVICE, SERVICE_KIND -> topology.all(Primitive.class).anyMatch(Drift::isService);
             case PROMOTED -> scene.arrangement().boxes().stream().anyMatch(placed -> scene.arrangement().isPromoted(placed.id()));
-            case SHIELD -> scene.facts().nodes().all().stream().anyMatch(node -> node.kind() != Node.Kind.GUEST);
+            case SHIELD, SHIELD_GAP -> scene.facts().nodes().all().stream().anyMatch(node -> node.kind() != Node.Kind.GUEST);
             case FEED -> topology.all(PowerFeed.class).findAny().isPresent();
             case ERROR -> isMarked;
         });
@@ -89,7 +89,8 @@ public record Legend(String title, String remark, List<Entry> entries) {
     }
 
     private enum Kind {
-        CLUSTER_NODE, VOTES, REMOTE_NODE, GUEST_NODE, CABLE, OPEN_PORT, UPLINK, SERVICE, SERVICE_KIND, PROMOTED, SHIELD, FEED, ERROR
+        CLUSTER_NODE, VOTES, REMOTE_NODE, GUEST_NODE, CABLE, OPEN_PORT, UPLINK, SERVICE, SERVICE_KIND, PROMOTED, SHIELD, SHIELD_GAP, FEED,
+        ERROR
     }
 
     private static Legend general(Predicate<Kind> isThere) {
@@ -107,6 +108,7 @@ public record Legend(String title, String remark, List<Entry> entries) {
                 Map.entry(Kind.UPLINK, arrow(LinkKind.UPLINK, Link.End.TRIANGLE, "uplink")),
                 Map.entry(Kind.SHIELD, shield(Shield.State.WORKS, "fencing levels")),
                 Map.entry(Kind.SHIELD, shield(Shield.State.LIMITED, "fencing is limited")),
+                Map.entry(Kind.SHIELD_GAP, unknownShield()), Map.entry(Kind.SHIELD_GAP, shield(Shield.State.NONE, "no fencing")),
                 Map.entry(Kind.FEED, block(Token.POWER_A, "A", "power feed")), Map.entry(Kind.ERROR, finding(Severity.ERROR, "error")))
                 .filter(each -> isThere.test(each.getKey())).map(Map.Entry::getValue).toList());
     }
@@ -171,6 +173,10 @@ public record Legend(String title, String remark, List<Entry> entries) {
 
     private static Entry shield(Shield.State state, String text) {
         return entry(pen -> pen.icon(12, 1, 16, NodeShield.icon(state), state.ink), text);
+    }
+
+    private static Entry unknownShield() {
+        return entry(pen -> NodeShield.sign(Shield.State.UNKNOWN, 12, 1, 16, pen), "fencing is unknown");
     }
 
     private static Entry trunk() {

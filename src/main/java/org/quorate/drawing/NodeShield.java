@@ -107,9 +107,13 @@ public record NodeShield(Placed card, Shield shield, List<ElementId> devices) {
 
     /// Draws the shield without its levels.
     void sign(double x, double y, double size, Pen pen) {
-        pen.icon(x, y, size, icon(shield.state()), shield.state().ink);
-        if (shield.state() == Shield.State.UNKNOWN) {
-            pen.icon(x + size * 0.22, y + size * 0.19, size * 0.56, Icon.QUESTION, shield.state().ink);
+        sign(shield.state(), x, y, size, pen);
+    }
+
+    static void sign(Shield.State state, double x, double y, double size, Pen pen) {
+        pen.icon(x, y, size, icon(state), state.ink);
+        if (state == Shield.State.UNKNOWN) {
+            pen.icon(x + size * 0.22, y + size * 0.19, size * 0.56, Icon.QUESTION, state.ink);
         }
     }
 

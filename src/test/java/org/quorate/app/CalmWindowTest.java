@@ -73,7 +73,8 @@ class CalmWindowTest {
             toolbar.resize(1000, toolbar.prefHeight(1000));
             toolbar.applyCss();
             toolbar.layout();
-            assertThat(toolbar.lookup(".zoom").getBoundsInParent().getMaxX()).isLessThanOrEqualTo(1000);
+            assertThat(toolbar.getChildrenUnmodifiable()).filteredOn(Node::isVisible).isNotEmpty()
+                    .allSatisfy(item -> assertThat(item.getBoundsInParent().getMaxX()).isLessThanOrEqualTo(1000));
         });
     }
 

@@ -548,8 +548,8 @@ class ReportTextTest {
     @Test
     void theLegendHasOnlyWhatIsDrawn() throws UnusableFileException {
         assertThat(report(imported(PAIR.formatted("b"))))
-                .contains(">fencing levels<", ">as designed, after a fresh start; the running cluster may differ<")
-                .doesNotContain(">remote node<", ">power feed<");
+                .contains(">fencing is unknown<", ">as designed, after a fresh start; the running cluster may differ<")
+                .doesNotContain(">remote node<", ">power feed<", ">fencing levels<");
     }
 
     @Test
