@@ -17,17 +17,21 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.analysis.Facts;
 import org.quorate.analysis.MachineRole;
 import org.quorate.app.canvas.CanvasView;
 import org.quorate.app.palette.PaletteMouse;
+import org.quorate.compose.Numbering;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
+import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
 import org.quorate.model.Primitive;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
+import org.quorate.simulate.Placement;
 
 /// Draws a cluster with the pointer on a small screen, and counts the actions. `-Dblank.pictures=FOLDER` also writes pictures.
 @ExtendWith(WindowExtension.class)
@@ -37,6 +41,7 @@ class BlankCanvasTest {
     private static final double WIDTH = 1366;
     private static final double HEIGHT = 700;
     private static final int MOST_ACTIONS = 15;
+    private static final int MOST_ACTIONS_TO_EXPORT = 45;
 
     private TestWindow window;
     private CanvasView canvas;
@@ -88,6 +93,77 @@ class BlankCanvasTest {
             assertStartsWith(machine, "#field-name", "#field-role", "#field-agent");
         }
         assertStartsWith("node1", "#field-name", "#field-role");
+    }
+
+    @Test
+    @Tag("full")
+    void aNamedClusterIsCabledFencedAndExported() throws Exception {
+        try (TutorialUser screen = new TutorialUser(window)) {
+            Frames.after(() -> {
+                screen.front().getWindow().setWidth(WIDTH);
+                screen.front().getWindow().setHeight(HEIGHT);
+            });
+            TrialUser user = new TrialUser(screen);
+            user.press("Shortcut+N");
+            user.click("Empty design");
+            user.fill("Cluster name", "mailhub");
+            drawMailHub(user);
+
+            user.clickOn("status-cables");
+            user.click("Add cables");
+            user.clickOn("status-fencing");
+            user.type(KeyCode.ENTER, "10.0.9.11", "10.0.9.12", "10.0.9.13", "10.0.9.14", "10.0.9.15");
+            user.click("Apply");
+
+            user.select("imapvm");
+            user.press("Shortcut+Shift+E");
+            user.clickAndName("Save…", "mailhub.sh");
+            user.chooseFromList("export-format", "CIB fragment of the selection");
+            user.clickAndName("Save…", "imapvm.xml");
+
+            assertThat(user.actions()).hasSizeLessThanOrEqualTo(MOST_ACTIONS_TO_EXPORT);
+            assertMailHub(screen.design());
+        }
+    }
+
+    private static void drawMailHub(TrialUser user) throws TimeoutException {
+        addNamed(user, "cluster-node", "heron1");
+        user.clickOn("palette-cluster-node");
+        user.clickOn("palette-cluster-node");
+        addNamed(user, "remote-node", "relay1");
+        user.clickOn("palette-remote-node");
+        addNamed(user, "guest-node", "imapvm");
+        addNamed(user, "guest-node", "ldapvm");
+        addNamed(user, "managed-vm", "winlic");
+
+        user.select("relay1", "relay2");
+        user.clickOn("palette-service");
+        user.type(KeyCode.ENTER, "systemd:postfix");
+        user.chooseOffer("fails over");
+        user.select("imapvm");
+        user.clickOn("palette-service");
+        user.type(KeyCode.ENTER, "systemd:dovecot");
+    }
+
+    private static void addNamed(TrialUser user, String entry, String name) throws TimeoutException {
+        user.clickOn("palette-" + entry);
+        user.type(KeyCode.ENTER, name);
+    }
+
+    private void assertMailHub(Design design) {
+        Facts facts = Facts.of(design.topology());
+        assertThat(design.topology().cluster().name()).isEqualTo("mailhub");
+        assertThat(design.topology().all(Machine.class).map(Machine::name))
+                .containsExactly("heron1", "heron2", "heron3", "relay1", "relay2", "imapvm", "ldapvm", "winlic");
+        assertThat(new Numbering(design, facts).lacking()).isEmpty();
+        assertThat(Placement.estimate(facts).node("postfix")).get().isIn("relay1", "relay2");
+        assertThat(Placement.estimate(facts).node("dovecot")).contains("imapvm");
+        assertThat(new Checker(Rules.standard()).check(design).findings())
+                .noneMatch(finding -> finding.severity() == Severity.ERROR || finding.rule().equals("REM-25"));
+        assertThat(window.home().resolve("mailhub.sh")).content().contains("add-remote relay1 10.0.2.14", "add-remote relay2 10.0.2.15",
+                "/etc/libvirt/qemu/ldapvm.xml", "/etc/libvirt/qemu/winlic.xml");
+        assertThat(window.home().resolve("imapvm.xml")).content().contains("/etc/libvirt/qemu/imapvm.xml", "10.0.2.16")
+                .doesNotContain("ldapvm");
     }
 
     @Test

@@ -120,6 +120,12 @@ final class TrialUser {
         user.activate(() -> fire((KeyCodeCombination) KeyCombination.valueOf(keys)), file);
     }
 
+    /// Clicks a field, and types its value.
+    void fill(String label, String value) throws TimeoutException {
+        actions.addAll(List.of("click " + label, "type " + value));
+        user.type(value, label, true);
+    }
+
     /// Types each value and ends it with a key.
     void type(KeyCode end, String... values) throws TimeoutException {
         for (String value : values) {

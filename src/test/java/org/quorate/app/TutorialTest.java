@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javafx.scene.Node;
 import javafx.scene.Parent;
+import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.analysis.Facts;
@@ -22,13 +23,15 @@ import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Design;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
-import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.GoalMatrix;
+import org.quorate.simulate.goal.GoalVerdict;
 
 /// Performs the numbered steps of `docs/tutorial.md` in the real window. Each step begins with one of these sentences:
 ///
 /// - ``Click **BUTTON**.``, ``Choose **MENU > ITEM**.``, each optionally with ``and name the file `NAME` ``
+/// - ``Click **ENTRY** in the palette.``, optionally with `three times`
 /// - ``Type `TEXT` in **FIELD**.``, optionally with `and press Enter`
+/// - ``Type `TEXT` and press Enter.``, `Press Enter.`: both go to whatever has the focus
 /// - ``Select **ITEM** in **LIST**.``
 /// - ``Click `OBJECT` on the canvas.``, or the same with `Shift+click`
 ///
@@ -48,6 +51,10 @@ class TutorialTest {
             "Choose " + BOLD + FILE, (user, words) -> user.choose(List.of(words.group(1).split(" > ")), words.group(2)),
             "Type " + CODE + " in " + BOLD + "( and press Enter)?",
             (user, words) -> user.type(words.group(1), words.group(2), words.group(3) != null),
+            "Type " + CODE + " and press Enter", (user, words) -> new TrialUser(user).type(KeyCode.ENTER, words.group(1)),
+            "Press Enter", (user, _) -> new TrialUser(user).press("Enter"),
+            "Click " + BOLD + " in the palette( three times)?",
+            (user, words) -> user.clickInPalette(words.group(1), words.group(2) == null ? 1 : 3),
             "Select " + BOLD + " in " + BOLD, (user, words) -> user.select(words.group(1), words.group(2)),
             "(Click|Shift\\+click) " + CODE + " on the canvas",
             (user, words) -> user.clickOnCanvas(words.group(2), words.group(1).startsWith("Shift")));
@@ -75,12 +82,12 @@ class TutorialTest {
         Design saved = TestWindow.read(window.home().resolve("shop.yaml"));
         assertThat(new Checker(Rules.standard()).check(saved).findings()).allMatch(finding -> finding.severity() == Severity.INFO);
         GoalMatrix goals = new Checker(Rules.standard()).goals(saved, Facts.of(saved.topology()));
-        assertThat(goals.isConditional()).isTrue();
-        assertThat(goals.assumptions()).filteredOn(Assumption::isCondition).extracting(Assumption::name).contains("qnetd1", "sw-1");
+        assertThat(goals.verdict()).contains(GoalVerdict.MET);
         assertThat(saved.topology().all(ColocationConstraint.class)).singleElement()
-                .extracting(ColocationConstraint::resource, ColocationConstraint::with).containsExactly("vip", "web1");
+                .extracting(ColocationConstraint::resource, ColocationConstraint::with).containsExactly("ip1", "nginx");
         assertThat(window.home().resolve("shop.sh")).isExecutable().content()
-                .contains("cluster setup shop", "ocf:heartbeat:nginx", "ip=10.0.2.200", "fence-node2").doesNotContain("node3");
+                .contains("cluster setup shop", "ocf:heartbeat:nginx", "ip=10.0.2.200", "fence-archive", "ip=10.0.9.14",
+                        "add-guest guest1");
     }
 
     @Test

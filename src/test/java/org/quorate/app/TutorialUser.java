@@ -70,6 +70,15 @@ final class TutorialUser implements AutoCloseable {
         activate(buttons.getFirst()::fire, file);
     }
 
+    void clickInPalette(String label, int times) throws TimeoutException {
+        Node palette = find("palette");
+        Node entry = await("palette entry " + label,
+                () -> visible(palette).filter(each -> each instanceof ButtonBase && hasText(each, label)).findFirst());
+        for (int count = 0; count < times; count++) {
+            activate(((ButtonBase) entry)::fire, null);
+        }
+    }
+
     void choose(List<String> path, @Nullable String file) throws TimeoutException {
         MenuItem item = await("menu item " + path, () -> shown(MenuBar.class).findFirst().flatMap(bar -> item(bar.getMenus(), path)));
         activate(item::fire, file);
