@@ -12,7 +12,7 @@ sources:
 parameters:
   - {name: nodes, label: Nodes, section: Cluster, type: nodes, default: [mgmt1, mgmt2, mgmt3], least: 2, most: 32}
   - {name: mds, label: Metadata pair, section: Servers, type: remotes, default: [mds1, mds2], least: 2, most: 2}
-  - {name: oss, label: Storage pairs, section: Servers, type: remotes, default: [oss1, oss2, oss3, oss4, oss5, oss6], least: 2, most: 128,
+  - {name: oss, label: Storage pairs, section: Servers, type: remotes, default: [oss1, oss2, oss3, oss4, oss5, oss6], least: 2, most: 256,
      pairs: true}
   - {name: directory, label: Mount folder, section: Servers, type: path, default: /mnt/lustre}
 

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.address.Subnet;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FailoverPairs;
 import org.quorate.analysis.Node;
 import org.quorate.finding.Similar;
 import org.quorate.model.CibBoolean;
@@ -16,6 +17,7 @@ import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.Network;
 import org.quorate.text.Count;
+import org.quorate.text.NameRanges;
 
 /// The design to which a workload is added. Supplies the defaults for nodes, subnet and distribution.
 public record ExistingCluster(Design design, Facts facts) {
@@ -24,19 +26,26 @@ public record ExistingCluster(Design design, Facts facts) {
         return new ExistingCluster(design, Facts.of(design.topology()));
     }
 
-    /// Fills each list of nodes that was not entered with the first free nodes of its kind.
+    /// Fills each list of nodes that was not entered with free nodes of its kind.
     Map<String, String> completed(Combination combination, Map<String, String> entered) {
         Map<String, String> values = new HashMap<>(entered);
         Map<String, String> defaults = combination.values(Map.of(), Optional.empty());
         List<Parameter> lists = nodeLists(combination);
         Set<String> taken = new HashSet<>();
         lists.forEach(list -> taken.addAll(names(entered, list)));
-        for (Parameter list : lists.stream().filter(each -> !entered.containsKey(each.name())).toList()) {
-            List<String> free = facts.nodes().of(kind(list)).map(Node::name).filter(name -> !taken.contains(name))
-                    .limit(names(defaults, list).size()).toList();
-            List<String> chosen = free.subList(0, free.size() - (list.pairs() ? free.size() % 2 : 0));
-            taken.addAll(chosen);
-            values.put(list.name(), String.join(", ", chosen));
+        FailoverPairs pairs = new FailoverPairs(facts);
+        for (Parameter list : lists) {
+            if (!entered.containsKey(list.name())) {
+                List<String> free = facts.nodes().of(kind(list)).map(Node::name).filter(name -> !taken.contains(name)).toList();
+                List<String> chosen = proposal(list, free, names(defaults, list), pairs);
+                taken.addAll(chosen);
+                values.put(list.name(), String.join(", ", chosen));
+            } else if (list.pairs() && NameRanges.occurIn(entered.getOrDefault(list.name(), ""))) {
+                // A range does not say which nodes belong together, but a list of names does.
+                List<String> names = names(entered, list);
+                List<String> adjacent = pairs.adjacent(names);
+                values.put(list.name(), String.join(", ", adjacent.size() == names.size() ? adjacent : names));
+            }
         }
         boolean optIn = design.topology().cluster().property("symmetric-cluster").filter(value -> !CibBoolean.isTrue(value)).isPresent();
         values.put("confine", Boolean.toString(optIn || taken.size() < facts.nodes().all().size()));
@@ -46,10 +55,24 @@ public record ExistingCluster(Design design, Facts facts) {
         return values;
     }
 
+    /// A list of pairs takes all free nodes. A list for one pair prefers nodes that are named like its examples, such as `mds01`.
+    private static List<String> proposal(Parameter list, List<String> free, List<String> examples, FailoverPairs pairs) {
+        List<String> ordered = free;
+        if (list.pairs()) {
+            ordered = pairs.adjacent(free);
+        } else if (list.most() == 2 && !examples.isEmpty()) {
+            String stem = examples.getFirst().replaceFirst("\\d+$", "");
+            List<String> alike = free.stream().filter(name -> list.type() == Parameter.Type.REMOTES && name.contains(stem)).toList();
+            ordered = pairs.adjacent(alike.size() >= 2 ? alike : free);
+        }
+        int count = list.pairs() ? ordered.size() - ordered.size() % 2 : Math.min(ordered.size(), examples.size());
+        return ordered.subList(0, count);
+    }
+
     void requireNodes(Combination combination, Map<String, String> values) {
         List<String> all = facts.nodes().all().stream().map(Node::name).toList();
         for (Parameter list : nodeLists(combination)) {
-            List<String> names = names(values, list);
+            List<String> names = list.expanded(values.getOrDefault(list.name(), ""));
             names.stream().filter(name -> !all.contains(name)).findFirst().ifPresent(name -> {
                 throw new BlueprintException(list.name(), "Node %s does not exist in the design. Enter existing nodes for %s (%s).%s"
                         .formatted(name, list.label(), list.name(), Similar.hint(name, all)));

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.quorate.address.IpAddress;
 import org.quorate.address.PaddedAddress;
 import org.quorate.address.Subnet;
@@ -16,6 +15,7 @@ import org.quorate.designfile.yaml.Node.Sequence;
 import org.quorate.designfile.yaml.Node.Style;
 import org.quorate.model.Distribution;
 import org.quorate.text.Count;
+import org.quorate.text.NameRanges;
 
 /// A value that the user of a blueprint can enter.
 ///
@@ -61,11 +61,19 @@ public record Parameter(String name, String label, String section, Type type, No
     }
 
     static List<String> split(String list) {
-        return Stream.of(list.split("[,;\\s]+")).filter(item -> !item.isEmpty()).toList();
+        return NameRanges.listOrItems(list);
+    }
+
+    List<String> expanded(String list) {
+        try {
+            return NameRanges.list(list);
+        } catch (IllegalArgumentException invalid) {
+            throw new BlueprintException(name, "%s (%s) is \"%s\". %s".formatted(label, name, list, invalid.getMessage()));
+        }
     }
 
     private List<String> items(String text) {
-        List<String> items = split(text);
+        List<String> items = expanded(text);
         require(items.stream().allMatch(Parameter::isName), text, "names of letters, digits, '.', '_' and '-', separated by commas");
         require(Set.copyOf(items).size() == items.size(), text, "each name only once");
         require(text.isEmpty() || (items.size() >= least && items.size() <= most), text,

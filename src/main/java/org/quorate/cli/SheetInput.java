@@ -33,7 +33,7 @@ final class SheetInput {
     private static final int LISTED = 12;
 
     @Option(names = "--sheet", paramLabel = "NAME",
-            description = "Import this sheet of a workbook (default: all sheets that list hosts or VMs). Can be repeated.")
+            description = "Import this sheet of a workbook (default: all sheets that list hosts, VMs, pairs or switches). Can be repeated.")
     private List<String> sheets = new ArrayList<>();
 
     @Option(names = "--column", paramLabel = "HEADER=COLUMN",

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.quorate.address.IpAddress;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
@@ -14,6 +13,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.prevention.Pings;
+import org.quorate.text.NameRanges;
 
 /// Keeps the selected resources on the nodes that can ping at least one of some hosts.
 public record RequiredConnectivity(ResourceSelection selection) {
@@ -62,6 +62,6 @@ public record RequiredConnectivity(ResourceSelection selection) {
     }
 
     private static List<String> words(String text) {
-        return Stream.of(text.split("[\\s,]+", -1)).filter(word -> !word.isEmpty()).distinct().toList();
+        return NameRanges.listOrItems(text).stream().distinct().toList();
     }
 }

@@ -19,7 +19,7 @@ public record ColumnMapping(Sheet sheet, List<Target> targets) {
     }
 
     public static ColumnMapping of(Sheet sheet) {
-        return new ColumnRecognition(sheet).mapping();
+        return new RelationColumns(new ColumnRecognition(sheet).mapping()).mapping();
     }
 
     /// The positions of a header, whatever its letter case and punctuation.
@@ -37,7 +37,20 @@ public record ColumnMapping(Sheet sheet, List<Target> targets) {
     }
 
     public boolean hasNames() {
-        return position(MachineField.NAME) >= 0;
+        return namePosition() >= 0;
+    }
+
+    /// Of the names of machines or switches; -1 if there are none.
+    int namePosition() {
+        return listsSwitches() ? targets.indexOf(Target.SWITCH_NAME) : position(MachineField.NAME);
+    }
+
+    public boolean listsSwitches() {
+        return targets.contains(Target.SWITCH_NAME);
+    }
+
+    boolean hasPairs() {
+        return targets.contains(Target.PARTNER) || targets.contains(Target.PAIR);
     }
 
     private IntStream all() {
@@ -67,7 +80,7 @@ public record ColumnMapping(Sheet sheet, List<Target> targets) {
     /// The rows that describe machines, without those in which a password may have moved.
     List<Line> machineRows() {
         RowShape shape = new RowShape(this);
-        int nameAt = position(MachineField.NAME);
+        int nameAt = namePosition();
         return sheet.rows().stream().filter(row -> !Remarks.isRemark(sheet, row, nameAt) && shape.problem(row).isEmpty()).toList();
     }
 
@@ -88,6 +101,10 @@ public record ColumnMapping(Sheet sheet, List<Target> targets) {
         if (problems.isEmpty() && !hasNames()) {
             problems.add(new FileProblem(Severity.ERROR, line, 0,
                     "No column contains the names. Add a header row with Name, or map a header of this row to Name."));
+        }
+        if (hasNames() && !listsSwitches() && targets.contains(Target.UPLINK)) {
+            problems.add(new FileProblem(Severity.ERROR, line, targets.indexOf(Target.UPLINK) + 1,
+                    "Only switches have uplinks. Map the names to Name of a switch, or map this column to the switch of a link."));
         }
         all().forEach(at -> rival(at).ifPresent(first -> problems.add(new FileProblem(Severity.ERROR, line, at + 1,
                 "The columns \"%s\" and \"%s\" both mean %s. Map one of them to another column, or ignore it."

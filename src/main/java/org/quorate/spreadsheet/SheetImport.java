@@ -1,14 +1,15 @@
 package org.quorate.spreadsheet;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FailoverPairs;
+import org.quorate.analysis.Node;
 import org.quorate.compose.hosts.MachineKind;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
@@ -16,7 +17,10 @@ import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.FencingLevel;
+import org.quorate.model.RemoteNodeEntry;
+import org.quorate.model.Switch;
 import org.quorate.model.Term;
+import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// The result of merging the tables of a file into a design by name. Nothing is deleted.
@@ -37,16 +41,7 @@ public record SheetImport(Design before, Design design, List<FileProblem> proble
     public record Row(int table, int line, String name, Optional<MachineKind> kind, boolean proposed) {}
 
     public static SheetImport of(Design design, Facts facts, List<TableChoices> tables) {
-        MachineList machines = new MachineList(design, facts);
-        Map<Integer, SheetRows> read = new TreeMap<>();
-        List<Integer> included = IntStream.range(0, tables.size()).filter(at -> tables.get(at).included()).boxed().toList();
-        List<Integer> main = included.stream().filter(at -> !SheetSelection.isSupplement(tables.get(at).mapping())).toList();
-        for (int at : Stream.concat(main.stream(), included.stream()).distinct().toList()) {
-            read.put(at, new SheetRows(tables.get(at), machines, design.topology(), main.isEmpty() || main.contains(at)));
-        }
-        Design merged = machines.write();
-        return new SheetImport(design, merged, read.values().stream().flatMap(rows -> rows.problems().stream()).toList(),
-                read.entrySet().stream().flatMap(table -> table.getValue().rows(table.getKey()).stream()).toList());
+        return new TablesImport(tables).into(design, facts);
     }
 
     public boolean hasErrors() {
@@ -55,17 +50,46 @@ public record SheetImport(Design before, Design design, List<FileProblem> proble
 
     /// Whether the import adds objects, but the design still has no cluster node.
     public boolean lacksClusterNodes() {
-        return design.topology().all(ClusterNode.class).findAny().isEmpty() && !added().isEmpty();
+        return design.topology().all(ClusterNode.class).findAny().isEmpty() && !rows.isEmpty() && !added().isEmpty();
     }
 
     /// Counts the new objects, as in `40 hosts and 4 racks`; empty if there are none.
     public String added() {
         Map<Term, Long> counts =
                 design.topology().elements().stream().filter(element -> !before.topology().elements().contains(element.id()))
+                        .filter(element -> !(element instanceof RemoteNodeEntry))
                         .collect(Collectors.groupingBy(element -> Term.of(element) == Term.CONNECTION ? Term.REMOTE_NODE : Term.of(element),
                                 LinkedHashMap::new, Collectors.counting()));
-        return Names.listed(
-                counts.entrySet().stream().map(each -> each.getKey().counted(each.getValue())).toList());
+        List<String> parts = new ArrayList<>();
+        counts.forEach((term, count) -> parts.add(term.counted(count)));
+        long uplinks = uplinks(design) - uplinks(before);
+        if (uplinks > 0) {
+            parts.add(Count.of(uplinks, "uplink"));
+        }
+        long pairs = newPairs();
+        if (pairs > 0) {
+            parts.add(Count.of(pairs, "failover pair"));
+        }
+        return Names.listed(parts);
+    }
+
+    private static long uplinks(Design design) {
+        return design.topology().all(Switch.class).mapToLong(device -> device.uplinks().size()).sum();
+    }
+
+    private long newPairs() {
+        Facts facts = Facts.of(design.topology());
+        FailoverPairs old = new FailoverPairs(Facts.of(before.topology()));
+        FailoverPairs now = new FailoverPairs(facts);
+        return facts.nodes().all().stream().map(Node::name)
+                .filter(node -> now.partner(node).isPresent() && !now.partner(node).equals(old.partner(node))).count() / 2;
+    }
+
+    /// The existing switches that get another place.
+    public List<String> movedSwitches() {
+        return before.topology().all(Switch.class)
+                .filter(old -> design.topology().find(old.id(), Switch.class).filter(now -> !now.place().equals(old.place())).isPresent())
+                .map(Switch::name).toList();
     }
 
     /// The existing fence devices and levels that follow the new values.

@@ -62,7 +62,7 @@ final class SheetProblems {
     }
 
     private FileProblem problem(Cause cause, Group group) {
-        List<String> others = group.lines().stream().skip(1).sorted().map(String::valueOf).toList();
+        List<String> others = group.lines().stream().distinct().skip(1).sorted().map(String::valueOf).toList();
         String noun = sheet.source().isWorkbook() ? "row" : "line";
         String more = others.isEmpty() ? ""
                 : " The same applies to %s %s.".formatted(Count.form(others.size(), noun, noun + "s"), Names.listed(others, LISTED));

@@ -15,28 +15,41 @@ public final class SheetSelection {
     private SheetSelection() {
     }
 
-    /// Includes the tables that list machines, or else the one with the most known columns.
+    /// Includes the tables that list machines, or else the one with the most known columns, and those that list switches or pairs.
     public static List<TableChoices> of(List<ColumnMapping> mappings) {
+        boolean hasRelations = mappings.stream().anyMatch(SheetSelection::listsRelations);
         List<ColumnMapping> chosen = mappings.stream().filter(each -> Origin.of(each.sheet()) == Origin.RVTOOLS).toList();
         if (chosen.isEmpty()) {
             chosen = mappings.stream().filter(SheetSelection::listsMachines).toList();
         }
         if (chosen.isEmpty()) {
-            chosen = mappings.stream().max(Comparator.comparing((ColumnMapping each) -> !each.sheet().source().hidden())
-                    .thenComparingLong(SheetSelection::knownColumns)).stream().toList();
+            chosen = mappings.stream().filter(each -> !listsRelations(each) && (each.hasNames() || !hasRelations))
+                    .max(Comparator.comparing((ColumnMapping each) -> !each.sheet().source().hidden())
+                            .thenComparingLong(SheetSelection::knownColumns)).stream().toList();
         }
         List<TableChoices> tables = new ArrayList<>();
         for (ColumnMapping mapping : mappings) {
-            tables.add(new TableChoices(mapping, chosen.contains(mapping), Optional.empty(), Map.of(), Map.of()));
+            boolean included = chosen.contains(mapping) || listsRelations(mapping);
+            tables.add(new TableChoices(mapping, included, Optional.empty(), Map.of(), Map.of()));
         }
         return tables;
+    }
+
+    private static boolean listsRelations(ColumnMapping mapping) {
+        Sheet sheet = mapping.sheet();
+        boolean isOld = Word.OTHER_SHEET.occursIn(sheet.source().name()) || Word.OTHER_SHEET.matches(sheet.heading());
+        return !sheet.source().hidden() && !isOld && (mapping.listsSwitches() || listsOnlyPairs(mapping));
+    }
+
+    private static boolean listsOnlyPairs(ColumnMapping mapping) {
+        return mapping.hasNames() && mapping.hasPairs() && knownColumns(mapping) == 2;
     }
 
     private static boolean listsMachines(ColumnMapping mapping) {
         Sheet sheet = mapping.sheet();
         boolean isOther = Stream.of(Word.OTHER_SHEET, Word.EQUIPMENT)
                 .anyMatch(word -> word.occursIn(sheet.source().name()) || word.matches(sheet.heading()));
-        if (sheet.source().hidden() || isOther || knownColumns(mapping) < 2) {
+        if (sheet.source().hidden() || isOther || knownColumns(mapping) < 2 || mapping.listsSwitches() || listsOnlyPairs(mapping)) {
             return false;
         }
         if (!mapping.hasNames()) {
@@ -48,11 +61,14 @@ public final class SheetSelection {
 
     /// Whether a table can also list other objects, as an address plan lists gateways.
     static boolean isSupplement(ColumnMapping mapping) {
+        if (listsOnlyPairs(mapping)) {
+            return true;
+        }
         return !hasMachineColumn(mapping) && !hasMachineTitle(mapping.sheet())
                 && mapping.position(MachineField.RACK) < 0 && mapping.position(MachineField.ROLE) < 0;
     }
 
-    private static boolean hasMachineColumn(ColumnMapping mapping) {
+    static boolean hasMachineColumn(ColumnMapping mapping) {
         return Stream.of(MachineField.CPUS, MachineField.MEMORY, MachineField.BMC_ADDRESS, MachineField.RUNS_ON)
                 .anyMatch(field -> mapping.position(field) >= 0);
     }

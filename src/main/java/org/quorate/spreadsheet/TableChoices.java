@@ -55,14 +55,14 @@ public record TableChoices(ColumnMapping mapping, boolean included, Optional<Mac
     }
 
     public List<Integer> linesNamed(String name) {
-        int at = mapping.position(MachineField.NAME);
+        int at = mapping.namePosition();
         return sheet().rows().stream().filter(row -> row.cell(at).equalsIgnoreCase(name)).map(Line::number).toList();
     }
 
     /// The distinct values of the Role column with their meanings. The empty text is for the rows without a value.
     public Map<String, RoleChoice> roleValues() {
         int at = mapping.position(MachineField.ROLE);
-        List<Line> rows = mapping.machineRows();
+        List<Line> rows = mapping.listsSwitches() ? List.of() : mapping.machineRows();
         RowKinds kinds = new RowKinds(this, rows);
         Set<String> seen = new HashSet<>();
         Map<String, RoleChoice> values = new LinkedHashMap<>();

@@ -91,7 +91,7 @@ final class TableFinder {
 
     private boolean isClearHeader(Line line) {
         long known = hasNumber(line) ? 0 : known(line);
-        return known > 2 || known == 2 && line.filled() < 4;
+        return known > 2 || known == 2 && line.filled() < 4 || RelationColumns.isHeader(line);
     }
 
     private boolean startsTable(List<Line> lines, int at, HeaderRows header, Sheet.Source source) {
@@ -99,6 +99,9 @@ final class TableFinder {
         Line previous = lines.get(at - 1);
         if (line.filled() < 2 || hasNumber(line) || line.cells().equals(header.line().cells()) || Remarks.isTotal(line, line.start())) {
             return false;
+        }
+        if (RelationColumns.isHeader(line)) {
+            return true;
         }
         List<String> titles = header.line().cells();
         String name = line.cell(IntStream.range(0, titles.size()).filter(each -> isForName(titles.get(each))).findFirst().orElse(0));

@@ -75,6 +75,26 @@ final class TableWords {
         HEADING,
         /// In the header of an address that can be the machine's or its BMC's.
         MANAGEMENT,
+        /// In the title of a table of switches, or in the type of a row.
+        SWITCH,
+        /// In the title of a table that can list switches.
+        NETWORK,
+        /// The header of the names in a table of switches.
+        SWITCH_NAME,
+        /// The header of the switch to which a row is connected.
+        UPLINK,
+        /// An uplink that is not a switch of the design.
+        OUTSIDE,
+        /// The header of a node's failover partner.
+        PARTNER,
+        /// The header of a label that both nodes of a pair have.
+        PAIR,
+        /// In the title of a table with one row per pair.
+        PAIRS,
+        /// The headers of such a table: for each node, or for both.
+        PAIR_FIRST,
+        PAIR_SECOND,
+        PAIR_MEMBERS,
         SOCKETS,
         CORES_PER_SOCKET,
         STATUS,

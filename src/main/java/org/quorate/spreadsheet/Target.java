@@ -22,6 +22,14 @@ public record Target(String id, String title, Optional<MachineColumn> column, Op
     /// Multiplies the CPUs.
     static final Target SOCKETS = new Target("sockets", "Sockets (× CPUs)", Optional.empty(), Optional.empty());
 
+    static final Target PARTNER = new Target("partner", "Failover partner", Optional.empty(), Optional.empty());
+    /// A label that the two nodes of a pair share.
+    static final Target PAIR = new Target("pair", "Failover pair", Optional.empty(), Optional.empty());
+    /// Makes its table a table of switches.
+    static final Target SWITCH_NAME = new Target("switch-name", "Name of a switch", Optional.empty(), Optional.empty());
+    /// Several columns can have this meaning.
+    static final Target UPLINK = new Target("uplink", "Uplink of a switch", Optional.empty(), Optional.empty());
+
     static Target of(MachineField field) {
         return of(MachineColumn.of(field));
     }
@@ -48,6 +56,7 @@ public record Target(String id, String title, Optional<MachineColumn> column, Op
             }
         }
         choices.remove(of(MachineField.FENCING));
+        choices.addAll(List.of(PARTNER, PAIR, SWITCH_NAME, UPLINK));
         return List.copyOf(choices);
     }
 
@@ -71,6 +80,13 @@ public record Target(String id, String title, Optional<MachineColumn> column, Op
     }
 
     boolean isSameColumn(Target other) {
-        return column.isPresent() ? column.equals(other.column) : isUsed() && equals(other);
+        if (isName() && other.isName()) {
+            return true;
+        }
+        return column.isPresent() ? column.equals(other.column) : isUsed() && !equals(UPLINK) && equals(other);
+    }
+
+    boolean isName() {
+        return is(MachineField.NAME) || equals(SWITCH_NAME);
     }
 }

@@ -83,7 +83,7 @@ final class ImportPane extends HBox {
     /// Why nothing can be imported yet.
     Optional<String> obstacle() {
         if (tables.stream().noneMatch(TableChoices::included)) {
-            return Optional.of("No sheet is selected. Select the sheets that list hosts or VMs.");
+            return Optional.of("No sheet is selected. Select the sheets that list hosts, VMs or switches.");
         }
         return tables.stream().filter(TableChoices::included).flatMap(table -> table.mapping().problems().stream()).findFirst()
                 .map(FileProblem::message);
@@ -188,6 +188,9 @@ final class ImportPane extends HBox {
             if (changed > 0) {
                 sentences.add("Changes " + Count.of(changed, kind.noun()) + ".");
             }
+        }
+        if (!result.movedSwitches().isEmpty()) {
+            sentences.add("Changes the place of " + Names.listed(result.movedSwitches(), 3) + ".");
         }
         if (!result.changedFencing().isEmpty()) {
             sentences.add("Also updates " + Names.listed(result.changedFencing(), 3) + ".");

@@ -35,6 +35,7 @@ final class TableForm extends VBox {
 
     private final Consumer<UnaryOperator<TableChoices>> edit;
     private final GridPane roles = grid(252, 160);
+    private final GridPane general = grid(252, 160);
     private final Map<String, ComboBox<RoleChoice>> roleBoxes = new HashMap<>();
     private final Map<Integer, ComboBox<Target>> columnBoxes = new HashMap<>();
     private final ComboBox<Optional<MachineKind>> kind;
@@ -45,7 +46,6 @@ final class TableForm extends VBox {
         this.edit = edit;
         kind = choice("csv-kind", "Host or VM", KINDS, each -> each.map(known -> "Assume " + known.noun()).orElse("Automatic"),
                 chosen -> edit.accept(present -> present.withKind(chosen)));
-        GridPane general = grid(252, 160);
         general.addRow(0, new Label("Host or VM, if a row does not specify it"), kind);
         getChildren().addAll(roles, columns(table.mapping()), general);
         show(table);
@@ -83,6 +83,10 @@ final class TableForm extends VBox {
         roleBoxes.forEach((value, box) -> box.setValue(meanings.get(value)));
         columnBoxes.forEach((at, box) -> box.setValue(table.mapping().targets().get(at)));
         kind.setValue(table.kind());
+        for (GridPane ofMachines : List.of(roles, general)) {
+            ofMachines.setVisible(!table.mapping().listsSwitches());
+            ofMachines.setManaged(ofMachines.isVisible());
+        }
         updating = false;
     }
 

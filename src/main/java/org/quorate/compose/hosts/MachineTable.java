@@ -1,5 +1,6 @@
 package org.quorate.compose.hosts;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -167,14 +168,29 @@ public final class MachineTable implements DesignTable {
                 value -> byRow.computeIfAbsent(value.at().row(), _ -> new HashMap<>()).put(fields().get(value.at().column()),
                         value.text()));
         byRow.entrySet().removeIf(row -> row.getKey() >= rowCount() && row.getValue().values().stream().allMatch(String::isEmpty));
-        List<Integer> numbers = List.copyOf(byRow.keySet());
-        List<MachineEdit.Row> entered = byRow.entrySet().stream().map(row -> new MachineEdit.Row(
-                Optional.of(row.getKey()).filter(number -> number < rowCount()).map(number -> rows.get().get(number).id()), row.getValue()))
-                .toList();
+        List<Integer> numbers = new ArrayList<>();
+        List<MachineEdit.Row> entered = new ArrayList<>();
+        List<Rejection> rejections = new ArrayList<>();
+        byRow.forEach((number, texts) -> {
+            if (number < rowCount()) {
+                entered.add(new MachineEdit.Row(Optional.of(rows.get().get(number).id()), texts));
+                numbers.add(number);
+                return;
+            }
+            RangeRow.expand(texts, (column, reason) -> rejections.add(rejection(number, column, texts, reason))).forEach(row -> {
+                entered.add(new MachineEdit.Row(Optional.empty(), row));
+                numbers.add(number);
+            });
+        });
         MachineEdit edit = MachineEdit.of(design, facts, kind, entered, MachineEdit.Source.TABLE);
+        edit.refused().forEach(
+                each -> rejections.add(rejection(numbers.get(each.row()), each.column(), entered.get(each.row()).values(), each.reason())));
         return new TableEdit<>(edit.design().equals(design) ? this : of(edit.design(), Facts.of(edit.design().topology()), kind),
-                edit.refused().stream().map(each -> new Rejection(new Position(numbers.get(each.row()), fields().indexOf(each.column())),
-                        entered.get(each.row()).values().getOrDefault(each.column(), ""), each.reason())).toList());
+                rejections);
+    }
+
+    private Rejection rejection(int row, MachineColumn column, Map<MachineColumn, String> texts, String reason) {
+        return new Rejection(new Position(row, fields().indexOf(column)), texts.getOrDefault(column, ""), reason);
     }
 
     /// Copied rows include their Fencing cell, which is no reason to reject them.

@@ -81,6 +81,17 @@ class MachineTableTest {
     }
 
     @Test
+    void aRangeInANewRowAddsOneHostEach() {
+        int first = table.rowCount();
+
+        assertThat(paste(first, "name", "oss[09-10]\tRemote node\tR[1-2]\nbad[2-1]")).containsExactly(at(first + 1, "name"));
+
+        assertThat(table.rowCount()).isEqualTo(first + 2);
+        assertThat(List.of(text(first, "name"), text(first, "rack"), text(first + 1, "name"), text(first + 1, "rack")))
+                .containsExactly("oss09", "R1", "oss10", "R2");
+    }
+
+    @Test
     void fencingIsGreenOnlyIfTheWiringConfirmsIt() {
         assertThat(table.cell(at(0, "fencing")).state()).isEqualTo(Table.State.GOOD);
 

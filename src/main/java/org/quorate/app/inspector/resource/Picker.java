@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.app.control.Buttons;
 import org.quorate.app.control.Labels;
 import org.quorate.text.Count;
+import org.quorate.text.NameRanges;
 
 /// A drop-down list that typing filters. Only a click or Enter chooses; opening, moving and Esc change nothing.
 final class Picker {
@@ -112,9 +113,16 @@ final class Picker {
     }
 
     /// The options that match any typed word. A word that is a whole name matches only that name: `node1` does not match `node10`.
+    /// A text with a range matches only whole names.
     static List<String> matchingAny(List<String> options, String text) {
-        return Stream.of(text.strip().split("[\\s,]+", -1)).filter(word -> !word.isEmpty() || text.isBlank())
-                .flatMap(word -> options.contains(word) ? Stream.of(word) : matching(options, word).stream()).distinct().toList();
+        if (text.isBlank()) {
+            return matching(options, "");
+        }
+        boolean hasRange = NameRanges.occurIn(text);
+        return NameRanges.listOrItems(text).stream()
+                .flatMap(word -> options.contains(word) ? Stream.of(word) : hasRange ? Stream.<String>empty()
+                        : matching(options, word).stream())
+                .distinct().toList();
     }
 
     /// The options that contain a text: an equal one first, then those that start with it.

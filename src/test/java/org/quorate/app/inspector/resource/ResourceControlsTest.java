@@ -164,6 +164,7 @@ class ResourceControlsTest {
     void aWholeNameMatchesNoLongerName() {
         List<String> nodes = List.of("node1", "node10", "guest1", "guest2");
 
+        assertThat(Picker.matchingAny(nodes, "guest[1,2] node[1]")).containsExactly("guest1", "guest2", "node1");
         assertThat(Picker.matchingAny(nodes, "node1, guest")).containsExactly("node1", "guest1", "guest2");
         assertThat(Picker.matching(List.of("my-db", "db2", "db"), "DB")).containsExactly("db", "db2", "my-db");
     }

@@ -1,0 +1,99 @@
+package org.quorate.spreadsheet;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.quorate.compose.hosts.RangeRow;
+import org.quorate.finding.Severity;
+import org.quorate.spreadsheet.Sheet.Line;
+import org.quorate.spreadsheet.TableWords.Word;
+import org.quorate.text.NameRanges;
+
+/// Replaces a row whose name is a range with one row per name. The rows keep the number of their line.
+final class RangeRows {
+
+    private static final Pattern BETWEEN_MEMBERS = Pattern.compile("\\s(?:and|[/+&])\\s|[/+&](?![^\\[]*\\])");
+
+    private final ColumnMapping mapping;
+    private final SheetProblems problems;
+    private final int nameAt;
+
+    private RangeRows(ColumnMapping mapping, SheetProblems problems) {
+        this.mapping = mapping;
+        this.problems = problems;
+        nameAt = mapping.namePosition();
+    }
+
+    static TableChoices expanded(TableChoices table, SheetProblems problems) {
+        Sheet sheet = table.sheet();
+        RangeRows ranges = new RangeRows(table.mapping(), problems);
+        RowShape shape = new RowShape(table.mapping());
+        List<Line> rows = new ArrayList<>();
+        for (Line line : sheet.rows()) {
+            boolean isExcluded = !table.lines().getOrDefault(line.number(), !line.hidden());
+            boolean isRead = ranges.nameAt >= 0 && !isExcluded && line.cells().stream().anyMatch(ranges::mayListSeveral)
+                    && shape.problem(line).isEmpty() && !Remarks.isRemark(sheet, line, ranges.nameAt);
+            rows.addAll(isRead ? ranges.rows(line, Sheet.MOST_ROWS - rows.size()) : List.of(line));
+        }
+        Sheet expanded = new Sheet(sheet.source(), sheet.heading(), sheet.header(), rows, sheet.notes());
+        return table.withMapping(new ColumnMapping(expanded, table.mapping().targets()));
+    }
+
+    private boolean mayListSeveral(String cell) {
+        return NameRanges.occurIn(cell) || listsMembers();
+    }
+
+    /// Whether the names of a pair share one cell.
+    private boolean listsMembers() {
+        return mapping.targets().contains(Target.PAIR) && Word.PAIR_MEMBERS.matches(mapping.sheet().title(nameAt));
+    }
+
+    private List<Line> rows(Line line, int room) {
+        List<String> names;
+        try {
+            names = names(line.cell(nameAt));
+        } catch (IllegalArgumentException invalid) {
+            problems.cell(Severity.ERROR, line, nameAt, String.valueOf(invalid.getMessage()));
+            return List.of();
+        }
+        if (names.size() > Math.max(room, 1)) {
+            problems.cell(Severity.ERROR, line, nameAt,
+                    "With its ranges, the table exceeds the limit of %d rows. Split it.".formatted(Sheet.MOST_ROWS));
+            return List.of();
+        }
+        List<List<String>> columns = new ArrayList<>();
+        for (int at = 0; at < line.cells().size(); at++) {
+            columns.add(at == nameAt ? names : values(line, at, names.size()));
+        }
+        List<Line> rows = new ArrayList<>();
+        for (int row = 0; row < names.size(); row++) {
+            int index = row;
+            rows.add(line.withCells(columns.stream().map(column -> column.get(index)).toList()));
+        }
+        return rows;
+    }
+
+    private List<String> names(String cell) {
+        if (listsMembers() && !TableWords.BUNDLED.isUnknown(cell)) {
+            return NameRanges.list(BETWEEN_MEMBERS.matcher(cell).replaceAll(","));
+        }
+        return RangeRow.names(cell);
+    }
+
+    /// The value of a cell for each name.
+    private List<String> values(Line line, int at, int count) {
+        String cell = line.cell(at);
+        Target target = mapping.targets().get(at);
+        try {
+            return target.isUsed() ? RangeRow.values(cell, count) : Collections.nCopies(count, cell);
+        } catch (IllegalArgumentException invalid) {
+            if (target.equals(Target.UPLINK)) {
+                // A switch can have several uplinks.
+                return Collections.nCopies(count, cell);
+            }
+            problems.cell(Severity.ERROR, line, at, String.valueOf(invalid.getMessage()));
+            return Collections.nCopies(count, "");
+        }
+    }
+}

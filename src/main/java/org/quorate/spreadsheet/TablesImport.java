@@ -1,0 +1,104 @@
+package org.quorate.spreadsheet;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.finding.FileProblem;
+import org.quorate.model.Design;
+import org.quorate.spreadsheet.Sheet.Line;
+
+/// Merges the included tables into a design: first the machines, then the switches and pairs that refer to them.
+final class TablesImport {
+
+    private final List<TableChoices> tables;
+    /// Each of these maps is by the index of the table.
+    private final Map<Integer, TableChoices> ofMachines = new TreeMap<>();
+    private final Map<Integer, TableChoices> ofSwitches = new TreeMap<>();
+    private final Map<Integer, SheetRows> read = new TreeMap<>();
+    /// The problems with ranges, switches and pairs.
+    private final Map<Integer, SheetProblems> problems = new TreeMap<>();
+
+    TablesImport(List<TableChoices> tables) {
+        this.tables = tables;
+        for (int index = 0; index < tables.size(); index++) {
+            int at = index;
+            if (tables.get(at).included()) {
+                SheetProblems own = new SheetProblems(tables.get(at).sheet());
+                problems.put(at, own);
+                MixedTable parts = MixedTable.of(RangeRows.expanded(tables.get(at), own));
+                parts.machines().ifPresent(table -> ofMachines.put(at, table));
+                parts.switches().filter(table -> table.sheet().errors().isEmpty()).ifPresent(table -> ofSwitches.put(at, table));
+            }
+        }
+    }
+
+    SheetImport into(Design design, Facts facts) {
+        Design merged = withPairs(withSwitches(withMachines(design, facts)));
+        List<SheetImport.Row> rows = read.entrySet().stream().flatMap(table -> table.getValue().rows(table.getKey()).stream()).toList();
+        return new SheetImport(design, merged, allProblems(), rows);
+    }
+
+    private Design withMachines(Design design, Facts facts) {
+        MachineList machines = new MachineList(design, facts);
+        List<Integer> main = ofMachines.keySet().stream().filter(at -> !SheetSelection.isSupplement(tables.get(at).mapping())).toList();
+        for (int at : Stream.concat(main.stream(), ofMachines.keySet().stream()).distinct().toList()) {
+            TableChoices table = Objects.requireNonNull(ofMachines.get(at));
+            read.put(at, new SheetRows(table, machines, design.topology(), main.isEmpty() || main.contains(at)));
+        }
+        return machines.write();
+    }
+
+    private Design withSwitches(Design design) {
+        if (ofSwitches.isEmpty()) {
+            return design;
+        }
+        SwitchRows switches = new SwitchRows(design);
+        ofSwitches.forEach((at, table) -> switches.read(table, problemsOf(at)));
+        return switches.design();
+    }
+
+    private Design withPairs(Design design) {
+        if (ofMachines.values().stream().noneMatch(table -> table.mapping().hasPairs())) {
+            return design;
+        }
+        PairRows pairs = new PairRows(design);
+        ofMachines.forEach((at, table) -> {
+            if (table.mapping().hasPairs()) {
+                List<Line> lines = importedLines(at, table);
+                pairs.read(table.mapping(), lines, new CellReader(table.mapping(), lines, false, design.topology(), problemsOf(at)),
+                        problemsOf(at));
+            }
+        });
+        return pairs.design();
+    }
+
+    private List<Line> importedLines(int at, TableChoices table) {
+        Set<Integer> numbers = Objects.requireNonNull(read.get(at)).rows(at).stream().filter(row -> row.kind().isPresent())
+                .map(SheetImport.Row::line).collect(Collectors.toSet());
+        return table.sheet().rows().stream().filter(line -> numbers.contains(line.number())).toList();
+    }
+
+    private SheetProblems problemsOf(int at) {
+        return Objects.requireNonNull(problems.get(at));
+    }
+
+    private List<FileProblem> allProblems() {
+        List<FileProblem> all = new ArrayList<>();
+        problems.forEach((at, own) -> {
+            Sheet sheet = tables.get(at).sheet();
+            SheetRows rows = read.get(at);
+            Stream<FileProblem> general = rows != null ? rows.problems().stream()
+                    : Stream.concat(sheet.notes().stream(), tables.get(at).mapping().problems().stream());
+            Stream.concat(general, own.all().stream()).map(problem -> problem.in(sheet.source().place())).distinct()
+                    .sorted(Comparator.comparingInt(FileProblem::line).thenComparingInt(FileProblem::column)).forEach(all::add);
+        });
+        return all;
+    }
+}

@@ -1,0 +1,155 @@
+package org.quorate.spreadsheet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.FailoverPairs;
+import org.quorate.analysis.Node;
+import org.quorate.finding.Severity;
+import org.quorate.model.Design;
+import org.quorate.model.Element;
+import org.quorate.model.Switch;
+import org.quorate.model.Topology;
+
+class RelationsTest {
+
+    private static final String HOSTS = "Hosts~Host;Role;Rack;Switch~n[1-4];Remote node;R[1,1,2,2];t[1,1,2,2]";
+
+    /// @param sheets each with its name and rows, separated by `~`
+    private static SheetImport imported(Design design, String... sheets) throws Exception {
+        List<XlsxWriter.Page> pages = new ArrayList<>();
+        for (String sheet : sheets) {
+            List<List<String>> rows = Stream.of(sheet.split("~", -1)).map(row -> List.of(row.split(";", -1))).toList();
+            pages.add(new XlsxWriter.Page(rows.getFirst().getFirst(), rows.subList(1, rows.size())));
+        }
+        return Imports.of(design, XlsxWriter.of(pages));
+    }
+
+    private static SheetImport imported(String... sheets) throws Exception {
+        return imported(Design.EMPTY, sheets);
+    }
+
+    private static String pairs(SheetImport result) {
+        Facts facts = Facts.of(result.design().topology());
+        FailoverPairs pairs = new FailoverPairs(facts);
+        return facts.nodes().all().stream().map(Node::name).sorted()
+                .flatMap(node -> pairs.partner(node).filter(other -> other.compareTo(node) > 0).map(other -> node + "+" + other).stream())
+                .collect(Collectors.joining(" "));
+    }
+
+    /// Each switch with its place and uplinks: `t1 R1 core`.
+    private static String switches(SheetImport result) {
+        Topology topology = result.design().topology();
+        List<String> switches = new ArrayList<>();
+        for (Switch device : topology.all(Switch.class).toList()) {
+            switches.add(Stream.concat(device.place().stream(), device.uplinks().stream()).map(topology::find).flatMap(Optional::stream)
+                    .map(Element::name).collect(Collectors.joining(" ", device.name() + " ", "")).strip());
+        }
+        return switches.stream().sorted().collect(Collectors.joining("; "));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"HA partner~n1;node;n3~n2;node;N4~n3;node;n1~n4;node;", "Buddy~n[1-2];remote;n[3-4]~n[3-4];remote;-",
+            "Pair~n1;remote;n3~n2;remote;n4~n3;remote;n1~n4;remote;n2", "Pair #~n[1-4];remote;[1,2,1,2]"})
+    void aColumnNamesPartnersOrPairs(String table) throws Exception {
+        SheetImport result = imported("Hosts~Host;Role;" + table);
+
+        assertThat(pairs(result)).isEqualTo("n1+n3 n2+n4");
+        assertThat(result.problems()).isEmpty();
+        assertThat(imported(result.design(), "Hosts~Host;Role;" + table).design()).isEqualTo(result.design());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Pair;Node A;Node B;IP~1;n1;n3;192.0.2.1~2;n2;n4;192.0.2.2", "Primary;Standby~n[1-2];n[3-4]",
+            "Pair;Members~A;n1 / n3~B;n[2,4]", "Host;Failover partner~n1;n3~n2;n4", "Pair name;Server 1;Server 2~a;n1;n3~b;n2;n4"})
+    void aSheetListsPairs(String table) throws Exception {
+        SheetImport result = imported("Pairs~" + table, HOSTS);
+
+        assertThat(pairs(result)).isEqualTo("n1+n3 n2+n4");
+        assertThat(Imports.machines(result)).isEqualTo(Imports.machines(imported(HOSTS)));
+        assertThat(result.problems()).isEmpty();
+    }
+
+    @Test
+    void unusablePartnersAreNamed() throws Exception {
+        SheetImport result = imported("Hosts~Host;Role;Peer~a;node;b~b;node;c~c;node;c~d;node;typo~e;;d");
+
+        assertThat(pairs(result)).isEqualTo("a+b");
+        assertThat(Imports.places(result, Severity.ERROR)).containsExactly("3:3", "4:3");
+        assertThat(Imports.places(result, Severity.WARNING)).containsExactly("5:3", "6:3");
+        assertThat(Imports.places(imported("Hosts~Host;Role;Pair~n[1-3];node;1"), Severity.WARNING)).containsExactly("2:3");
+    }
+
+    @Test
+    void aNewPartnerReplacesTheOldOne() throws Exception {
+        Design before = imported(HOSTS, "Pairs~Node A;Node B~n1;n2~n3;n4").design();
+
+        assertThat(pairs(imported(before, "Pairs~Node A;Node B~n1;n3"))).isEqualTo("n1+n3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Switches~Switch;Type;Rack;Uplink;Mgmt IP~t[1-2];ToR;R[1-2];c1, c2;~c[1-2];Core;R3;;192.0.2.[1-2]",
+            "Switches~Hostname;Rack;Uplink 1;Uplink 2~t1;R1;c1 Eth1/1;c2:49~t2;R2;c1;c2~c1;R3;-;~c2;R3;;",
+            "Network~Name;Rack;Connected to~t1;R1;c[1-2]~t2;R2;c1 (100G)~t2;R2;c2~c1;R3;~c2;R3;",
+            "Tabelle2~Switch name;Cabinet;Uplinks to~t1;R1;c1/c2~t2;R2;c1 and c2~c1;R3;none~c2;R3;"})
+    void aSheetListsSwitches(String sheet) throws Exception {
+        SheetImport result = imported(sheet, HOSTS);
+
+        assertThat(switches(result)).isEqualTo("c1 R3; c2 R3; t1 R1 c1 c2; t2 R2 c1 c2");
+        assertThat(Imports.machines(result)).isEqualTo(Imports.machines(imported(HOSTS)));
+        assertThat(result.problems()).allMatch(problem -> problem.severity() == Severity.INFO);
+        assertThat(imported(result.design(), sheet).design()).isEqualTo(result.design());
+    }
+
+    @Test
+    void switchesCanBeListedAmongHosts() throws Exception {
+        SheetImport result = imported("Devices~Name;Type;Rack;Connected to~n1;Server;R1;t1~t1;Switch;R1;c1~c1;Core switch;R2;");
+
+        assertThat(switches(result)).isEqualTo("c1 R2; t1 R1 c1");
+        assertThat(Imports.machines(result)).isEqualTo("host n1 R1 t1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"Hosts;;~Host;Role;Rack~n[1-2];node;R1~;;~Switches;;~Switch;Rack;Uplink~t1;R1;c1~c1;R2;~;;~Node A;Node B;~n1;n2;",
+                    "Switch;Rack;Uplink~t1;R1;c1~c1;R2;~Pair;Primary;Secondary~1;n1;n2~Host;Role;Rack~n[1-2];node;R1"})
+    void oneSheetCanHaveAllTables(String rows) throws Exception {
+        SheetImport result = imported("Sheet1~" + rows);
+
+        assertThat(switches(result)).isEqualTo("c1 R2; t1 R1 c1");
+        assertThat(pairs(result)).isEqualTo("n1+n2");
+        assertThat(Imports.machines(result)).isEqualTo("host n1 Cluster node R1; host n2 Cluster node R1");
+    }
+
+    @Test
+    void unusableUplinksAreNamed() throws Exception {
+        SheetImport result = imported(HOSTS, "Switches~Switch;Rack;Uplink~t1;R1;t1~t2;R2;n1~t2;R3;core~n2;R1;");
+
+        assertThat(switches(result)).isEqualTo("core; t1 R1; t2 R2 core");
+        assertThat(Imports.places(result, Severity.ERROR)).containsExactly("2:3", "4:2", "5:1");
+        assertThat(Imports.places(result, Severity.WARNING)).containsExactly("3:3", "4:3");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            n[09-10];R1;192.0.2.[1-2] | host n09 R1 192.0.2.1; host n10 R1 192.0.2.2 |
+            n[1-2];R[1-3];            | host n1; host n2                             | 2:2
+            n[2-1];R1;~m;R1;          | host m R1                                    | 2:1
+            n[1-99999999];R1;~m;R1;   | host m R1                                    | 2:1
+            """)
+    void rangesGiveOneHostEach(String rows, String machines, String error) throws Exception {
+        SheetImport result = imported("Hosts~Host;Rack;IP~" + rows);
+
+        assertThat(Imports.machines(result).replace(" ;", ";").strip()).isEqualTo(machines);
+        assertThat(Imports.places(result, Severity.ERROR)).isEqualTo(Stream.ofNullable(error).toList());
+    }
+}
