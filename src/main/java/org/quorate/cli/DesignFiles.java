@@ -129,6 +129,9 @@ final class DesignFiles {
     List<Named> readAll(List<String> names) throws Refusal, IOException, UnusableFileException {
         List<Named> designs = new ArrayList<>();
         List<NamedText> waiting = new ArrayList<>();
+        for (String name : names) {
+            SheetInput.requireNoSheet(name);
+        }
         for (Source source : Source.byCluster(sources(names))) {
             List<NamedText> texts = texts(source);
             if (DesignText.looksLikeDesign(texts.getFirst().text())) {

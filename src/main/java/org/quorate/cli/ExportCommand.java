@@ -169,6 +169,9 @@ final class ExportCommand implements Callable<Integer> {
         if (stage != null && (!List.of(PCS, "cib", "crmsh", "ansible", "hosts").contains(format) || "plain".equals(style))) {
             throw new Refusal("--stage applies only to --format pcs in the guarded style, cib, crmsh, ansible and hosts.");
         }
+        if (output != null && formats().contains(format)) {
+            ExportEndings.mismatch(format, output).ifPresent(warning -> streams.err().println("warning: " + Terminal.line(warning)));
+        }
         if (format.equals(REPORT)) {
             return report();
         }

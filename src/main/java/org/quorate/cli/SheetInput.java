@@ -15,6 +15,7 @@ import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.source.RunningCluster;
 import org.quorate.model.Design;
+import org.quorate.platform.FileNames;
 import org.quorate.spreadsheet.ColumnMapping;
 import org.quorate.spreadsheet.RoleChoice;
 import org.quorate.spreadsheet.Sheet;
@@ -78,6 +79,15 @@ final class SheetInput {
         return Optional.empty();
     }
 
+    /// Only `import` reads spreadsheets.
+    static void requireNoSheet(String name) throws IOException, UnusableFileException {
+        Optional<Path> file = FileNames.path(name).filter(Spreadsheet::hasSheetName);
+        if (file.isPresent() && Spreadsheet.isSheet(file.get())) {
+            throw new UnusableFileException(name, List.of(new FileProblem(Severity.ERROR, 0, 0,
+                    "This file is a spreadsheet. Import its hosts into a design first: quorate import %s -o DESIGN".formatted(name))));
+        }
+    }
+
     private Set<String> headers() throws Refusal {
         Set<String> headers = new HashSet<>();
         for (String text : columns) {
@@ -98,8 +108,11 @@ final class SheetInput {
         problems.addAll(merged.problems());
         boolean isMapped = tables.stream().filter(TableChoices::included).allMatch(table -> table.mapping().problems().isEmpty());
         if (!isMapped || merged.hasErrors() && !partly) {
-            problems.add(new FileProblem(Severity.ERROR, 0, 0, isMapped ? "Nothing was imported. To skip invalid values, use --partly."
-                    : "Nothing was imported. To map a column, use --column HEADER=name or --column HEADER=ignore."));
+            boolean isReadable = tables.stream().filter(TableChoices::included).allMatch(table -> table.sheet().errors().isEmpty());
+            String advice = isMapped ? "To skip invalid values, use --partly."
+                    : isReadable ? "To map a column, use --column HEADER=name or --column HEADER=ignore."
+                    : "To choose other sheets, use --sheet NAME.";
+            problems.add(new FileProblem(Severity.ERROR, 0, 0, "Nothing was imported. " + advice));
             throw new UnusableFileException(file.file(), problems);
         }
         if (merged.lacksClusterNodes()) {

@@ -1,14 +1,15 @@
 package org.quorate.spreadsheet;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.address.IpAddress;
 import org.quorate.compose.hosts.MachineColumn;
@@ -37,7 +38,7 @@ final class CellReader {
     private final List<Line> rows;
     private final boolean isExport;
     private final Map<Integer, MemoryColumn> sizes = new HashMap<>();
-    private final Map<Integer, Map<String, Long>> frequencies = new HashMap<>();
+    private final Map<Integer, Map<String, Set<String>>> namesByText = new HashMap<>();
 
     /// @param rows those that are imported
     CellReader(ColumnMapping mapping, List<Line> rows, boolean onlyVms, Topology topology, SheetProblems problems) {
@@ -59,7 +60,7 @@ final class CellReader {
                 continue;
             }
             MachineColumn column = target.column().get();
-            SourcedValue cell = new SourcedValue(line.cell(at), line, at, problems);
+            SourcedValue cell = new SourcedValue(isAmount(target) ? line.amount(at) : line.cell(at), line, at, problems);
             MachineColumn outlet = new MachineColumn(MachineField.OUTLET, column.index());
             Matcher port = WITH_PORT.matcher(cell.text());
             Matcher location = LOCATION.matcher(cell.text());
@@ -80,16 +81,36 @@ final class CellReader {
         return values;
     }
 
-    /// Reports a cell of a workbook whose value is lost.
+    /// Reports the doubts about a cell; false if it gives no value.
     boolean isReadable(Line line, int at) {
-        Optional<String> reason = Optional.ofNullable(line.marks().get(at)).flatMap(mark -> switch (mark) {
-            case DATE -> Optional.of("The cell contains a date. Format it as text, and enter the value again.");
-            case ERROR -> Optional.of("The formula has an error. Correct it, or enter the value.");
-            case NO_RESULT -> Optional.of("The formula has no saved result. Open the workbook in a spreadsheet program, and save it.");
-            case DECIMAL, MERGED, SUM, STRUCK_THROUGH -> Optional.empty();
-        });
-        reason.ifPresent(text -> problems.cell(Severity.ERROR, line, at, text));
-        return reason.isEmpty();
+        List<Mark> doubts = line.details(at).marks().stream().filter(mark -> !mark.message().isEmpty()).sorted().toList();
+        Optional<Mark> voiding = doubts.stream().filter(Mark::voidsValue).findFirst();
+        if (voiding.isPresent()) {
+            problems.cell(voiding.get().severity(), line, at, voiding.get().message());
+            return false;
+        }
+        if (at < 0) {
+            return true;
+        }
+        Target target = mapping.targets().get(at);
+        if (mayHoldPassword(target, line.cell(at))) {
+            return true;
+        }
+        boolean isOwnAddress = target.is(MachineField.ADDRESS) || target.is(MachineField.BMC_ADDRESS);
+        if (isOwnAddress && line.is(at, Mark.DITTO) && isRepeated(new SourcedValue(line.cell(at), line, at, problems))) {
+            problems.cell(Severity.WARNING, line, at, "The cell repeats the address of the row above, but each machine needs its own.");
+            return false;
+        }
+        doubts.forEach(mark -> problems.note(mark.severity(), line, at, mark.message()));
+        if (line.is(at, Mark.ROUNDED)) {
+            problems.note(target.is(MachineField.MEMORY) ? Severity.INFO : Severity.WARNING, line, at,
+                    isAmount(target) ? "is rounded, and is read with all its decimals." : "is rounded, and is imported as shown.");
+        }
+        return true;
+    }
+
+    private static boolean isAmount(Target target) {
+        return target.is(MachineField.CPUS) || target.is(MachineField.MEMORY);
     }
 
     private Optional<String> text(SourcedValue cell, MachineField field) {
@@ -121,7 +142,7 @@ final class CellReader {
         }
         int socketsAt = mapping.targets().indexOf(Target.SOCKETS);
         boolean isPerSocket = socketsAt >= 0 && !Word.VIRTUAL_CPUS.matches(mapping.sheet().title(cell.at()));
-        String sockets = Objects.requireNonNullElse(count.group(1), isPerSocket ? cell.line().cell(socketsAt) : "1");
+        String sockets = Objects.requireNonNullElse(count.group(1), isPerSocket ? cell.line().amount(socketsAt) : "1");
         return sockets.matches("\\d{1,3}") ? Optional.of(Integer.toString(Integer.parseInt(sockets) * Integer.parseInt(count.group(2))))
                 : skipped(cell, "The number of sockets is unknown.");
     }
@@ -152,10 +173,19 @@ final class CellReader {
         return hasPort(cell.text()) && !isRepeated(cell);
     }
 
+    /// Whether several machines have the text of a cell.
     private boolean isRepeated(SourcedValue cell) {
-        return frequencies
-                .computeIfAbsent(cell.at(), at -> rows.stream().collect(Collectors.groupingBy(row -> row.cell(at), Collectors.counting())))
-                .getOrDefault(cell.text(), 0L) > 1;
+        return namesByText.computeIfAbsent(cell.at(), this::namesByText).getOrDefault(cell.text(), Set.of()).size() > 1;
+    }
+
+    private Map<String, Set<String>> namesByText(int at) {
+        int nameAt = mapping.position(MachineField.NAME);
+        Map<String, Set<String>> names = new HashMap<>();
+        for (Line row : rows) {
+            String name = row.hasValue(nameAt) ? row.cell(nameAt) : "line " + row.number();
+            names.computeIfAbsent(row.cell(at), _ -> new HashSet<>()).add(name);
+        }
+        return names;
     }
 
     private static boolean isAnswer(String text) {

@@ -12,7 +12,6 @@ import org.quorate.compose.hosts.MachineColumn;
 import org.quorate.compose.hosts.MachineField;
 import org.quorate.compose.hosts.MachineKind;
 import org.quorate.spreadsheet.Sheet.Line;
-import org.quorate.spreadsheet.Sheet.Mark;
 import org.quorate.spreadsheet.TableWords.Header;
 import org.quorate.spreadsheet.TableWords.Word;
 
@@ -32,7 +31,7 @@ final class ColumnRecognition {
 
     ColumnRecognition(Sheet sheet) {
         this.sheet = sheet;
-        titles = sheet.header().cells();
+        titles = sheet.currentHeaders();
         rows = sheet.rows().stream().filter(row -> !Remarks.isRemark(sheet, row, row.start())).toList();
     }
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +46,7 @@ final class CsvReader {
         if (split.brokenLine() > 0) {
             throw Sheet.unusable(file, split.brokenLine(), "A quotation mark in this row is never closed. Close it, or remove it.");
         }
-        List<Sheet> sheets = finder.tables(new Sheet.Source(file, "", Optional.of(separator), false), split.lines(), notes);
+        List<Sheet> sheets = finder.tables(new Sheet.Source(file, "", Optional.of(separator), false, Set.of()), split.lines(), notes);
         if (!sheets.isEmpty() && !sheets.getFirst().errors().isEmpty()) {
             throw new UnusableFileException(file, sheets.getFirst().errors());
         }
@@ -74,7 +75,7 @@ final class CsvReader {
                     cells.removeLast();
                 }
                 if (!cells.isEmpty()) {
-                    lines.add(new Line(number, cells, width, Map.of(), false));
+                    lines.add(new Line(number, cells, width, details(cells), false));
                 }
                 number = (int) parser.getCurrentLineNumber() + 1;
             }
@@ -82,6 +83,17 @@ final class CsvReader {
         } catch (IOException | UncheckedIOException openQuote) {
             return new Split(lines, number);
         }
+    }
+
+    private static Map<Integer, CellDetails> details(List<String> cells) {
+        Map<Integer, CellDetails> details = new HashMap<>();
+        for (int at = 0; at < cells.size(); at++) {
+            CellDetails cell = CellDetails.ofText(cells.get(at));
+            if (!cell.equals(CellDetails.NONE)) {
+                details.put(at, cell);
+            }
+        }
+        return details;
     }
 
     private static String cleaned(String cell) {

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.quorate.spreadsheet.Sheet.Line;
-import org.quorate.spreadsheet.Sheet.Mark;
 import org.quorate.spreadsheet.TableWords.Word;
 
 /// A header of one row, or of two: `iLO` above `IP` and `User`, or `RAM` above `GB`.
@@ -44,7 +43,7 @@ record HeaderRows(int first, int last, Line line) {
                 IntStream.range(0, lower.cells().size()).filter(at -> upper.hasValue(at) && TableWords.key(lower.cell(at)).length() > 1)
                         .anyMatch(at -> TableWords.BUNDLED.header(upper.cell(at) + " " + lower.cell(at)).isPresent());
         return lower.number() == upper.number() + 1
-                && (formHeader || upper.marks().containsValue(Mark.MERGED) || lower.texts().anyMatch(UNIT.asMatchPredicate()));
+                && (formHeader || upper.has(Mark.MERGED) || lower.texts().anyMatch(UNIT.asMatchPredicate()));
     }
 
     private static Line joined(Line upper, Line lower) {

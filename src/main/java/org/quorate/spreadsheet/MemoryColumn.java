@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.quorate.finding.Severity;
 import org.quorate.spreadsheet.Sheet.Line;
-import org.quorate.spreadsheet.Sheet.Mark;
 
 /// Gives one unit to all sizes of a column that have none.
 final class MemoryColumn {
@@ -34,8 +33,8 @@ final class MemoryColumn {
         String title = mapping.sheet().title(at);
         Optional<String> stated = mapping.targets().get(at).unit().or(() -> TableWords.unit(title))
                 .or(() -> Optional.of(MIB).filter(_ -> Origin.of(mapping.sheet()) == Origin.RVTOOLS));
-        List<Line> bare = rows.stream().filter(row -> PLAIN.matcher(row.cell(at)).matches()).toList();
-        DoubleSummaryStatistics sizes = bare.stream().mapToDouble(row -> Double.parseDouble(row.cell(at).replace(',', '.')))
+        List<Line> bare = rows.stream().filter(row -> PLAIN.matcher(row.amount(at)).matches()).toList();
+        DoubleSummaryStatistics sizes = bare.stream().mapToDouble(row -> Double.parseDouble(row.amount(at).replace(',', '.')))
                 .summaryStatistics();
         unit = stated.or(() -> bare.isEmpty() ? Optional.of(GIB) : likelyUnit(sizes, onlyVms));
         if (unit.isEmpty()) {
@@ -58,7 +57,7 @@ final class MemoryColumn {
     /// The size as the Memory column of the host table takes it; empty if its unit is unknown.
     Optional<String> size(Line row) {
         // With a fourth decimal, the point cannot be taken for a thousands separator.
-        String text = row.is(at, Mark.DECIMAL) ? row.cell(at).replaceFirst("(\\.\\d{3,6})\\d*", "$10") : row.cell(at);
+        String text = row.is(at, Mark.DECIMAL) ? row.amount(at).replaceFirst("(\\.\\d{3,6})\\d*", "$10") : row.amount(at);
         if (!NUMBER.matcher(text).matches()) {
             return Optional.of(text);
         }

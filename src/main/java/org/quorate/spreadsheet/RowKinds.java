@@ -67,16 +67,16 @@ final class RowKinds {
     }
 
     private Optional<MachineKind> stated(Line row) {
-        boolean isManaged = choices.role(row.cell(roleAt)).flatMap(RoleChoice::role).filter(Role::isManaged).isPresent();
+        boolean isManaged = choices.role(row.value(roleAt)).flatMap(RoleChoice::role).filter(Role::isManaged).isPresent();
         boolean hasPlace = placesOfVms.stream()
                 .anyMatch(at -> row.hasValue(at) && CellReader.namesHost(row.cell(at)) && !row.cell(at).equals(row.cell(nameAt)));
-        boolean isVm = isManaged || hasPlace || Word.VM.matches(row.cell(roleAt)) || Word.VM.matches(sheet.header().cell(nameAt));
-        return ofCell(sheet.header().cell(kindAt), row.cell(kindAt)).or(() -> when(isVm, MachineKind.VM));
+        boolean isVm = isManaged || hasPlace || Word.VM.matches(row.value(roleAt)) || Word.VM.matches(sheet.header().cell(nameAt));
+        return ofCell(sheet.header().cell(kindAt), row.value(kindAt)).or(() -> when(isVm, MachineKind.VM));
     }
 
     private Optional<MachineKind> implied(Line row) {
         boolean hasHardware = hardware.stream().anyMatch(at -> row.hasValue(at) && !Word.NO.matches(row.cell(at)));
-        if (runsVms(row) || Word.HOST.matches(row.cell(roleAt))) {
+        if (runsVms(row) || Word.HOST.matches(row.value(roleAt))) {
             return Optional.of(MachineKind.HOST);
         }
         boolean hasVirtualCpus = virtualCpus.stream().anyMatch(row::hasValue);

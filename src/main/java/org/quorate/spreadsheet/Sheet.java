@@ -1,8 +1,11 @@
 package org.quorate.spreadsheet;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,7 +29,11 @@ public record Sheet(Source source, String heading, Line header, List<Line> rows,
 
     /// @param name      of the workbook's sheet; empty for a CSV file
     /// @param separator empty for a workbook
-    public record Source(String file, String name, Optional<Character> separator, boolean hidden) {
+    public record Source(String file, String name, Optional<Character> separator, boolean hidden, Set<Integer> hiddenColumns) {
+
+        public Source {
+            hiddenColumns = Set.copyOf(hiddenColumns);
+        }
 
         public boolean isWorkbook() {
             return separator.isEmpty();
@@ -38,33 +45,18 @@ public record Sheet(Source source, String heading, Line header, List<Line> rows,
         }
     }
 
-    /// A property of a workbook's cell that its text does not show.
-    public enum Mark {
-        /// A number whose point is known to mark decimals.
-        DECIMAL,
-        /// Merged with the cell to its left.
-        MERGED,
-        /// A formula that sums up its own column.
-        SUM,
-        STRUCK_THROUGH,
-        DATE,
-        ERROR,
-        /// A formula that was saved without its result.
-        NO_RESULT
-    }
-
     /// @param number of the line in the file on which the row starts, from 1
-    /// @param cells  without the empty ones at the end
+    /// @param cells  the shown texts, without the empty ones at the end
     /// @param width  the number of cells, with those
-    /// @param marks  by the index of the cell
-    public record Line(int number, List<String> cells, int width, Map<Integer, Mark> marks, boolean hidden) {
+    /// @param details by the index of the cell
+    public record Line(int number, List<String> cells, int width, Map<Integer, CellDetails> details, boolean hidden) {
 
         private static final Pattern MARGINS =
                 Pattern.compile("^[\\h\\s\\u200B\\uFEFF]+|(?<![\\h\\s\\u200B\\uFEFF])[\\h\\s\\u200B\\uFEFF]+$");
 
         public Line {
             cells = List.copyOf(cells);
-            marks = Map.copyOf(marks);
+            details = Map.copyOf(details);
         }
 
         static String stripped(String cell) {
@@ -76,12 +68,47 @@ public record Sheet(Source source, String heading, Line header, List<Line> rows,
             return index >= 0 && index < cells.size() ? cells.get(index) : "";
         }
 
+        /// The text of a cell; empty if a mark voids it.
+        String value(int index) {
+            return details(index).marks().stream().anyMatch(Mark::voidsValue) ? "" : cell(index);
+        }
+
+        /// The value of a cell as a size or a count.
+        String amount(int index) {
+            String amount = details(index).amount();
+            return amount.isEmpty() || value(index).isEmpty() ? value(index) : amount;
+        }
+
+        /// A cell with an error counts, so that its column is imported and the error is reported.
         boolean hasValue(int index) {
-            return !TableWords.BUNDLED.isUnknown(cell(index));
+            boolean isSkipped = details(index).marks().stream().anyMatch(mark -> mark.voidsValue() && mark.severity() != Severity.ERROR);
+            return !isSkipped && !TableWords.BUNDLED.isUnknown(cell(index));
+        }
+
+        CellDetails details(int index) {
+            return details.getOrDefault(index, CellDetails.NONE);
         }
 
         boolean is(int index, Mark mark) {
-            return marks.get(index) == mark;
+            return details(index).marks().contains(mark);
+        }
+
+        boolean has(Mark mark) {
+            return details.values().stream().anyMatch(cell -> cell.marks().contains(mark));
+        }
+
+        Line without(Mark mark) {
+            Map<Integer, CellDetails> changed = new HashMap<>(details);
+            changed.replaceAll((_, cell) -> cell.without(mark));
+            return new Line(number, cells, width, changed, hidden);
+        }
+
+        Line withCell(int index, String text, CellDetails cell) {
+            List<String> texts = new ArrayList<>(cells);
+            texts.set(index, text);
+            Map<Integer, CellDetails> changed = new HashMap<>(details);
+            changed.put(index, cell);
+            return new Line(number, texts, width, changed, hidden);
         }
 
         Stream<String> texts() {
@@ -98,13 +125,23 @@ public record Sheet(Source source, String heading, Line header, List<Line> rows,
         }
 
         Line withCells(List<String> texts) {
-            return new Line(number, texts, Math.max(width, texts.size()), marks, hidden);
+            return new Line(number, texts, Math.max(width, texts.size()), details, hidden);
         }
     }
 
     /// The header of a column on one line, or its number if it has none.
     public String title(int at) {
         return header.cell(at).isEmpty() ? "Column " + (at + 1) : header.cell(at).replaceAll("\\s+", " ");
+    }
+
+    /// Whether a column is hidden, or its header is struck through. Such a column is imported only if the user maps it.
+    boolean isSetAside(int at) {
+        return source.hiddenColumns().contains(at) || header.is(at, Mark.STRUCK_THROUGH);
+    }
+
+    /// The headers; empty for the columns that are set aside.
+    List<String> currentHeaders() {
+        return IntStream.range(0, header.cells().size()).mapToObj(at -> isSetAside(at) ? "" : header.cell(at)).toList();
     }
 
     public boolean isEmptyColumn(int at) {
@@ -116,7 +153,7 @@ public record Sheet(Source source, String heading, Line header, List<Line> rows,
         return IntStream.range(0, header.cells().size()).filter(at -> TableWords.BUNDLED.isSecret(header.cell(at))).boxed().toList();
     }
 
-    List<FileProblem> errors() {
+    public List<FileProblem> errors() {
         return notes.stream().filter(note -> note.severity() == Severity.ERROR).toList();
     }
 

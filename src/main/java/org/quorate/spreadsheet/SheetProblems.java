@@ -8,7 +8,6 @@ import java.util.Map;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
 import org.quorate.spreadsheet.Sheet.Line;
-import org.quorate.spreadsheet.Sheet.Mark;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -49,6 +48,13 @@ final class SheetProblems {
         boolean hasOwnText = !line.is(at, Mark.DATE) && !line.is(at, Mark.NO_RESULT) && at >= 0;
         add(new Cause(severity, at, reason), "%s%s %s. ".formatted(title, hasOwnText ? quoted(List.of(line.cell(at))) : "",
                 severity == Severity.ERROR ? "cannot be imported" : "was skipped"), line);
+    }
+
+    /// Reports how a cell is imported.
+    ///
+    /// @param predicate follows the header and the value
+    void note(Severity severity, Line line, int at, String predicate) {
+        add(new Cause(severity, at, predicate), sheet.title(at) + quoted(List.of(line.cell(at))) + " ", line);
     }
 
     /// The values after a space; empty if they must not be shown.

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.compose.hosts.MachineColumn;
 import org.quorate.compose.hosts.MachineField;
@@ -37,7 +38,7 @@ final class SheetRows {
     private final List<Integer> statusColumns;
     /// Of a row without a name of its own. Inventory programs allow such rows, so they do not stop the import.
     private final Severity unnamed;
-    private final Map<ListedMachine, Line> listed = new LinkedHashMap<>();
+    private final Map<ListedMachine, List<RowMerger.Row>> listed = new LinkedHashMap<>();
     private final List<Line> skipped = new ArrayList<>();
     private final Set<String> unknownRoles = new LinkedHashSet<>();
 
@@ -57,8 +58,20 @@ final class SheetRows {
         templateColumns = mapping.ignored().stream().filter(at -> Word.TEMPLATE.matches(sheet.title(at))).toList();
         statusColumns = mapping.ignored().stream().filter(at -> Word.STATUS.matches(sheet.title(at))).toList();
         unnamed = Origin.of(sheet) == Origin.OTHER ? Severity.ERROR : Severity.WARNING;
+        reportColumnsSetAside();
         if (nameAt >= 0 && sheet.errors().isEmpty()) {
             read(topology);
+        }
+    }
+
+    private void reportColumnsSetAside() {
+        for (int at = 0; at < mapping.targets().size(); at++) {
+            boolean isUsed = mapping.targets().get(at).isUsed();
+            if (sheet.isSetAside(at) && (isUsed || TableWords.BUNDLED.header(sheet.title(at)).isPresent())) {
+                String state = sheet.header().is(at, Mark.STRUCK_THROUGH) ? "struck through" : "hidden";
+                problems.add(Severity.WARNING, sheet.header(), at,
+                        "The column %s is %s, %s.".formatted(sheet.title(at), state, isUsed ? "but is imported" : "and was skipped"));
+            }
         }
     }
 
@@ -67,6 +80,8 @@ final class SheetRows {
         boolean onlyVms = lines.stream().allMatch(line -> kind(line).kind() == MachineKind.VM);
         CellReader cells = new CellReader(mapping, lines, onlyVms, topology, problems);
         lines.stream().filter(line -> cells.isReadable(line, nameAt(line))).forEach(line -> add(line, cells));
+        RowMerger merger = new RowMerger(mapping, List.copyOf(listed.values()));
+        listed.forEach((machine, rows) -> merger.merged(rows).forEach(machine::put));
         if (!unknownRoles.isEmpty()) {
             problems.add(Severity.WARNING, sheet.header(), roleAt,
                     "Rows with %s%s get no role in the cluster. To create nodes, map the role values."
@@ -94,7 +109,8 @@ final class SheetRows {
             } else if (name(line).isEmpty()) {
                 problems.row(unnamed, line, "This row has no name, and is not imported. Enter the name, or delete the row.");
             } else {
-                lines.add(line);
+                // The user has chosen a row that is struck through as a whole.
+                lines.add(isStruckThrough(line) ? line.without(Mark.STRUCK_THROUGH) : line);
             }
         }
         return lines;
@@ -113,27 +129,28 @@ final class SheetRows {
         if (isStruckThrough(line)) {
             return Optional.of("The name is struck through, so the row was skipped.");
         }
-        if (templateColumns.stream().map(line::cell).anyMatch(Word.YES::matches)) {
+        if (templateColumns.stream().map(line::value).anyMatch(Word.YES::matches)) {
             return Optional.of("This row is a template or a placeholder, and was skipped.");
         }
-        if (statusColumns.stream().map(line::cell).anyMatch(Word.RETIRED::matches)) {
+        if (statusColumns.stream().map(line::value).anyMatch(Word.RETIRED::matches)) {
             return Optional.of("This machine is retired, and was skipped.");
         }
         MachineKind kind = kind(line).kind();
-        if (choices.role(line.cell(roleAt), kind).equals(Optional.of(RoleChoice.SKIP))) {
-            return Optional.of("This row was skipped for its role%s.".formatted(problems.quoted(List.of(line.cell(roleAt)))));
+        if (choices.role(line.value(roleAt), kind).equals(Optional.of(RoleChoice.SKIP))) {
+            return Optional.of("This row was skipped for its role%s.".formatted(problems.quoted(List.of(line.value(roleAt)))));
         }
         return Optional.of("This row is neither a host nor a VM, and was skipped.")
-                .filter(_ -> kind == MachineKind.HOST && TableWords.isEquipment(line.cell(kindAt)));
+                .filter(_ -> kind == MachineKind.HOST && TableWords.isEquipment(line.value(kindAt)));
     }
 
     private boolean isStruckThrough(Line line) {
-        return line.is(nameAt(line), Sheet.Mark.STRUCK_THROUGH);
+        return line.is(nameAt(line), Mark.STRUCK_THROUGH);
     }
 
     /// In a table with the columns Host and VM, a row without a VM describes the host.
     private int nameAt(Line line) {
-        boolean isHost = !line.hasValue(nameAt) && line.hasValue(hostAt) && hostAt < nameAt && Word.VM.matches(sheet.title(nameAt));
+        boolean isHost = TableWords.BUNDLED.isUnknown(line.cell(nameAt)) && !TableWords.BUNDLED.isUnknown(line.cell(hostAt))
+                && hostAt < nameAt && Word.VM.matches(sheet.title(nameAt));
         return isHost ? hostAt : nameAt;
     }
 
@@ -152,9 +169,11 @@ final class SheetRows {
         if (machine == null) {
             return;
         }
-        Line first = listed.putIfAbsent(machine, line);
-        if (first != null) {
-            problems.row(unnamed, line, "%s is already listed on line %d. Keep one row for it.".formatted(name(line), first.number()));
+        List<RowMerger.Row> rows = listed.computeIfAbsent(machine, _ -> new ArrayList<>());
+        if (!rows.isEmpty() && Origin.of(sheet) != Origin.OTHER) {
+            // In an inventory program, two rows are two machines.
+            problems.row(unnamed, line,
+                    "%s is already listed on line %d. Keep one row for it.".formatted(name(line), rows.getFirst().line().number()));
             return;
         }
         machine.decide(kind);
@@ -162,21 +181,21 @@ final class SheetRows {
         if (line.cell(hostAt).equals(name(line))) {
             values.remove(MachineColumn.of(MachineField.RUNS_ON));
         }
-        values.forEach(machine::put);
+        rows.add(new RowMerger.Row(line, values));
         if (cells.isReadable(line, roleAt)) {
-            addRole(line, machine);
+            addRole(line, values);
         }
-        if (line.hasValue(kindAt) && kind.evidence() == RowKinds.Evidence.NONE) {
+        if (cells.isReadable(line, kindAt) && line.hasValue(kindAt) && kind.evidence() == RowKinds.Evidence.NONE) {
             problems.cell(Severity.WARNING, line, kindAt, "The value means neither host nor VM.");
         }
     }
 
-    private void addRole(Line line, ListedMachine machine) {
-        String value = line.cell(roleAt);
+    private void addRole(Line line, Map<MachineColumn, SourcedValue> values) {
+        String value = line.value(roleAt);
         Optional<RoleChoice> choice = choices.role(value);
         choice.flatMap(RoleChoice::role)
                 .ifPresent(
-                        role -> machine.put(MachineColumn.of(MachineField.ROLE), new SourcedValue(role.title(), line, roleAt, problems)));
+                        role -> values.put(MachineColumn.of(MachineField.ROLE), new SourcedValue(role.title(), line, roleAt, problems)));
         if (choice.isEmpty() && line.hasValue(roleAt)) {
             unknownRoles.add(value);
         }
@@ -185,8 +204,12 @@ final class SheetRows {
     /// @param table the index of this table
     List<SheetImport.Row> rows(int table) {
         List<SheetImport.Row> rows = new ArrayList<>();
-        listed.forEach((machine, line) -> rows.add(new SheetImport.Row(table, line.number(), machine.name().text(),
-                Optional.of(machine.kind()), reasonToSkip(line).isEmpty())));
+        Map<Integer, Line> unchanged = sheet.rows().stream().collect(Collectors.toMap(Line::number, line -> line));
+        listed.forEach((machine, merged) -> {
+            Line first = merged.getFirst().line();
+            boolean isProposed = reasonToSkip(unchanged.getOrDefault(first.number(), first)).isEmpty();
+            rows.add(new SheetImport.Row(table, first.number(), machine.name().text(), Optional.of(machine.kind()), isProposed));
+        });
         skipped.forEach(
                 line -> rows.add(new SheetImport.Row(table, line.number(), name(line), Optional.empty(), reasonToSkip(line).isEmpty())));
         rows.sort(Comparator.comparingInt(SheetImport.Row::line));

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.TextEncoding;
@@ -22,6 +23,9 @@ import org.quorate.platform.FileNames;
 /// @param sheets at least one
 public record Spreadsheet(String file, List<Sheet> sheets) {
 
+    static final String SAVE_AS = "Save it as Excel Workbook (.xlsx) or CSV.";
+
+    private static final Pattern MARKUP = Pattern.compile("(?i)\\s*<(?:\\?xml|!doctype|html|table)");
     private static final int MOST_BYTES = 5_000_000;
     private static final int MOST_WORKBOOK_BYTES = 20_000_000;
     private static final int SIGNATURE_BYTES = 8;
@@ -31,7 +35,7 @@ public record Spreadsheet(String file, List<Sheet> sheets) {
     }
 
     public static boolean hasSheetName(Path file) {
-        return file.toString().matches("(?is).*\\.(csv|tsv|xls[xmb]?|ods)");
+        return file.toString().matches("(?is).*\\.(csv|tsv|xls[xmb]?|f?ods)");
     }
 
     /// Whether a file is a spreadsheet: by its content, or by its name unless it contains a design or a cluster's configuration.
@@ -45,6 +49,9 @@ public record Spreadsheet(String file, List<Sheet> sheets) {
         }
         try {
             String text = DesignFile.decoded(file, Files.readAllBytes(file));
+            if (named && MARKUP.matcher(text).lookingAt() && !text.contains("<configuration")) {
+                return true;
+            }
             return named ? !Form.of(text).isOfCluster() && Form.of(text) != Form.DESIGN || CsvReader.hasHeader(text) : isSheet(text);
         } catch (UnusableFileException noText) {
             return named;
@@ -63,6 +70,10 @@ public record Spreadsheet(String file, List<Sheet> sheets) {
     private static Spreadsheet of(String file, List<Sheet> sheets) throws UnusableFileException {
         if (sheets.isEmpty()) {
             throw Sheet.unusable(file, 0, "The table is empty. Add a header row and one row per host.");
+        }
+        if (sheets.stream().noneMatch(sheet -> sheet.errors().isEmpty())) {
+            Sheet first = sheets.getFirst();
+            throw new UnusableFileException(file, first.errors().stream().map(error -> error.in(first.source().place())).toList());
         }
         return new Spreadsheet(file, sheets);
     }
@@ -93,6 +104,9 @@ public record Spreadsheet(String file, List<Sheet> sheets) {
             return of(name, XlsxReader.read(name, bytes, finder));
         }
         TextEncoding.Decoded decoded = DesignFile.decode(name, bytes);
+        if (MARKUP.matcher(decoded.text()).lookingAt()) {
+            throw Sheet.unusable(name, 0, "The file contains HTML or XML. Open it in a spreadsheet program. " + SAVE_AS);
+        }
         return of(name, CsvReader.read(name, decoded.text(), finder, decoded.notes()));
     }
 }

@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.quorate.address.IpAddress;
 import org.quorate.compose.hosts.MachineField;
 import org.quorate.finding.FileProblem;
@@ -51,6 +52,11 @@ final class TableFinder {
 
     /// @param lines without the empty ones
     List<Sheet> tables(Sheet.Source source, List<Line> lines, List<FileProblem> fileNotes) {
+        if (isSideways(lines)) {
+            FileProblem error = new FileProblem(Severity.ERROR, lines.getFirst().number(), 0,
+                    "The headers are in a column, but each host needs a row. Copy the table, and paste it transposed into a new sheet.");
+            return List.of(new Sheet(source, "", lines.getFirst().withCells(List.of()), List.of(), List.of(error)));
+        }
         List<Sheet> tables = new ArrayList<>();
         int at = firstHeader(lines);
         while (at < lines.size()) {
@@ -77,9 +83,27 @@ final class TableFinder {
                                 .formatted(source.isWorkbook() ? "" : " and the same separator")));
                 titles = titles.withCells(List.of());
             }
-            tables.add(new Sheet(source, heading(lines, header), titles, rows, notes));
+            tables.add(new Sheet(source, heading(lines, header), titles, Dittos.resolved(titles, rows), notes));
         }
         return tables;
+    }
+
+    /// Whether one of the first two columns has more kinds of headers than any row.
+    private static boolean isSideways(List<Line> lines) {
+        List<Line> top = lines.stream().limit(TOP).filter(line -> line.filled() > 1).toList();
+        long inRows = top.stream().mapToLong(line -> fieldCount(line.texts())).max().orElse(0);
+        int first = top.stream().mapToInt(Line::start).min().orElse(0);
+        for (int at : List.of(first, first + 1)) {
+            long inColumn = fieldCount(top.stream().map(line -> line.cell(at)).filter(DIGIT.asPredicate().negate()));
+            if (inColumn > inRows && (inColumn > 2 || inColumn == 2 && top.size() == 2)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static long fieldCount(Stream<String> cells) {
+        return cells.flatMap(cell -> TableWords.BUNDLED.header(cell).stream()).map(TableWords.Header::field).distinct().count();
     }
 
     /// The best header can be that of a later table.

@@ -98,6 +98,14 @@ final class TableWords {
         SOCKETS,
         CORES_PER_SOCKET,
         STATUS,
+        /// Written in place of the value above.
+        DITTO,
+        /// The header of a column that tells the rows of one machine apart.
+        CABLE,
+        /// Such a header for a network.
+        NETWORK,
+        /// In the name of a network for corosync.
+        CLUSTER_NETWORK,
         /// The status of a machine that is no longer used.
         RETIRED;
 

@@ -2,93 +2,82 @@ package org.quorate.spreadsheet;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.util.Objects;
-import java.util.Optional;
+import java.time.LocalDateTime;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.dhatim.fastexcel.reader.Cell;
-import org.dhatim.fastexcel.reader.CellType;
 import org.quorate.spreadsheet.Sheet.Line;
-import org.quorate.spreadsheet.Sheet.Mark;
 
-/// The text of a workbook's cell. A formula gives its saved result, and is never evaluated.
-record XlsxCell(String text, Optional<Mark> mark) {
+/// The text that a workbook's cell shows, and the doubts about it.
+record XlsxCell(String text, CellDetails details) {
 
-    static final XlsxCell EMPTY = new XlsxCell("", Optional.empty());
-    static final XlsxCell MERGED = new XlsxCell("", Optional.of(Mark.MERGED));
+    static final XlsxCell EMPTY = new XlsxCell("", CellDetails.NONE);
+    static final XlsxCell MERGED = EMPTY.with(Mark.MERGED);
+    static final XlsxCell NO_RESULT = plain("=formula").with(Mark.NO_RESULT);
 
     /// The digits that spreadsheets show; later ones are rounding errors.
     private static final MathContext PRECISION = new MathContext(15);
-    private static final int LARGEST_EXPONENT = 30;
     /// 31 December 9999.
     private static final int LAST_DAY = 2_958_465;
-    private static final Pattern SUM =
-            Pattern.compile("(?i)(?:SUM|COUNTA?|AVERAGE|SUBTOTAL)\\((?:\\d+,)?\\$?([A-Z]+)\\$?\\d+:\\$?\\1\\$?\\d+\\)");
-    private static final Pattern ERROR = Pattern.compile("#[A-Z/0]+[!?]|#N/A");
-    private static final Pattern FORMAT_LITERAL = Pattern.compile("\"[^\"]*\"|[\\\\_*].|\\[[^\\]]*]|(?i:General|[MGT]i?B)");
-    private static final Pattern DATE_FORMAT = Pattern.compile("(?i)[dmyh]");
+    private static final int SECONDS_PER_DAY = 86_400;
     private static final Pattern UNIT = Pattern.compile("(?i)(?<![a-z])[KMGT]i?B");
-    private static final Pattern PADDED = Pattern.compile("(?:\"([^\"]*)\")?(0+)");
+    private static final Pattern FIRST_NUMBER = Pattern.compile("\\d[\\d,]*(?:\\.\\d+)?");
+    /// Stood between the old value and the new one.
+    private static final Pattern LEFT_OVER = Pattern.compile("^(?:[-=]+>|[→,;/])|[,;/]$");
 
-    static XlsxCell of(Cell cell, XlsxParts.Outline outline) {
-        XlsxCell value = value(cell, outline);
-        if (isSum(cell)) {
-            return new XlsxCell(value.text(), Optional.of(Mark.SUM));
-        }
-        boolean isStruck = value.mark().isEmpty() && outline.isStruckThrough(cell.getAddress().toString());
-        return isStruck ? new XlsxCell(value.text(), Optional.of(Mark.STRUCK_THROUGH)) : value;
+    static XlsxCell plain(String text) {
+        return new XlsxCell(text, CellDetails.NONE);
     }
 
-    private static XlsxCell value(Cell cell, XlsxParts.Outline outline) {
-        if (cell.getValue() instanceof BigDecimal number) {
-            return number(cell, number);
-        }
-        if (cell.getFormula() != null && cell.getValue() == null && !outline.hasTextResult(cell.getAddress().toString())) {
-            return new XlsxCell("=formula", Optional.of(Mark.NO_RESULT));
-        }
-        String text = Line.stripped(Objects.toString(cell.getValue(), "").replace("_x000D_", ""));
-        if (cell.getType() == CellType.ERROR || cell.getType() == CellType.FORMULA && ERROR.matcher(text).matches()) {
-            return new XlsxCell(text.isEmpty() ? "#VALUE!" : text, Optional.of(Mark.ERROR));
-        }
-        return new XlsxCell(text, Optional.empty());
+    XlsxCell with(Mark mark) {
+        return new XlsxCell(text, details.with(mark));
     }
 
-    private static boolean isSum(Cell cell) {
-        if (cell.getFormula() == null) {
-            return false;
+    static XlsxCell ofText(XlsxText stored, XlsxStyles.Style style) {
+        String whole = Line.stripped(stored.whole());
+        String valid = Line.stripped(stored.withoutStruck(style.isStruck()));
+        if (whole.isEmpty()) {
+            return EMPTY;
         }
-        Matcher sum = SUM.matcher(cell.getFormula());
-        return sum.matches() && cell.getAddress().toString().replaceAll("\\d", "").equalsIgnoreCase(sum.group(1));
+        if (valid.equals(whole)) {
+            String shown = Line.stripped(style.format().shown(whole));
+            return shown.isEmpty() ? plain(whole).with(Mark.INVISIBLE) : new XlsxCell(shown, CellDetails.ofText(shown));
+        }
+        String rest = Line.stripped(LEFT_OVER.matcher(valid).replaceAll(""));
+        return rest.isEmpty() ? plain(whole).with(Mark.STRUCK_THROUGH)
+                : plain(Line.stripped(style.format().shown(rest))).with(Mark.PARTLY_STRUCK);
     }
 
-    /// Applies the parts of a format that change the meaning: a unit, a percentage, a prefix and leading zeros.
-    private static XlsxCell number(Cell cell, BigDecimal value) {
-        String format = Objects.requireNonNullElse(cell.getDataFormatString(), "");
-        BigDecimal number = value.round(PRECISION).stripTrailingZeros();
-        String digits = Math.abs(number.scale()) > LARGEST_EXPONENT ? number.toString() : number.toPlainString();
-        String codes = FORMAT_LITERAL.matcher(format).replaceAll("");
-        if (DATE_FORMAT.matcher(codes).find()) {
-            return new XlsxCell(date(cell, number.doubleValue()).orElse(digits), Optional.of(Mark.DATE));
+    /// @param dayZero the time from which the workbook counts days
+    static XlsxCell ofNumber(BigDecimal stored, NumberFormat format, LocalDateTime dayZero) {
+        BigDecimal number = stored.round(PRECISION).stripTrailingZeros();
+        String digits = NumberFormat.plain(number);
+        NumberFormat.Section section = format.sectionFor(number);
+        if (section.isDate()) {
+            double days = number.doubleValue();
+            return plain(days < 0 || days > LAST_DAY ? digits : date(days, dayZero)).with(Mark.DATE);
         }
-        if (codes.contains("%")) {
-            return new XlsxCell(Math.round(number.doubleValue() * 100) + "%", Optional.empty());
+        if (section.isConverted()) {
+            return plain(digits).with(Mark.CONVERTED);
         }
-        Matcher padded = PADDED.matcher(format);
-        if (padded.matches() && number.scale() <= 0 && number.signum() >= 0) {
-            String zeros = "0".repeat(Math.max(0, padded.group(2).length() - digits.length()));
-            return new XlsxCell(Objects.requireNonNullElse(padded.group(1), "") + zeros + digits, Optional.empty());
+        String shown = Line.stripped(section.shown(number));
+        if (shown.isEmpty()) {
+            return number.signum() == 0 ? EMPTY : plain(digits).with(Mark.INVISIBLE);
         }
-        Matcher unit = UNIT.matcher(format.replace("\\", ""));
-        // A comma after the digits divides by 1000, so the unit is not that of the stored number.
-        boolean hasUnit = unit.find() && !codes.strip().endsWith(",");
-        return new XlsxCell(hasUnit ? digits + " " + unit.group() : digits, Optional.of(Mark.DECIMAL).filter(_ -> number.scale() > 0));
+        Matcher shownNumber = FIRST_NUMBER.matcher(shown);
+        if (section.shift() != 0 || !shownNumber.find()) {
+            return plain(shown);
+        }
+        Matcher unit = UNIT.matcher(shown);
+        String amount = unit.find() ? digits + " " + unit.group() : digits;
+        XlsxCell cell = new XlsxCell(shown, new CellDetails(number.scale() > 0 ? Set.of(Mark.DECIMAL) : Set.of(), amount));
+        boolean isRounded = number.scale() > 0 && new BigDecimal(shownNumber.group().replace(",", "")).compareTo(number.abs()) != 0;
+        return isRounded ? cell.with(Mark.ROUNDED) : cell;
     }
 
     /// Less than one day is a time.
-    private static Optional<String> date(Cell cell, double days) {
-        if (days < 0 || days > LAST_DAY) {
-            return Optional.empty();
-        }
-        return Optional.of(days < 1 ? cell.asDate().toLocalTime().toString() : cell.asDate().toLocalDate().toString());
+    private static String date(double days, LocalDateTime dayZero) {
+        LocalDateTime time = dayZero.plusSeconds(Math.round(days * SECONDS_PER_DAY));
+        return days < 1 ? time.toLocalTime().toString() : time.toLocalDate().toString();
     }
 }

@@ -3,15 +3,11 @@ package org.quorate.spreadsheet;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.regex.Pattern;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
@@ -20,23 +16,20 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 import org.apache.commons.io.IOUtils;
-import org.dhatim.fastexcel.reader.CellRangeAddress;
 import org.quorate.model.Numbers;
 
-/// Reads from a workbook's archive what the library does not report: merged cells, strikethrough, and sizes and references
-/// that would exhaust memory.
+/// Opens the parts of a workbook's archive, and holds the styles and texts that its sheets share.
 final class XlsxParts {
 
     static final int MOST_UNPACKED_BYTES = 100_000_000;
-    private static final Pattern CELL_ADDRESS = Pattern.compile("[A-Z]{1,3}\\d{1,7}");
 
     private final ZipFile zip;
     private final Map<String, String> partsById = new HashMap<>();
-    private final Styles styles = new Styles();
-    private int sharedStrings;
+    private final XlsxStyles styles = new XlsxStyles();
+    private final List<XlsxText> sharedTexts = new ArrayList<>();
     private String stylesPart = "";
 
-    private interface Visitor {
+    interface Visitor {
         void element(XMLStreamReader xml) throws XMLStreamException;
     }
 
@@ -56,7 +49,11 @@ final class XlsxParts {
         });
         scan(stylesPart, styles::element);
         if (!stringParts.isEmpty()) {
-            scan(stringParts.getFirst(), xml -> sharedStrings += xml.getLocalName().equals("si") ? 1 : 0);
+            scan(stringParts.getFirst(), xml -> {
+                if (xml.getLocalName().equals("si")) {
+                    sharedTexts.add(XlsxText.read(xml));
+                }
+            });
         }
     }
 
@@ -75,14 +72,16 @@ final class XlsxParts {
         return left == 0;
     }
 
-    boolean hasStyles() {
-        return !stylesPart.isEmpty();
+    XlsxStyles styles() {
+        return styles;
     }
 
-    Outline outline(String sheetId) throws IOException, XMLStreamException {
-        Outline outline = new Outline();
-        scan(partsById.getOrDefault(sheetId, ""), outline::element);
-        return outline;
+    XlsxText sharedText(int index) {
+        return sharedTexts.get(index);
+    }
+
+    void scanSheet(String sheetId, Visitor visitor) throws IOException, XMLStreamException {
+        scan(partsById.getOrDefault(sheetId, ""), visitor);
     }
 
     private void scan(String part, Visitor visitor) throws IOException, XMLStreamException {
@@ -106,97 +105,22 @@ final class XlsxParts {
         }
     }
 
-    private static String attribute(XMLStreamReader xml, String name) {
+    /// Moves to the start of the next element; false at the end of the enclosing one.
+    static boolean nextWithin(XMLStreamReader xml, String enclosing) throws XMLStreamException {
+        while (xml.next() != XMLStreamConstants.START_ELEMENT) {
+            if (xml.isEndElement() && xml.getLocalName().equals(enclosing)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    static String attribute(XMLStreamReader xml, String name) {
         return Objects.requireNonNullElse(xml.getAttributeValue(null, name), "");
     }
 
-    /// Finds the cell styles whose font is struck through.
-    private static final class Styles {
-
-        private final BitSet struckFonts = new BitSet();
-        private final BitSet struckStyles = new BitSet();
-        private int font = -1;
-        private int style = -1;
-
-        private void element(XMLStreamReader xml) {
-            switch (xml.getLocalName()) {
-                case "font" -> font++;
-                case "strike" -> struckFonts.set(font, !attribute(xml, "val").matches("0|false"));
-                // The named styles before this element have their own numbers.
-                case "cellXfs" -> style = -1;
-                case "xf" -> struckStyles.set(++style, struckFonts.get(index(xml, "fontId")));
-                default -> {
-                }
-            }
-        }
-
-        private boolean isStruckThrough(XMLStreamReader cell) {
-            return !struckStyles.isEmpty() && struckStyles.get(index(cell, "s"));
-        }
-
-        private static int index(XMLStreamReader xml, String name) {
-            return Math.max(0, Numbers.integer(attribute(xml, name)).orElse(0));
-        }
-    }
-
-    /// The merged cells and the extent of one sheet.
-    final class Outline {
-
-        private final List<CellRangeAddress> merged = new ArrayList<>();
-        private final Set<String> textFormulas = new HashSet<>();
-        private final Set<String> struckCells = new HashSet<>();
-        private int rows;
-        private int usedRows;
-        private boolean isSharedString;
-
-        List<CellRangeAddress> merged() {
-            return merged;
-        }
-
-        /// Tells a formula whose result is an empty text from one without a result.
-        boolean hasTextResult(String address) {
-            return textFormulas.contains(address);
-        }
-
-        boolean isStruckThrough(String address) {
-            return struckCells.contains(address);
-        }
-
-        /// The number of stored rows, without those at the end that are only formatted.
-        int usedRows() {
-            return usedRows;
-        }
-
-        private void element(XMLStreamReader xml) throws XMLStreamException {
-            switch (xml.getLocalName()) {
-                case "row" -> rows++;
-                case "c" -> {
-                    isSharedString = attribute(xml, "t").equals("s");
-                    String address = attribute(xml, "r");
-                    require(address.isEmpty() || CELL_ADDRESS.matcher(address).matches());
-                    if (styles.isStruckThrough(xml)) {
-                        struckCells.add(address);
-                    }
-                    if (attribute(xml, "t").equals("str")) {
-                        textFormulas.add(address);
-                    }
-                }
-                case "v" -> {
-                    usedRows = rows;
-                    String index = isSharedString ? xml.getElementText() : "";
-                    require(index.isEmpty() || Integer.parseInt(index) < sharedStrings);
-                }
-                case "is", "f" -> usedRows = rows;
-                case "mergeCell" -> merged.add(CellRangeAddress.valueOf(attribute(xml, "ref")));
-                default -> {
-                }
-            }
-        }
-
-        private static void require(boolean isValid) throws XMLStreamException {
-            if (!isValid) {
-                throw new XMLStreamException("A cell has an invalid reference.");
-            }
-        }
+    /// 0 if the attribute is missing.
+    static int index(XMLStreamReader xml, String name) {
+        return Math.max(0, Numbers.integer(attribute(xml, name)).orElse(0));
     }
 }

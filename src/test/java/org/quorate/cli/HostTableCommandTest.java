@@ -116,6 +116,23 @@ class HostTableCommandTest {
     }
 
     @Test
+    void anEndingThatDoesNotFitTheFormatIsReported() throws IOException {
+        imported(PLAIN);
+
+        assertThat(Answer.to("export", design().toString(), "--format", "xlsx", "-o", folder.resolve("t.csv").toString()).err())
+                .contains("Use the ending .xlsx.");
+        assertThat(Answer.to("export", design().toString(), "--format", "csv", "-o", folder.resolve("u.CSV").toString()).err()).isEmpty();
+    }
+
+    @Test
+    void aSpreadsheetMustBeImportedBeforeItIsChecked() {
+        Answer answer = Answer.to("check", "src/test/resources/workbooks/struck-part.xlsx");
+
+        assertThat(answer.code()).isEqualTo(2);
+        assertThat(answer.err()).contains("quorate import");
+    }
+
+    @Test
     void theFlowsAreExportedAsAWorkbook() throws IOException, UnusableFileException {
         imported("Name,Role,IP\nn1,node,192.0.2.1\nn2,node,192.0.2.2");
         Path file = folder.resolve("flows.xlsx");
@@ -207,7 +224,8 @@ class HostTableCommandTest {
     static Stream<Arguments> ambiguous() {
         return Stream.of(Arguments.of("Name,RAM\na,4096", ":2:2:", "MiB or GiB"), Arguments.of("Name;RAM\na;1.024", ":2:2:", "thousands"),
                 Arguments.of("Name,RAM\na,1,5", ":2:", "3 cells"), Arguments.of("Name,Host name\na,b", ":1:2:", "both mean Name"),
-                Arguments.of("Name,Rack\na,r1\nA,r2", ":3:", "line 2"), Arguments.of("Name,Rack\n,r1", ":2:", "no name"),
+                Arguments.of("Name,Rack\na,r1\nA,r2", ":3:", "line 2"), Arguments.of("Name,a\nRole,node\nRack,r1", ":1:", "needs a row"),
+                Arguments.of("<html><table>", ":", "HTML"), Arguments.of("Name,Rack\n,r1", ":2:", "no name"),
                 Arguments.of("Name,Rack,Site\na,r1,north\nb,r1,south", ":3:3:", "site north"),
                 Arguments.of("Name,Rack\na,\"r1\nb,r2\n", ":2:", "quotation mark"), Arguments.of("a,r1\nb,r2", ":1:", "No column"),
                 Arguments.of("Name,Role,Type\na,guest,physical\nb,,VM", ":2:2:", "Remote node"), Arguments.of("", ":", "empty"),

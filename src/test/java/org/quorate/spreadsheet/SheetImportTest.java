@@ -75,6 +75,40 @@ class SheetImportTest {
         assertImports(rows, machines);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            Name,Rack,CPUs~a,R1,~a,,8                               | host a R1 8
+            Name,PDU,Outlet~a,p,1~a,q,2~b,p,3~b,p,4                 | host a p 1 q 2; host b p 3 p 4
+            Name,PDU,CPUs~a,p:1,~a,p:1,8                            | host a 8 p 1
+            Name,NIC,IP~a,iLO,10.9.0.1~a,eno1,~a,eno2,10.0.0.1      | host a 10.0.0.1 10.9.0.1
+            Name,Network,IP~a,lan,10.1.0.1~a,cluster,10.0.0.1       | host a 10.0.0.1 10.1.0.1
+            Name,Rack,CPUs~a,R1,2~b,same,〃~ditto,'',As above       | host a R1 2; host b R1 2; host ditto R1 2
+            Name,Rack,CPUs~a,R1,2~b,R1,4~Capacity,,6                | host a R1 2; host b R1 4
+            Name,Feed A,,Feed B,~,PDU,Outlet,PDU,Outlet~a,p,1,q,2   | host a p 1 q 2
+            """)
+    void rowsCompleteEachOther(String rows, String machines) throws Exception {
+        assertImports(rows, machines);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Name,Role~a,node~a,remote                   | ERROR   | 3:2 | host a Cluster node
+            Name,IP~a,10.0.0.1~a,10.0.0.2               | ERROR   | 3:2 | host a 10.0.0.1
+            Name,PDU~a,p~b,p~c,p~a,q                    | ERROR   | 5:2 | host a p; host b p; host c p
+            Name,Rack~a,#REF!                           | ERROR   | 2:2 | host a
+            Name,Rack~a,#N/A                            | WARNING | 2:2 | host a
+            Name,Rack~a,same                            | WARNING | 2:2 | host a
+            Name,BMC~a,10.0.0.1~b,same                  | WARNING | 3:2 | host a 10.0.0.1; host b
+            Name,Rack~a,R1~b,ditto                      | INFO    | 3:2 | host a R1; host b R1
+            Name,PDU~a,p~a,q                            | INFO    | 3:2 | host a p q
+            """)
+    void aDoubtfulCellIsNamed(String rows, Severity severity, String place, String machines) throws Exception {
+        SheetImport result = Imports.of(rows.replace('~', '\n'));
+
+        assertThat(Imports.machines(result)).isEqualTo(machines);
+        assertThat(Imports.places(result, severity)).containsExactly(place);
+    }
+
     @Test
     void netBoxExportsNeedNoOptions() throws Exception {
         assertImports("""
@@ -109,9 +143,9 @@ class SheetImportTest {
 
     @Test
     void allProblemsAppearAtOnce() throws Exception {
-        SheetImport result = Imports.of("Name,Rack,Cabinet,CPUs,RAM,BMC user\na,,R2,x,4096,\nb,,,,64,root/Xyzzy\nb,R1,,,,");
+        SheetImport result = Imports.of("Name,Rack,Cabinet,CPUs,RAM,BMC user\na,,R2,x,4096,\nb,,,,64,root/Xyzzy\nb,R1,,,,\nb,R3,,,,");
 
-        assertThat(Imports.places(result, Severity.ERROR)).containsExactly("1:3", "2:4", "2:5", "3:6", "4:0");
+        assertThat(Imports.places(result, Severity.ERROR)).containsExactly("1:3", "2:4", "2:5", "3:6", "5:2");
         assertThat(result.design().topology().all(Host.class)).allMatch(host -> host.memory().isEmpty());
         assertThat(result.problems().toString()).doesNotContain("Xyzzy");
     }

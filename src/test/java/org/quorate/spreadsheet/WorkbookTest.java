@@ -8,9 +8,12 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -25,6 +28,8 @@ import org.dhatim.fastexcel.reader.Cell;
 import org.dhatim.fastexcel.reader.CellRangeAddress;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
@@ -160,7 +165,7 @@ class WorkbookTest {
         byte[] tall = workbook(book -> sheet(book, "Hosts", ("Name" + " a".repeat(Sheet.MOST_ROWS + 1)).split(" ", -1)));
 
         assertThatThrownBy(() -> imported(large.toByteArray())).hasMessageContaining("100 MB");
-        assertThat(imported(tall).problems()).singleElement().asString().contains("5000 rows");
+        assertThatThrownBy(() -> imported(tall)).hasMessageContaining("5000 rows");
     }
 
     @Test
@@ -190,6 +195,120 @@ class WorkbookTest {
         byte[] bytes = workbook(book -> sheet(book, "Hosts", "Name,Warranty", "a,46843").style(1, 1).format("d-mmm").set());
 
         assertThat(firstSheet(bytes).rows().getFirst().cells()).containsExactly("a", "2028-03-31");
+    }
+
+    private static byte[] saved(String file) throws IOException {
+        return Files.readAllBytes(Path.of("src/test/resources/workbooks", file));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            struck-values.xlsx        | 3:6 3:7 3:8 3:9 | rack-s 16 10.20.30.12;
+            struck-part.xlsx          | 3:3 3:9         | cedar Cluster node rack-n 16 10.20.30.12 10.20.39.12 fencer pdu-s 4;
+            one-point-ten.xlsx        |                 | cedar Cluster node 1.10 16 10.20.30.12 10.20.39.12 fencer pdu-s 1.10;
+            lookup-of-empty-cell.xlsx | 2:3 3:9         | cedar Cluster node 16 10.20.30.12 10.20.39.12 fencer pdu-s;
+            feeds-above-pdus.xlsx     |                 | birch Cluster node pdu-a 1 pdu-b 11;
+            two-rows-per-host.xlsx    |                 | birch Cluster node 10.20.30.1 10.20.31.1 pdu-a 1 pdu-b 1;
+            stray-cell.xlsx           | 0:0             | host maple
+            capitals-in-formula.xlsx  |                 | host cedar
+            iso-date.xlsx             |                 | host cedar r3 16 64
+            """)
+    void aSavedWorkbookGivesWhatItShowsOrNamesTheCell(String file, String warnings, String machine) throws Exception {
+        SheetImport result = imported(saved(file));
+
+        assertThat(Imports.machines(result)).contains(machine);
+        assertThat(result.hasErrors()).isFalse();
+        assertThat(String.join(" ", Imports.places(result, Severity.WARNING))).isEqualTo(Objects.toString(warnings, ""));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"hosts.ods, OpenDocument", "hosts-as-columns.xlsx, each host needs a row"})
+    void anUnsupportedFileIsRefusedWithItsCause(String file, String cause) {
+        assertThatThrownBy(() -> imported(saved(file))).isInstanceOf(UnusableFileException.class).hasMessageContaining(cause);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1.1  | 0.00                   | 1.10
+            1.5  | 0.0#                   | 1.5
+            7    | "R-"000                | R-007
+            7    | "Rack "General         | Rack 7
+            7    | "R"@                   | R7
+            104  | 00\\-00              | 01-04
+            1204 | #,##0                  | 1,204
+            0.25 | 0.0%                   | 25.0%
+            7    | [Red]0_);(0)           | 7
+            120  | [<100]"A"0;"B"0        | B120
+            """)
+    void aLabelIsTheShownText(String number, String format, String shown) throws Exception {
+        byte[] bytes = workbook(book -> sheet(book, "Hosts", "Name,Rack", "a," + number).style(1, 1).format(format).set());
+
+        assertThat(Imports.machines(imported(bytes))).isEqualTo("host a " + shown);
+    }
+
+    @Test
+    void aFormatThatChangesOrHidesAValueIsReported() throws Exception {
+        SheetImport result = imported(workbook(book -> {
+            Worksheet sheet = sheet(book, "Hosts", "Name,Rack,Site,RAM (GB)", "a,1.26,north,1.5", "b,0.5,,2048");
+            sheet.style(1, 1).format("0.0").set();
+            sheet.style(1, 2).format(";;;").set();
+            sheet.style(1, 3).format("0").set();
+            sheet.style(2, 1).format("# ?/?").set();
+            sheet.style(2, 3).format("#,##0").set();
+        }));
+
+        assertThat(Imports.machines(result)).isEqualTo("host a 1.3 1.5; host b 2048");
+        assertThat(Imports.places(result, Severity.WARNING)).containsExactly("2:2", "2:3");
+        assertThat(Imports.places(result, Severity.INFO)).containsExactly("2:4");
+        assertThat(Imports.places(result, Severity.ERROR)).containsExactly("3:2");
+    }
+
+    @Test
+    void aHiddenOrStruckColumnIsSkipped() throws Exception {
+        SheetImport result = imported(workbook(book -> {
+            Worksheet sheet = sheet(book, "Hosts", "Name,IP,IP,Rack,Site", "a,10.0.0.1,10.1.0.1,R1,north");
+            sheet.hideColumn(1);
+            sheet.width(3, 0.1);
+            sheet.style(0, 4).strikethrough().set();
+        }));
+
+        assertThat(Imports.machines(result)).isEqualTo("host a 10.1.0.1");
+        assertThat(Imports.places(result, Severity.WARNING)).containsExactly("1:2", "1:4", "1:5");
+    }
+
+    @Test
+    void aStruckRoleOrStatusDecidesNothing() throws Exception {
+        SheetImport result = imported(workbook(
+                book -> sheet(book, "Hosts", "Name,Role,Status", "a,guest,retired").range(1, 1, 1, 2).style().strikethrough().set()));
+
+        assertThat(Imports.machines(result)).isEqualTo("host a");
+        assertThat(Imports.places(result, Severity.WARNING)).containsExactly("2:2");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            B3+B4                      | true
+            ROUND(SUM($B$3:B9)/2,0)    | true
+            SUM(B3,B4)                 | true
+            SUBTOTAL(109,Hosts[CPUs])  | true
+            B1+1                       | false
+            B3                         | false
+            COUNT(B$1:B1)+1            | false
+            D2*E2                      | false
+            SUM(VMs!B3:B9)             | false
+            """)
+    void aRowThatAddsUpItsColumnIsNoHost(String formula, boolean isTotal) throws Exception {
+        SheetImport result = imported(withCells("<c t='str'><v>all</v></c><c><f>" + formula + "</f><v>48</v></c>"));
+
+        assertThat(Imports.machines(result)).isEqualTo(isTotal ? "" : "host all 48");
+    }
+
+    @Test
+    void aCellFarBelowTheTableIsNoHost() throws Exception {
+        SheetImport result = imported(workbook(book -> sheet(book, "Hosts", "Name,CPUs", "a,2").value(900, 0, "x")));
+
+        assertThat(Imports.machines(result)).isEqualTo("host a 2");
+        assertThat(Imports.places(result, Severity.INFO)).containsExactly("901:0");
     }
 
     private static Sheet firstSheet(byte[] bytes) throws Exception {
