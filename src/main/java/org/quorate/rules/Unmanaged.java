@@ -2,6 +2,8 @@ package org.quorate.rules;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import org.quorate.analysis.Facts;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
@@ -21,6 +23,14 @@ public final class Unmanaged {
     public static boolean isSaidIn(List<NvSet> meta) {
         return NvSet.text(meta, IS_MANAGED).filter(CibBoolean::isFalse).isPresent()
                 || NvSet.text(meta, MAINTENANCE).filter(CibBoolean::isTrue).isPresent();
+    }
+
+    /// Whether the resource defaults make a resource unmanaged: neither it nor a group or clone around it overrides them.
+    public static boolean isByDefault(Facts facts, Resource resource) {
+        List<NvSet> defaults = facts.topology().cluster().resourceDefaults();
+        Predicate<String> isUnset = option -> facts.resources().inherited(resource, option, List.of()).isEmpty();
+        return isUnset.test(IS_MANAGED) && NvSet.text(defaults, IS_MANAGED).filter(CibBoolean::isFalse).isPresent()
+                || isUnset.test(MAINTENANCE) && NvSet.text(defaults, MAINTENANCE).filter(CibBoolean::isTrue).isPresent();
     }
 
     /// Returns the option that makes a resource unmanaged.

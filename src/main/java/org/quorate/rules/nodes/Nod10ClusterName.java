@@ -37,7 +37,7 @@ final class Nod10ClusterName implements Rule {
         if (name.isBlank()) {
             Problem problem = Problem.of("The cluster has no name.")
                     .because("GFS2, the quorum device and SCSI fencing need a cluster name.")
-                    .atCluster("cluster_name").fix(rename("cluster"));
+                    .atCluster("cluster_name").fix(rename(fitting(facts.topology().cluster().property("cluster-name").orElse(""))));
             return Stream.of(runsWithoutName(facts) ? problem.as(Severity.INFO) : problem);
         }
         return FORM.matcher(name).matches() ? Stream.empty() : facts.resources().clusterStorage().limit(1)

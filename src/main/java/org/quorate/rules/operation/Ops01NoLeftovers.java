@@ -22,6 +22,7 @@ import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.Rule;
 import org.quorate.rules.Unmanaged;
+import org.quorate.text.Names;
 
 final class Ops01NoLeftovers implements Rule {
 
@@ -57,12 +58,23 @@ final class Ops01NoLeftovers implements Rule {
     }
 
     private static Stream<Problem> defaults(Facts facts) {
-        return Stream.of(facts.topology().cluster()).filter(cluster -> Unmanaged.isSaidIn(cluster.resourceDefaults()))
-                .map(_ -> Problem.of("The resource defaults make all resources unmanaged.")
-                        .withCase("unmanaged").at(Unmanaged.option(facts.topology().cluster().resourceDefaults()))
-                        .because("Pacemaker does not start or recover a resource unless it overrides this default.")
-                        .fix(Edit.of("Manage resources by default",
-                        design -> Changes.cluster(design, each -> each.withResourceDefaults(Unmanaged.without(each.resourceDefaults()))))));
+        List<NvSet> defaults = facts.topology().cluster().resourceDefaults();
+        if (!Unmanaged.isSaidIn(defaults)) {
+            return Stream.empty();
+        }
+        List<Resource> all = facts.resources().topLevel().toList();
+        List<String> affected = facts.resources().all().filter(resource -> Unmanaged.isByDefault(facts, resource))
+                .map(resource -> facts.resources().outermost(resource).name()).distinct().toList();
+        boolean isAll = affected.size() == all.size();
+        if (affected.isEmpty() && !isAll) {
+            return Stream.empty();
+        }
+        Problem problem = Problem.of("The resource defaults make %s unmanaged.".formatted(isAll ? "all resources" : Names.first(affected, 3)))
+                .withCase("unmanaged").at(Unmanaged.option(defaults))
+                .because("Pacemaker does not start or recover a resource unless it overrides this default.")
+                .fix(Edit.of("Manage resources by default",
+                        design -> Changes.cluster(design, each -> each.withResourceDefaults(Unmanaged.without(each.resourceDefaults())))));
+        return Stream.of(isAll ? problem : problem.as(Severity.WARNING));
     }
 
     /// FEN-08 speaks of the machines of guest nodes

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
@@ -16,6 +18,7 @@ import org.quorate.finding.Severity;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.Constraint;
+import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
 import org.quorate.model.edit.Edit;
@@ -48,7 +51,7 @@ final class Res28SomewhereElseToGo implements Rule {
                 .forEach(resource -> only(facts, resource).ifPresent(node -> tied.put(resource, node)));
         return tied.entrySet().stream()
                 .filter(own -> tied.entrySet().stream().noneMatch(other -> !other.getValue().equals(own.getValue())
-                        && service(facts, other.getKey()).equals(service(facts, own.getKey()))))
+                        && service(facts, other.getKey(), other.getValue()).equals(service(facts, own.getKey(), own.getValue()))))
                 .map(entry -> problem(facts, entry.getKey(), entry.getValue()));
     }
 
@@ -108,10 +111,19 @@ final class Res28SomewhereElseToGo implements Rule {
     }
 
     /// What a resource does: where two do the same on different nodes, each stands in for the other.
-    private static List<List<?>> service(Facts facts, Resource resource) {
-        return facts.resources().primitives(resource).<List<
-                ?>>map(primitive -> List.of(primitive.agent(), primitive.instanceAttributes().stream()
-                        .flatMap(set -> set.pairs().stream()).map(pair -> pair.name() + "=" + pair.text().orElse("")).toList())).toList();
+    private static List<List<?>> service(Facts facts, Resource resource, Node node) {
+        boolean isLocal = !facts.locations().isLookedForEverywhere(resource);
+        return facts.resources().primitives(resource)
+                .<List<?>>map(primitive -> List.of(primitive.agent(), parameters(primitive, node, isLocal))).toList();
+    }
+
+    /// Masks the name of the resource's own node, in which copies for several nodes differ. As part of a longer value, such as a path,
+    /// the name marks a copy only if the resource is not probed on other nodes.
+    private static Set<String> parameters(Primitive primitive, Node node, boolean isLocal) {
+        String name = Pattern.quote(node.name());
+        Pattern own = Pattern.compile(isLocal ? "(?<!\\p{Alnum})" + name + "(?!\\p{Alnum})" : "^" + name + "$", Pattern.CASE_INSENSITIVE);
+        return primitive.instanceAttributes().stream().flatMap(set -> set.pairs().stream())
+                .map(pair -> pair.name() + "=" + own.matcher(pair.text().orElse("")).replaceAll("#uname")).collect(Collectors.toSet());
     }
 
     /// the instances of a clone do not move, but a promoted one needs another to take its place; other rules speak of fence devices and

@@ -35,11 +35,8 @@ final class Res37ApartAgain implements Rule {
                 .of("%s and %s stay on one node after a failover: their stickiness overrides the score %d of %s."
                         .formatted(apart.resource(), apart.with(), apart.weight(), apart.name()), apart.id()).at("score")
                 .because("The stickiness of %s is %s, and that of %s is %s (summed over group members).".formatted(apart.resource(),
-                        words(stickiness(facts, apart.resource())), apart.with(), words(stickiness(facts, apart.with())))));
-    }
-
-    private static String words(int score) {
-        return score >= Score.LIMIT ? "INFINITY" : Integer.toString(score);
+                        Stickiness.words(stickiness(facts, apart.resource())), apart.with(),
+                        Stickiness.words(stickiness(facts, apart.with())))));
     }
 
     private static int stickiness(Facts facts, String name) {

@@ -30,6 +30,8 @@ final class Res58ConstraintsHaveAnEffect implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
+        Stream<Problem> ofResources = Stream.concat(facts.resources().topLevel().flatMap(whole -> evenly(facts, whole).stream()),
+                TimedPreferences.outweighed(facts));
         return Stream.concat(facts.topology().all(Constraint.class).flatMap(constraint -> switch (constraint) {
             case ColocationSetConstraint colocation -> loose(constraint, colocation.sets());
             case OrderSetConstraint order when order.kind().filter("Serialize"::equalsIgnoreCase).isEmpty() ->
@@ -37,7 +39,7 @@ final class Res58ConstraintsHaveAnEffect implements Rule {
             case LocationConstraint location when location.place() instanceof LocationConstraint.ByRules(List<CibRule> rules) ->
                     rules.stream().flatMap(rule -> flaw(facts, location, rule).stream()).limit(1);
             default -> Stream.empty();
-        }), facts.resources().topLevel().flatMap(whole -> evenly(facts, whole).stream()));
+        }), ofResources);
     }
 
     private static Stream<Problem> loose(Constraint constraint, List<ResourceSet> sets) {

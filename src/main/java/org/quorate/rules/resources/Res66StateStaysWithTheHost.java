@@ -32,8 +32,8 @@ final class Res66StateStaysWithTheHost implements Rule {
     public Stream<Problem> check(Facts facts) {
         return facts.topology().all(Bundle.class).flatMap(bundle -> facts.resources().primitives(bundle)
                 .filter(primitive -> !targetsHost(facts, primitive))
-                .flatMap(primitive -> separatedFromData(facts, primitive, bundle).or(() -> hiddenFromRule(facts, primitive, bundle))
-                        .stream()));
+                .flatMap(primitive -> separatedFromData(facts, primitive, bundle).or(() -> separatedFromName(facts, primitive, bundle))
+                        .or(() -> hiddenFromRule(facts, primitive, bundle)).stream()));
     }
 
     /// Pacemaker treats every other value as unset.
@@ -49,14 +49,28 @@ final class Res66StateStaysWithTheHost implements Rule {
                 .formatted(primitive.name(), bundle.name()), primitive.id(), bundle.id()).at(TARGET)
                 .because("If a container moves to another host, its attributes describe the wrong data, so old data can be promoted.");
         if (facts.agent(primitive).is(AgentTrait.NODE_STATE)) {
-            // A running cluster loses the promotion scores, and demotes the resource until the agent writes them to the hosts.
-            Edit toHost = Remedy.setMeta(primitive, TARGET, HOST);
-            Problem ofState = problem.withCase("state");
-            return Optional.of(bundle.isPromotable() ? ofState.choice(toHost) : ofState.fix(toHost));
+            return Optional.of(withFix(problem.withCase("state"), primitive, bundle));
         }
         // No automatic fix: an agent that names its own node would write scores that Pacemaker no longer reads.
         boolean scoresItsData = bundle.isPromotable() && !facts.agent(primitive).is(AgentTrait.SELF_CONTAINED);
         return scoresItsData ? Optional.of(problem.withCase("promotion")) : Optional.empty();
+    }
+
+    /// rabbitmq-cluster, for example, records the name of its member, and later removes the member of that name from RabbitMQ.
+    private static Optional<Problem> separatedFromName(Facts facts, Primitive primitive, Bundle bundle) {
+        if (!facts.agent(primitive).is(AgentTrait.NODE_STATE) || !HOST.equals(bundle.container().options().get("network"))) {
+            return Optional.empty();
+        }
+        Problem problem = Problem.of("Resource %s stores its node attributes per container, but bundle %s uses the network of each host."
+                .formatted(primitive.name(), bundle.name()), primitive.id(), bundle.id()).at(TARGET).withCase("name")
+                .because("If a container moves to another host, its name and address change, so its attributes describe another member.");
+        return Optional.of(withFix(problem, primitive, bundle));
+    }
+
+    /// A running cluster loses the promotion scores, and demotes the resource until the agent writes them to the hosts.
+    private static Problem withFix(Problem problem, Primitive primitive, Bundle bundle) {
+        Edit toHost = Remedy.setMeta(primitive, TARGET, HOST);
+        return bundle.isPromotable() ? problem.choice(toHost) : problem.fix(toHost);
     }
 
     private static boolean writesToHost(Bundle bundle) {

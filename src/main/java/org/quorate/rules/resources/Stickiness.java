@@ -23,4 +23,8 @@ final class Stickiness {
     static Optional<String> written(Facts facts, Primitive primitive) {
         return facts.resources().inherited(primitive, OPTION, facts.topology().cluster().resourceDefaults());
     }
+
+    static String words(int score) {
+        return score >= Score.LIMIT ? "INFINITY" : Integer.toString(score);
+    }
 }

@@ -6,6 +6,7 @@ import static org.quorate.rules.ExpectedProblem.on;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.finding.Severity;
+import org.quorate.rules.ExpectedFix;
 import org.quorate.rules.RuleVerdict;
 
 class Nod10ClusterNameTest {
@@ -34,5 +35,11 @@ class Nod10ClusterNameTest {
         Designs running = Designs.cluster().nodes(2).named("").property("dc-version", "2.1.5");
         RuleVerdict.of(rule, running).as(Severity.INFO);
         assertThat(RuleVerdict.of(rule, running.qdevice("ffsplit")).first().severity()).isEmpty();
+    }
+
+    @Test
+    void theFixKeepsTheNameThatTheCibHas() {
+        Designs design = Designs.cluster().nodes(2).named("").property("cluster-name", "files");
+        RuleVerdict.of(rule, design).offers(ExpectedFix.adding("files")).everyFixRemoves();
     }
 }

@@ -40,4 +40,12 @@ class Ops01NoLeftoversTest {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("a").resourceDefault("is-managed", "false"))
                 .finds(on().ofCase("unmanaged").at("is-managed")).everyFixRemoves();
     }
+
+    @Test
+    void resourcesOverrideTheDefault() {
+        Designs design = Designs.cluster().nodes(2).resourceDefault("is-managed", "false").resource("a").meta("a", "is-managed", "true");
+        RuleVerdict.of(rule, design).findsNothing();
+        RuleVerdict.of(rule, design.resource("ledger"))
+                .finds(on().ofCase("unmanaged").at("is-managed").as(Severity.WARNING).stating("ledger")).everyFixRemoves();
+    }
 }

@@ -96,4 +96,13 @@ class Res28SomewhereElseToGoTest {
         designs.order("test", "dbs").change(OrderConstraint.class, "ord-test-dbs", order -> order.withActions("stop", "promote"));
         RuleVerdict.of(rule, designs).as(Severity.INFO).offersNothing();
     }
+
+    @Test
+    void eachNodeHasItsOwnCopy() {
+        Designs design = Designs.cluster().nodes(2).resource("a").location("a", "node2", "-INFINITY").param("a", "fake", "node1")
+                .resource("b").location("b", "node1", "-INFINITY");
+        RuleVerdict.of(rule, design.param("b", "fake", "node2")).findsNothing();
+        RuleVerdict.of(rule, design.param("a", "state", "/srv/node1").param("b", "state", "/srv/node2"))
+                .finds(on("a", "loc-a-node2"), on("b", "loc-b-node1"));
+    }
 }

@@ -41,6 +41,36 @@ class Res58ConstraintsHaveAnEffectTest {
         RuleVerdict.of(rule, two().location("a", "node1", "INFINITY").location("a", "node2", "50")).findsNothing();
     }
 
+    /// crm_simulate 2.1.5 moves a group from one point above the sum of its stickiness.
+    @Test
+    void officeHoursLoseToStickiness() {
+        RuleVerdict.of(rule, officeHours("200")).finds(on("l", "g").ofCase("timed").stating("200", "500")).everyFixRemoves();
+        RuleVerdict.of(rule, officeHours("500")).finds(on("l", "g").ofCase("timed"));
+        RuleVerdict.of(rule, officeHours("-200")).finds(on("l", "g").ofCase("timed"));
+        RuleVerdict.of(rule, officeHours("600").location("g", "node1", "200")).finds(on("l", "g").ofCase("timed").stating("400"));
+    }
+
+    @Test
+    void preferencesThatHaveTheirEffect() {
+        for (String score : List.of("501", "INFINITY", "-501", "-INFINITY")) {
+            RuleVerdict.of(rule, officeHours(score)).findsNothing();
+        }
+        RuleVerdict.of(rule, officeHours("200").location("g", "node2", "400")).findsNothing();
+        RuleVerdict.of(rule, sticky().location("g", "node2", "200")).findsNothing();
+    }
+
+    private static Designs sticky() {
+        return two().group("g", "a", "b").resourceDefault("resource-stickiness", "250");
+    }
+
+    private static Designs officeHours(String score) {
+        CibRule.Expression hours = new CibRule.DateExpression(Optional.empty(), "date_spec", Optional.empty(), Optional.empty(),
+                Optional.of(new CibRule.TimeParts(Optional.empty(), Map.of("hours", "8-17"))), Optional.empty());
+        CibRule timed = CibRule.of(score, hours).withExpressions(List.of(CibRule.NodeExpression.of("#uname", "eq", "node2"), hours));
+        return sticky().with(new LocationConstraint(Designs.id("l"), "l", new LocationConstraint.Named("g"), Optional.empty(),
+                new LocationConstraint.ByRules(List.of(timed)), Optional.empty(), Foreign.NONE));
+    }
+
     private static Designs set(String sequential) {
         return two().with(new ColocationSetConstraint(Designs.id("c"), "c", Optional.of(Score.INFINITY), Optional.empty(),
                 List.of(ResourceSet.of(List.of("a", "b"), Map.of("sequential", sequential))), Foreign.NONE));

@@ -76,4 +76,13 @@ class Res66StateStaysWithTheHostTest {
                 new LocationConstraint.ByRules(List.of(disconnected)), Optional.empty(), Foreign.NONE));
         RuleVerdict.of(rule, design).about("db", "box").offersNothing();
     }
+
+    @ParameterizedTest
+    @CsvSource({"rabbitmq-cluster, host, name", "rabbitmq-cluster, bridge,", "apache, host,"})
+    void theReplicaHasTheNameOfItsHost(String agent, String network, String expected) {
+        Bundle.Container container = new Bundle.Container("podman", Map.of("image", "db", "network", network));
+        Designs design = Designs.cluster().nodes(3).resource("db", "ocf:heartbeat:" + agent).with(new Bundle(Designs.id("box"), "box",
+                Optional.empty(), container, Optional.empty(), Optional.empty(), Optional.of("db"), List.of(), List.of(), Foreign.NONE));
+        assertThat(rule.check(design.facts()).findFirst().flatMap(Problem::caseId)).isEqualTo(Optional.ofNullable(expected));
+    }
 }
