@@ -6,6 +6,7 @@ import java.util.List;
 import org.quorate.cli.Commands;
 import org.quorate.cli.UncaughtDefects;
 import org.quorate.cli.WindowFailure;
+import org.quorate.platform.HomeFolder;
 import org.quorate.platform.OperatingSystem;
 import org.quorate.platform.Wildcards;
 
@@ -20,6 +21,7 @@ public final class Quorate {
     }
 
     public static void main(String[] typed) throws ReflectiveOperationException {
+        HomeFolder.followEnvironment();
         String[] arguments = Wildcards.expand(OperatingSystem.current(), typed);
         if (Commands.isCommand(List.of(arguments))) {
             UncaughtDefects.haltProgram();

@@ -15,7 +15,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.designfile.FileTrouble;
 import org.quorate.export.cib.PacemakerTarget;
+import org.quorate.platform.HomeFolder;
 import org.quorate.text.Names;
 
 /// The properties of a computer that decide whether it can run a lab.
@@ -44,7 +46,7 @@ record Computer(String system, boolean isRoot, Predicate<String> has, Supplier<O
             return Optional.of(Programs.run(Namespaces.unshare("true"))).filter(result -> !result.succeeded())
                     .map(result -> result.output().strip());
         } catch (IOException failure) {
-            return Optional.of(failure.toString());
+            return Optional.of(FileTrouble.sentence(failure));
         }
     }
 
@@ -130,7 +132,7 @@ record Computer(String system, boolean isRoot, Predicate<String> has, Supplier<O
         }
         String version = Programs.run("dpkg-query", "-W", "-f", "${Version}", "pacemaker").orThrow("The package pacemaker is missing");
         Path file = Optional.ofNullable(System.getenv("XDG_CACHE_HOME")).map(Path::of).filter(Path::isAbsolute)
-                .orElseGet(() -> Path.of(System.getProperty("user.home"), ".cache")).resolve("quorate", REMOTED + "-" + version);
+                .orElseGet(() -> HomeFolder.path().resolve(".cache")).resolve("quorate", REMOTED + "-" + version);
         if (!Files.isExecutable(file)) {
             progress.accept("Downloading pacemaker-remote and unpacking it to " + file);
             // apt needs the user's proxy settings.

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.quorate.designfile.OutputFiles;
 import org.quorate.platform.FileNames;
+import org.quorate.platform.HomeFolder;
 import org.quorate.platform.OperatingSystem;
 
 /// The folders where the program keeps what is its own.
@@ -37,7 +38,7 @@ public record Places(Path config, Path state) {
 
     /// Those of whoever runs the program.
     public static Places ofUser() {
-        return of(OperatingSystem.current(), System.getenv(), Path.of(System.getProperty("user.home")));
+        return of(OperatingSystem.current(), System.getenv(), HomeFolder.path());
     }
 
     public Path profile() {

@@ -46,7 +46,7 @@ public final class LabUser {
 
     public ProcessBuilder java(String main, String... arguments) {
         ProcessBuilder builder = new ProcessBuilder(Stream.of(java, List.of(main), List.of(arguments)).flatMap(List::stream).toList());
-        builder.environment().keySet().removeIf(name -> name.startsWith("XDG_"));
+        builder.environment().keySet().removeIf(name -> name.startsWith("XDG_") || name.equals("HOME"));
         builder.environment().put("DESKTOP_VARIABLE", "private");
         return builder.directory(folder.toFile());
     }

@@ -25,6 +25,7 @@ import org.quorate.app.control.Labels;
 import org.quorate.app.finding.Severities;
 import org.quorate.app.theme.Theme;
 import org.quorate.finding.Severity;
+import org.quorate.platform.HomeFolder;
 
 /// A design that was open before: its picture, where it is, when it was saved, and what the rules said. Of a file that is gone it says so.
 final class RecentCard extends StackPane {
@@ -84,7 +85,7 @@ final class RecentCard extends StackPane {
 
     private static String folder(Path file) {
         String folder = String.valueOf(file.getParent());
-        String home = System.getProperty("user.home");
+        String home = HomeFolder.path().toString();
         return folder.equals(home) || folder.startsWith(home + File.separator) ? "~" + folder.substring(home.length()) : folder;
     }
 
