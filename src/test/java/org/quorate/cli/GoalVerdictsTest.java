@@ -68,7 +68,8 @@ class GoalVerdictsTest {
 
     @Test
     void theSlowestFailoverCountsEveryRestingPlace() {
-        assertThat(Answer.to("sweep", GoalCases.file("idle-node")).out()).containsPattern("Slowest failover: about 128 s.*moved to n3");
+        assertThat(Answer.to("sweep", GoalCases.file("idle-node")).out()).containsPattern("Slowest failover: about 128 s.*moved to n3")
+                .containsPattern("only after +move:\\S+@n3");
     }
 
     @Test

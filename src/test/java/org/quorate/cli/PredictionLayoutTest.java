@@ -52,36 +52,38 @@ class PredictionLayoutTest {
         assertThat(printed("sweep", SAMPLE)).isEqualTo("""
                 1 of 6 services meets its goals only under conditions.
 
-                SERVICE          CRASH      HOST      NETWORK   POWER      STORAGE    RACK               SITE
-                db-3             48 s + ?   63 s + ?  Unknown   No outage  Stops      231 s + ?          Stops
-                  failure        vm-guest3  node2     no ports             san-1      rack-b             hall-1
+                SERVICE          CRASH      HOST      NETWORK   POWER      STORAGE    RACK
+                db-3             48 s + ?   63 s + ?  Unknown   No outage  Stops      231 s + ?
+                  failure        vm-guest3  node2     no ports             san-1      rack-b
                   goal           met if…    met if…                                   met if…
-                web-1 and web-2  48 s       63 s      Unknown   No outage  Stops      231 s              Stops
-                  failure        vm-guest1  node3     no ports             san-1      rack-a             hall-1
+                web-1 and web-2  48 s       63 s      Unknown   No outage  Stops      231 s
+                  failure        vm-guest1  node3     no ports             san-1      rack-a
                   goal           met        met                                       met, 9 s to spare
-                mail-4           48 s       63 s      Unknown   No outage  Stops      231 s              Stops
-                  failure        vm-guest4  node3     no ports             san-1      rack-a             hall-1
+                mail-4           48 s       63 s      Unknown   No outage  Stops      231 s
+                  failure        vm-guest4  node3     no ports             san-1      rack-a
+                  only after                                                          move:vm-guest4@node1
                   goal           met        met                                       met, 9 s to spare
-                backup-1…2       35 s       Stops     Stops     No outage  No outage  Stops              Stops
-                  failure        backup-1   remote1   sw-1                            rack-a             hall-1
+                backup-1…2       35 s       Stops     Stops     No outage  No outage  Stops
+                  failure        backup-1   remote1   sw-1                            rack-a
                   goal           met
-                Quorum           Kept       Kept      Kept      Kept       Kept       Kept               Lost
-                Fencing          VM stop    Level 1   Level 1   –          –          Level 3            Not fenced
+                Quorum           Kept       Kept      Kept      Kept       Kept       Kept
+                Fencing          VM stop    Level 1   Level 1   –          –          Level 3
 
-                SERVICE          NODES
-                db-3             63 s + ?
-                  failure        node2
-                  goal           met if…
-                web-1 and web-2  63 s
-                  failure        node3
-                  goal           met
-                mail-4           63 s
-                  failure        node3
-                  goal           met
-                backup-1…2       No outage
-                  goal           met
-                Quorum           Kept
-                Fencing          Level 1
+                SERVICE          SITE        NODES
+                db-3             Stops       63 s + ?
+                  failure        hall-1      node2
+                  goal                       met if…
+                web-1 and web-2  Stops       63 s
+                  failure        hall-1      node3
+                  goal                       met
+                mail-4           Stops       63 s
+                  failure        hall-1      node3
+                  goal                       met
+                backup-1…2       Stops       No outage
+                  failure        hall-1
+                  goal                       met
+                Quorum           Lost        Kept
+                Fencing          Not fenced  Level 1
 
                 Met if:  db-3 starts within 9 s.
                 Slowest failover: about 231 s (web-2, if rack-a fails).

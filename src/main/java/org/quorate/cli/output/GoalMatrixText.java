@@ -81,6 +81,7 @@ record GoalMatrixText(Facts facts, GoalMatrix matrix, TextOutput out) {
         for (GoalRow row : rows) {
             lines.add(new Line(label(row), column -> row.cell(column.kind()).value()));
             lines.add(new Line("  failure", column -> failure(row.cell(column.kind()))));
+            lines.add(new Line("  only after", column -> row.cell(column.kind()).worst().map(GoalMatrixText::preparation).orElse("")));
             lines.add(new Line("  data", column -> row.cell(column.kind()).mayLoseData() ? "may be lost" : ""));
             lines.add(new Line("  afterwards", column -> row.cell(column.kind()).manualSteps().isEmpty() ? "" : GoalTable.MANUAL));
             lines.add(new Line("  goal", column -> text(row.cell(column.kind()))));
@@ -100,6 +101,12 @@ record GoalMatrixText(Facts facts, GoalMatrix matrix, TextOutput out) {
 
     private static String failure(GoalCell cell) {
         return cell.worst().map(trial -> trial.failure().label()).orElseGet(cell::detail);
+    }
+
+    /// Returns the first event that precedes the failure, in the words of `simulate`.
+    private static String preparation(GoalTrial trial) {
+        List<String> events = trial.preparation();
+        return events.isEmpty() ? "" : events.getFirst() + (events.size() > 1 ? ", …" : "");
     }
 
     private static String text(GoalCell cell) {
