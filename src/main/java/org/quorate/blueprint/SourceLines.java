@@ -14,7 +14,7 @@ record SourceLines(List<Blueprint> parts) {
     private static final int RANGE = 1 << 24;
 
     static String message(String file, int line, int column, String text) {
-        return line == 0 ? file + ": " + text : "%s:%d:%d: %s".formatted(file, line, column, text);
+        return file + (line == 0 ? "" : ":" + line + (column == 0 ? "" : ":" + column)) + ": " + text;
     }
 
     Node marked(Blueprint part, Node node) {

@@ -25,6 +25,9 @@ final class BlueprintOption {
                 throw new Refusal(path + " does not exist. Check the path.");
             }
         }
+        if (Blueprints.isFile(name) && Files.isDirectory(Path.of(name))) {
+            throw new Refusal(name + " is a directory. Specify a blueprint file, or use --blueprints FOLDER.");
+        }
         return Blueprints.load(folder == null ? Stream.concat(Stream.of(Places.ofUser().blueprints()), given.stream()).toList() : given);
     }
 

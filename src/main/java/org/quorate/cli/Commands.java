@@ -3,6 +3,7 @@ package org.quorate.cli;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.time.InstantSource;
@@ -11,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
@@ -24,6 +24,7 @@ import org.quorate.cli.output.Streams;
 import org.quorate.cli.output.Terminal;
 import org.quorate.cli.output.TerminalProgress;
 import org.quorate.cli.output.Version;
+import org.quorate.designfile.FileTrouble;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Similar;
@@ -195,7 +196,10 @@ public final class Commands {
         switch (failed) {
             case UnusableFileException file -> file.problems().stream().filter(problem -> problem.severity() == Severity.ERROR)
                     .forEach(problem -> streams.err().println(line(file.file(), problem)));
-            case IOException trouble -> streams.err().println("quorate: " + Terminal.line(Objects.toString(trouble.getMessage(), "A file could not be read or written.")));
+            case IOException trouble -> streams.err().println("quorate: " + Terminal.line(FileTrouble.sentence(trouble)));
+            case UncheckedIOException trouble -> {
+                return ended(trouble.getCause(), streams);
+            }
             case InvalidPathException unfit -> streams.err().println("quorate: " + Terminal.line(
                     "The file name %s cannot be used: %s. %s".formatted(unfit.getInput(), unfit.getReason(),
                             OperatingSystem.current().fileNameAdvice())));

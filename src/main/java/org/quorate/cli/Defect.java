@@ -22,7 +22,7 @@ final class Defect {
             }
             return "quorate: " + what + ". No file was changed. Details: " + log;
         } catch (IOException | VirtualMachineError noLog) {
-            return "quorate: " + what + " (" + defect.getClass().getSimpleName() + "). The log could not be written.";
+            return "quorate: " + what + ". The log could not be written to " + System.getProperty("java.io.tmpdir") + ".";
         }
     }
 }

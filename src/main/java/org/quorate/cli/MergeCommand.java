@@ -14,7 +14,6 @@ import org.quorate.cli.output.Terminal;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignMerge;
 import org.quorate.designfile.DesignText;
-import org.quorate.designfile.TextEncoding;
 import org.quorate.designfile.yaml.TreeMerge.Side;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
@@ -70,19 +69,17 @@ final class MergeCommand implements Callable<Integer> {
             merge.conflicts().forEach(conflict -> streams.err().println(Terminal.line("Conflict: both versions changed " + conflict)));
             write(marked(merge));
         } catch (UnusableFileException apart) {
+            // A file that is not even text ends the command here, with one message.
+            List<String> texts = List.of(text(base), text(ours), text(theirs));
             Commands.ended(apart, streams);
-            write(mergedByLines());
+            write(GitMerge.of(texts.get(0), texts.get(1), texts.get(2)).orElseThrow(MergeCommand::withoutGit));
         }
         return ExitCode.FOUND;
     }
 
-    private String mergedByLines() throws Refusal, IOException, UnusableFileException {
-        return GitMerge.of(text(base), text(ours), text(theirs)).orElseThrow(MergeCommand::withoutGit);
-    }
-
     /// Also reads a text that has conflict markers.
     private static String text(String name) throws IOException, UnusableFileException {
-        return TextEncoding.decode(name, Files.readAllBytes(Path.of(name))).text();
+        return DesignFile.readText(Path.of(name));
     }
 
     /// Errors of which neither side has any: two new nodes with one id, or a name that one side has taken away and the other one uses.

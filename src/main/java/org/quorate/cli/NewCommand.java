@@ -24,6 +24,7 @@ import org.quorate.template.Templates;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /// `quorate new`
 @Command(name = "new", description = "Create a design from a template, or list the templates.", mixinStandardHelpOptions = true)
@@ -32,8 +33,11 @@ final class NewCommand implements Callable<Integer> {
     private final Streams streams;
     private final DesignFiles files;
 
-    @Option(names = "--template", paramLabel = "NAME", description = "A template, a blueprint or a blueprint file. Omit it to list them.")
-    private @Nullable String name;
+    @Parameters(arity = "0..1", paramLabel = "NAME", description = "A template, a blueprint or a blueprint file. Omit it to list them.")
+    private @Nullable String argument;
+
+    @Option(names = "--template", paramLabel = "NAME", description = "The same as the argument NAME.")
+    private @Nullable String option;
 
     @Option(names = "--set", paramLabel = "PARAMETER=VALUE", description = "Set a parameter, such as platform or distribution. Repeatable.")
     private Map<String, String> values = new LinkedHashMap<>();
@@ -54,6 +58,10 @@ final class NewCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Refusal, IOException {
+        if (argument != null && option != null) {
+            throw new Refusal("Both %s and %s are specified as the template. To name the new file, use -o DESIGN.".formatted(option, argument));
+        }
+        String name = option == null ? argument : option;
         Optional<Template> template = Optional.ofNullable(name).flatMap(Templates::named);
         if (name == null) {
             Templates.all().forEach(this::describe);

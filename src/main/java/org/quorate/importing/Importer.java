@@ -215,6 +215,9 @@ public final class Importer {
         if (file.text().contains("Current DC: ")) {
             return unusable(file, "This is cluster status output, which has no parameters or constraints. Import the output of 'cibadmin --query' instead.");
         }
+        if (file.text().lines().anyMatch(line -> line.startsWith("quorate:"))) {
+            return unusable(file, "This file is already a design. To update it from other files, specify it with -o.");
+        }
         boolean design = file.text().lines().anyMatch(line -> line.matches("(design|intentions|topology|cluster|diagram|settings):.*"));
         return design ? new UnusableFileException(file.name(), List.of(new FileProblem(Severity.ERROR, 1, 0,
                 "This file looks like a design, but has no version line. Add 'quorate: 2' as the first line.")))
