@@ -159,7 +159,7 @@ final class RelationColumns {
     }
 
     private String title(int at) {
-        return TableWords.withoutRemark(sheet.title(at));
+        return sheet.isSetAside(at) ? "" : TableWords.withoutRemark(sheet.title(at));
     }
 
     private IntStream positions() {

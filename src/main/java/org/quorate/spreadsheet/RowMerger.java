@@ -75,7 +75,7 @@ final class RowMerger {
     }
 
     private String network(Row row) {
-        int at = cableColumns.stream().filter(each -> Word.NETWORK.matches(mapping.sheet().title(each))).findFirst().orElse(-1);
+        int at = cableColumns.stream().filter(each -> Word.NETWORK_HEADER.matches(mapping.sheet().title(each))).findFirst().orElse(-1);
         return TableWords.key(row.line().value(at));
     }
 

@@ -2,13 +2,13 @@ package org.quorate.spreadsheet;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.compose.hosts.MachineColumn;
 import org.quorate.compose.hosts.MachineField;
@@ -40,6 +40,8 @@ final class SheetRows {
     private final Severity unnamed;
     private final Map<ListedMachine, List<RowMerger.Row>> listed = new LinkedHashMap<>();
     private final List<Line> skipped = new ArrayList<>();
+    /// The lines that the user has included although they are struck through.
+    private final Set<Integer> chosenStruck = new HashSet<>();
     private final Set<String> unknownRoles = new LinkedHashSet<>();
 
     /// @param addsMachines false: the table only completes the machines of the design and of other tables
@@ -108,9 +110,11 @@ final class SheetRows {
                 problems.row(Severity.ERROR, line, misshapen.get());
             } else if (name(line).isEmpty()) {
                 problems.row(unnamed, line, "This row has no name, and is not imported. Enter the name, or delete the row.");
+            } else if (isStruckThrough(line)) {
+                chosenStruck.add(line.number());
+                lines.add(line.without(Mark.STRUCK_THROUGH));
             } else {
-                // The user has chosen a row that is struck through as a whole.
-                lines.add(isStruckThrough(line) ? line.without(Mark.STRUCK_THROUGH) : line);
+                lines.add(line);
             }
         }
         return lines;
@@ -204,10 +208,9 @@ final class SheetRows {
     /// @param table the index of this table
     List<SheetImport.Row> rows(int table) {
         List<SheetImport.Row> rows = new ArrayList<>();
-        Map<Integer, Line> unchanged = sheet.rows().stream().collect(Collectors.toMap(Line::number, line -> line));
         listed.forEach((machine, merged) -> {
             Line first = merged.getFirst().line();
-            boolean isProposed = reasonToSkip(unchanged.getOrDefault(first.number(), first)).isEmpty();
+            boolean isProposed = !chosenStruck.contains(first.number()) && reasonToSkip(first).isEmpty();
             rows.add(new SheetImport.Row(table, first.number(), machine.name().text(), Optional.of(machine.kind()), isProposed));
         });
         skipped.forEach(

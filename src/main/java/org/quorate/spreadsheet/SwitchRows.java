@@ -81,11 +81,11 @@ final class SwitchRows {
         if (line.hidden()) {
             return Optional.of("This row is hidden or filtered out, and was skipped.");
         }
-        if (line.is(nameAt, Sheet.Mark.STRUCK_THROUGH)) {
+        if (line.is(nameAt, Mark.STRUCK_THROUGH)) {
             return Optional.of("The name is struck through, so the row was skipped.");
         }
         boolean isRetired = IntStream.range(0, line.cells().size())
-                .anyMatch(at -> Word.STATUS.matches(sheet.title(at)) && Word.RETIRED.matches(line.cell(at)));
+                .anyMatch(at -> Word.STATUS.matches(sheet.title(at)) && Word.RETIRED.matches(line.value(at)));
         return Optional.of("This switch is retired, and was skipped.").filter(_ -> isRetired);
     }
 

@@ -103,7 +103,7 @@ final class TableWords {
         /// The header of a column that tells the rows of one machine apart.
         CABLE,
         /// Such a header for a network.
-        NETWORK,
+        NETWORK_HEADER,
         /// In the name of a network for corosync.
         CLUSTER_NETWORK,
         /// The status of a machine that is no longer used.
