@@ -108,6 +108,12 @@ public final class Commands {
             streams.out().print(AssumeOption.help());
             return ExitCode.FINE;
         }
+        // picocli reads arguments from @FILE, and prints a stack trace if that is a directory.
+        for (String argument : Arrays.stream(arguments).filter(each -> each.startsWith("@")).toList()) {
+            if (new File(argument.substring(1)).isDirectory()) {
+                return ended(new Refusal("%s is a directory, so no arguments can be read from it.".formatted(argument.substring(1))), streams);
+            }
+        }
         Map<String, Supplier<Object>> all = subcommands();
         Optional<String> first = Arrays.stream(arguments).findFirst();
         Set<String> wanted = first.equals(Optional.of("--version")) ? Set.of() : first.filter(all::containsKey).map(Set::of).orElse(all.keySet());

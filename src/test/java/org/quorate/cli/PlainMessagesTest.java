@@ -64,6 +64,7 @@ class PlainMessagesTest {
         assertThat(Answer.to("check", "a.yaml", "--format=json", "--format=text").err()).contains("--format can be specified only once");
         assertThat(Answer.to("layout", "a.yaml", "b.yaml").err()).contains("layout does not expect the argument 'b.yaml'");
         assertThat(Answer.to("import", "samples/three-node-remotes-guests.yaml", "-o", "-").err()).contains("already a design");
+        assertThat(Answer.to("check", "@" + folder).err()).contains(folder + " is a directory").doesNotContainPattern(JARGON);
         assertThat(Answer.to("lab", "statsu").err()).contains("lab has no subcommand 'statsu'");
     }
 
