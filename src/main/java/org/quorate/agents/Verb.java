@@ -88,7 +88,9 @@ public enum Verb {
     /// the addresses or subnets from which a load balancer sends its health probes; only in the built-in catalogue
     PROBED_FROM(1),
     /// node attributes that it sets to values that cannot be predicted, where `*` is any text; only in the built-in catalogue
-    MEASURES(1);
+    MEASURES(1),
+    /// the ports of a server whose configuration is unchanged, if `connects clients` gives none; only in the built-in catalogue
+    USUAL_PORTS(1);
 
     private final int least;
     @SuppressWarnings("ImmutableEnumChecker")
@@ -121,7 +123,7 @@ public enum Verb {
     static List<String> ofProfiles() {
         Set<Verb> builtIn =
                 EnumSet.of(TAKES, TARGET_LIST, SNMP, WRITES, ROUTES, DETECTS, UNMOUNTS, REPLACES, CALLS, IMPORTS, PUBLISHES, LOOKS_UP,
-                        PROBED_FROM, MEASURES, TIMING, OFFERED);
+                        PROBED_FROM, MEASURES, USUAL_PORTS, TIMING, OFFERED);
         return Stream.of(values()).filter(verb -> !builtIn.contains(verb)).map(Identifiers::of).toList();
     }
 }

@@ -65,7 +65,7 @@ final class DirectFlows {
     }
 
     /// Without a floating IP address, the traffic arrives on the node's service networks or, if it has none, on any network.
-    private List<Endpoint> destinations(Node node, List<String> floatingAddresses) {
+    List<Endpoint> destinations(Node node, List<String> floatingAddresses) {
         Endpoint whole = facts.endpoints().of(node);
         if (!floatingAddresses.isEmpty()) {
             return floatingAddresses.stream().map(address -> ResourceFlows.holding(facts.endpoints(), whole, address)).toList();

@@ -18,7 +18,7 @@ final class FlowInventory {
     /// With more nodes than this, the peers of a resource are listed as one source, because the pairs grow with the square.
     private static final int MOST_PEERS = 32;
 
-    private record PeerGroup(PeerFlows.Exchange exchange, List<Node> nodes) {}
+    record PeerGroup(PeerFlows.Exchange exchange, List<Node> nodes) {}
 
     private final Facts facts;
     private final Flows flows;

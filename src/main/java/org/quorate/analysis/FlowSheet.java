@@ -94,7 +94,7 @@ public final class FlowSheet {
     }
 
     /// With its prefix length, an address would allow the whole subnet.
-    private static String withoutPrefix(String address) {
+    static String withoutPrefix(String address) {
         return address.split("/", 2)[0].strip();
     }
 }

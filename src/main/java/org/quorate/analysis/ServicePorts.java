@@ -16,9 +16,9 @@ final class ServicePorts {
 
     private final Facts facts;
     /// by outermost resource
-    private final Map<String, Set<String>> own = new HashMap<>();
-    private final Map<String, Set<String>> ofDependents = new HashMap<>();
-    private final Map<String, Set<String>> ofPreferred = new HashMap<>();
+    private final Map<String, Set<Primitive>> own = new HashMap<>();
+    private final Map<String, Set<Primitive>> ofDependents = new HashMap<>();
+    private final Map<String, Set<Primitive>> ofPreferred = new HashMap<>();
 
     ServicePorts(Facts facts) {
         this.facts = facts;
@@ -30,26 +30,44 @@ final class ServicePorts {
 
     /// Empty: not known.
     List<String> at(Primitive address) {
+        List<String> ports = servers(address).stream().flatMap(server -> ports(server).stream()).distinct().toList();
+        return ports.equals(List.of(Traffic.UNKNOWN)) ? List.of() : ports;
+    }
+
+    /// Returns the resources that may serve clients at a floating IP address.
+    Set<Primitive> servers(Primitive address) {
         Resource outermost = facts.resources().outermost(address);
-        Set<String> ports = new LinkedHashSet<>(own.getOrDefault(outermost.name(), Set.of()));
-        ports.addAll(ofDependents.getOrDefault(outermost.name(), Set.of()));
-        facts.colocations().followed(outermost).forEach(primary -> ports.addAll(own.getOrDefault(primary.name(), Set.of())));
-        ports.addAll(ofPreferred.getOrDefault(outermost.name(), Set.of()));
-        return ports.equals(Set.of(Traffic.UNKNOWN)) ? List.of() : List.copyOf(ports);
+        Set<Primitive> servers = new LinkedHashSet<>(own.getOrDefault(outermost.name(), Set.of()));
+        servers.addAll(ofDependents.getOrDefault(outermost.name(), Set.of()));
+        facts.colocations().followed(outermost).forEach(primary -> servers.addAll(own.getOrDefault(primary.name(), Set.of())));
+        servers.addAll(ofPreferred.getOrDefault(outermost.name(), Set.of()));
+        return servers;
+    }
+
+    List<String> ports(Primitive server) {
+        List<String> known = knownPorts(facts.agent(server));
+        return known.isEmpty() ? List.of(Traffic.UNKNOWN) : known;
+    }
+
+    /// Whether the catalogue knows that an agent has clients, and that they normally use a floating IP address.
+    static boolean isServer(AgentBehaviour agent) {
+        return (agent.is(AgentTrait.SERVER) || !knownPorts(agent).isEmpty()) && !DirectFlows.covers(agent);
+    }
+
+    private static List<String> knownPorts(AgentBehaviour agent) {
+        return agent.traffic(Traffic.Kind.CLIENTS).map(Traffic::ports).orElse(List.of());
     }
 
     private void add(Primitive resource) {
         AgentBehaviour agent = facts.agent(resource);
-        List<String> known = agent.traffic(Traffic.Kind.CLIENTS).map(Traffic::ports).orElse(List.of());
-        boolean mayServe = agent.is(AgentTrait.SERVER) || !(resource.isFenceDevice() || resource.agent().standard().equals("ocf"));
-        if ((known.isEmpty() && !mayServe) || DirectFlows.covers(agent)) {
+        boolean isAnyProgram = !resource.isFenceDevice() && !resource.agent().standard().equals("ocf");
+        if (!isServer(agent) && (!isAnyProgram || DirectFlows.covers(agent))) {
             return;
         }
-        List<String> ports = known.isEmpty() ? List.of(Traffic.UNKNOWN) : known;
         Resource outermost = facts.resources().outermost(resource);
-        own.computeIfAbsent(outermost.name(), _ -> new LinkedHashSet<>()).addAll(ports);
+        own.computeIfAbsent(outermost.name(), _ -> new LinkedHashSet<>()).add(resource);
         facts.colocations().followed(outermost)
-                .forEach(primary -> ofDependents.computeIfAbsent(primary.name(), _ -> new LinkedHashSet<>()).addAll(ports));
+                .forEach(primary -> ofDependents.computeIfAbsent(primary.name(), _ -> new LinkedHashSet<>()).add(resource));
     }
 
     private String outermost(String name) {

@@ -37,6 +37,7 @@ final class Formats {
                 new Format("crmsh", "crmsh", exporter("crmsh"), PACEMAKER, List.of(), ".crm", Highlight.SHELL, DESIGN_OR_SELECTION),
                 new Format("ansible", "Ansible", exporter("ansible"), PCS, List.of(), ".yml", Highlight.YAML, DESIGN),
                 whole("hosts", "Host script", exporter("hosts"), "-hosts.sh", Highlight.SHELL),
+                whole("firewall", "Firewall sheet", exporter("firewall"), "-firewall.csv", Highlight.CSV),
                 whole("flows", "Network flows", exporter("flows"), ".csv", Highlight.CSV),
                 whole("design", "Design file", new DesignFileText(store::text), ".yaml", Highlight.YAML));
     }

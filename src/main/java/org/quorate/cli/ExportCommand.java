@@ -29,6 +29,7 @@ import org.quorate.export.SlidePicture;
 import org.quorate.export.TaskNotice;
 import org.quorate.export.UnknownParts;
 import org.quorate.export.cib.PacemakerTarget;
+import org.quorate.export.flows.FirewallExporter;
 import org.quorate.export.flows.FlowsExporter;
 import org.quorate.export.formats.Exporters;
 import org.quorate.export.hosts.HostsExporter;
@@ -80,7 +81,7 @@ final class ExportCommand implements Callable<Integer> {
 
     @Option(names = "--format", required = true, description = "One of: pcs, cib, crmsh, ansible, corosync, svg, png, pdf, drawio, report, csv (the host table), "
             + "xlsx (hosts and VMs), hosts (a script that checks and prepares each machine), "
-            + "flows (addresses and ports for firewalls, as CSV, or as a workbook with -o FILE.xlsx). "
+            + "firewall (rules for the network team), flows (a row for each connection). Both are CSV, or a workbook with -o FILE.xlsx. "
             + "A report is HTML, or PDF with -o FILE.pdf.")
     private String format = "";
 
@@ -207,7 +208,8 @@ final class ExportCommand implements Callable<Integer> {
         TaskNotice.of(design.info()).forEach(streams.notes()::println);
         exporter.caution(design, options).ifPresent(caution -> streams.notes().println("info: " + caution));
         String file = output == null ? DesignFiles.STANDARD : output;
-        if (exporter instanceof FlowsExporter && XlsxWriter.isWorkbookName(file)) {
+        boolean isSheet = exporter instanceof FlowsExporter || exporter instanceof FirewallExporter;
+        if (isSheet && XlsxWriter.isWorkbookName(file)) {
             write(XlsxWriter.of("Flows", CsvText.rows(result.text())));
             return ExitCode.FINE;
         }

@@ -18,8 +18,9 @@ import org.quorate.cli.Answer;
 import org.quorate.designfile.DesignText;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.simulate.whatif.Play;
+import org.quorate.spreadsheet.CsvText;
 
-/// Builds a cluster on hosts that drop every packet but those of the exported flows, and compares two failovers with their predictions.
+/// Builds a cluster on hosts that drop every packet but those of the firewall sheet, and compares two failovers with their predictions.
 @Tag("realcluster")
 @Tag("full")
 class FlowsOnAClusterTest {
@@ -41,7 +42,7 @@ class FlowsOnAClusterTest {
     void theExportedFlowsSufficeAndALostGatewayMovesTheService(@TempDir Path folder) throws IOException, UnusableFileException {
         Play play = Play.on(DesignText.parse(DESIGN, Files.readString(Path.of(DESIGN))).design());
         try (RealCluster cluster = RealCluster.up(folder, SPECIFICATION)) {
-            String sheet = Answer.to("export", DESIGN, "--format", "flows").out();
+            String sheet = Answer.to("export", DESIGN, "--format", "firewall").out();
             HOSTS.forEach(host -> shell(cluster, host, firewall(sheet, host)));
             build(cluster);
             assertRuns(cluster, play, "pine1");
@@ -65,11 +66,16 @@ class FlowsOnAClusterTest {
     private static String firewall(String sheet, String host) {
         List<String> rules = new ArrayList<>(List.of("-P INPUT DROP", "-A INPUT -i lo -j ACCEPT",
                 "-A INPUT -m conntrack --ctstate ESTABLISHED -j ACCEPT"));
-        sheet.lines().map(line -> line.split(",", -1)).filter(cells -> cells[3].equals(host)).forEach(cells -> {
-            String source = cells[0].equals("Clients") ? "" : " -s " + cells[2];
-            String port = cells[6].isEmpty() ? "" : " --dport " + cells[6];
-            rules.add("-A INPUT%s -d %s -p %s%s -j ACCEPT".formatted(source, cells[4], cells[5], port));
-        });
+        for (List<String> cells : CsvText.rows(sheet)) {
+            if (!List.of(cells.get(3).split(", ", -1)).contains(host)) {
+                continue;
+            }
+            String source = cells.getFirst().equals("Clients") ? "" : " -s " + cells.get(2).replace(" ", "");
+            for (String port : cells.get(6).split(", ", -1)) {
+                String ports = port.isEmpty() ? "" : " --dport " + port.replace('-', ':');
+                rules.add("-A INPUT%s -d %s -p %s%s -j ACCEPT".formatted(source, cells.get(4).replace(" ", ""), cells.get(5), ports));
+            }
+        }
         return rules.stream().map("iptables "::concat).collect(Collectors.joining("\n"));
     }
 

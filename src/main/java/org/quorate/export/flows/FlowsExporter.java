@@ -1,6 +1,7 @@
 package org.quorate.export.flows;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.agents.Traffic;
 import org.quorate.analysis.Facts;
@@ -35,6 +36,12 @@ public final class FlowsExporter implements Exporter {
                         .formatted(resource.name())))
                 .toList();
         return new ExportResult(CsvText.of(rows), missing, List.of());
+    }
+
+    @Override
+    public Optional<String> caution(ExportOptions options) {
+        return Optional.of("For the network team, export the firewall sheet (--format firewall). "
+                + "It groups these rows, adds addresses, clients and replication, and lists what is missing.");
     }
 
     private static List<String> cells(FlowSheet.Row row) {

@@ -10,6 +10,7 @@ import org.quorate.export.cib.CibExporter;
 import org.quorate.export.corosync.CorosyncExporter;
 import org.quorate.export.crmsh.CrmshExporter;
 import org.quorate.export.drawio.DrawioExporter;
+import org.quorate.export.flows.FirewallExporter;
 import org.quorate.export.flows.FlowsExporter;
 import org.quorate.export.hosts.HostsExporter;
 import org.quorate.export.pcs.PcsExporter;
@@ -20,7 +21,8 @@ public final class Exporters {
 
     private static final List<Exporter> ALL = List.of(new PcsExporter(), new ReplacingExporter(new CibExporter(), XmlText::comment),
             new ReplacingExporter(new CrmshExporter(), "# "::concat), new ReplacingExporter(new AnsibleExporter(), "# "::concat),
-            new CorosyncExporter(), new SvgExporter(), new DrawioExporter(), new FlowsExporter(), new HostsExporter());
+            new CorosyncExporter(), new SvgExporter(), new DrawioExporter(), new FlowsExporter(), new FirewallExporter(),
+            new HostsExporter());
 
     private Exporters() {
     }
