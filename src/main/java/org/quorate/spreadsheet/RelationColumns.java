@@ -51,19 +51,26 @@ final class RelationColumns {
 
     /// -1 if the table does not list switches.
     private int switchNames() {
-        if (SheetSelection.hasMachineColumn(machines) || Origin.of(sheet) == Origin.RVTOOLS) {
-            return -1;
-        }
         int own = first(Word.SWITCH_NAME);
         int name = machines.position(MachineField.NAME);
+        if (Origin.of(sheet) == Origin.RVTOOLS) {
+            return -1;
+        }
+        if (hasTitle(Word.SWITCH) && (own < 0 || name < 0)) {
+            return Math.max(own, name);
+        }
         boolean hasUplinks = uplinks().findAny().isPresent();
+        if (own == sheet.header().start()) {
+            boolean hasOnlyPlaces = name < 0 && machines.position(MachineField.RACK) >= 0 && !SheetSelection.hasMachineColumn(machines);
+            return hasUplinks || hasOnlyPlaces ? own : -1;
+        }
+        if (!hasUplinks || SheetSelection.hasMachineColumn(machines)) {
+            return -1;
+        }
         if (name < 0) {
-            return hasUplinks || hasTitle(Word.SWITCH) || machines.position(MachineField.RACK) >= 0 ? own : -1;
+            return own;
         }
-        if (own >= 0) {
-            return own < name && hasUplinks ? own : -1;
-        }
-        return hasTitle(Word.SWITCH) || hasUplinks && hasTitle(Word.NETWORK) && Word.ANY_NAME.matches(sheet.title(name)) ? name : -1;
+        return own < 0 && hasTitle(Word.NETWORK) && Word.ANY_NAME.matches(sheet.title(name)) ? name : -1;
     }
 
     /// Whether the table's heading or sheet has a word, and does not also mention machines.

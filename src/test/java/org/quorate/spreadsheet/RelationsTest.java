@@ -97,7 +97,7 @@ class RelationsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Switches~Switch;Type;Rack;Uplink;Mgmt IP~t[1-2];ToR;R[1-2];c1, c2;~c[1-2];Core;R3;;192.0.2.[1-2]",
+    @ValueSource(strings = {"Switches~Switch;Type;Rack;Uplink;OOB IP~t[1-2];ToR;R[1-2];c1, c2;~c[1-2];Core;R3;;192.0.2.[1-2]",
             "Switches~Hostname;Rack;Uplink 1;Uplink 2~t1;R1;c1 Eth1/1;c2:49~t2;R2;c1;c2~c1;R3;-;~c2;R3;;",
             "Network~Name;Rack;Connected to~t1;R1;c[1-2]~t2;R2;c1 (100G)~t2;R2;c2~c1;R3;~c2;R3;",
             "Tabelle2~Switch name;Cabinet;Uplinks to~t1;R1;c1/c2~t2;R2;c1 and c2~c1;R3;none~c2;R3;"})
@@ -108,6 +108,14 @@ class RelationsTest {
         assertThat(Imports.machines(result)).isEqualTo(Imports.machines(imported(HOSTS)));
         assertThat(result.problems()).allMatch(problem -> problem.severity() == Severity.INFO);
         assertThat(imported(result.design(), sheet).design()).isEqualTo(result.design());
+    }
+
+    @Test
+    void hostsBelowAnUnknownHeaderAreNotTakenForSwitches() throws Exception {
+        SheetImport result = imported("Sheet1~Asset;Rack;Switch~n1;R1;t1~n2;R2;t1");
+
+        assertThat(switches(result)).isEmpty();
+        assertThat(result.hasErrors()).isTrue();
     }
 
     @Test

@@ -5,28 +5,34 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.stream.Gatherers;
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
 import javafx.scene.control.Control;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
+import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.quorate.app.control.Icons;
 import org.quorate.app.control.LabelledChoice;
 import org.quorate.app.control.Labels;
 import org.quorate.blueprint.Parameter;
+import org.quorate.text.NameRanges;
 
 /// The fields of a blueprint's parameters, by section. Defaults follow the values on which they depend.
 final class ParameterForm extends VBox {
 
     private static final String ADVANCED = "Advanced";
+    private static final int PAIR_HEIGHT = 24;
     private static final Map<String, Integer> SECTION_ORDER = Map.of("Cluster", -1, "Fencing", 1, ADVANCED, 2);
 
     private final BiConsumer<String, String> entered;
     private final Map<Parameter, Control> fields = new HashMap<>();
+    private final Map<Parameter, ListView<String>> pairLists = new HashMap<>();
     private final Hyperlink more = new Hyperlink("Advanced");
     private final VBox advanced = new VBox(6);
     private boolean filling;
@@ -44,6 +50,7 @@ final class ParameterForm extends VBox {
 
     void show(List<Parameter> parameters) {
         fields.clear();
+        pairLists.clear();
         getChildren().clear();
         for (String section : parameters.stream().map(Parameter::section).distinct()
                 .sorted(Comparator.comparing(name -> SECTION_ORDER.getOrDefault(name, 0))).toList()) {
@@ -73,6 +80,11 @@ final class ParameterForm extends VBox {
             }
         });
         filling = false;
+        pairLists.forEach((parameter, list) -> list.getItems().setAll(pairs(values.getOrDefault(parameter.name(), ""))));
+    }
+
+    private static List<String> pairs(String names) {
+        return NameRanges.listOrItems(names).stream().gather(Gatherers.windowFixed(2)).map(pair -> String.join(" and ", pair)).toList();
     }
 
     /// @param name the invalid parameter; empty if there is none
@@ -88,13 +100,24 @@ final class ParameterForm extends VBox {
     private HBox row(Parameter parameter) {
         Control field = field(parameter);
         fields.put(parameter, field);
-        field.setPrefWidth(0);
-        HBox.setHgrow(field, Priority.ALWAYS);
+        Region entry = parameter.pairs() ? new VBox(4, field, pairList(parameter)) : field;
+        entry.setPrefWidth(0);
+        HBox.setHgrow(entry, Priority.ALWAYS);
         Label label = Labels.of(parameter.label(), "muted", "blueprint-label");
         label.setLabelFor(field);
-        HBox row = new HBox(label, field);
-        row.setAlignment(Pos.CENTER_LEFT);
+        HBox row = new HBox(label, entry);
+        row.setAlignment(parameter.pairs() ? Pos.BASELINE_LEFT : Pos.CENTER_LEFT);
         return row;
+    }
+
+    private ListView<String> pairList(Parameter parameter) {
+        ListView<String> list = new ListView<>();
+        list.setId("blueprint-pairs-" + parameter.name());
+        list.setAccessibleText(parameter.label());
+        list.setFixedCellSize(PAIR_HEIGHT);
+        list.setPrefHeight(PAIR_HEIGHT * 4 + 2);
+        pairLists.put(parameter, list);
+        return list;
     }
 
     private Control field(Parameter parameter) {

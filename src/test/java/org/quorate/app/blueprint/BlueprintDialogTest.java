@@ -80,6 +80,17 @@ class BlueprintDialogTest {
         assertThat(window.design()).isEqualTo(before);
     }
 
+    @Test
+    void aRangeIsListedAsPairs(TestWindow window) throws Exception {
+        window.run(Command.NEW_CLUSTER);
+        window.write("lustre");
+
+        type(window, "oss", "oss[09-12]");
+
+        assertThat(window.lookup("#blueprint-pairs-oss").<String>queryListView().getItems())
+                .containsExactly("oss09 and oss10", "oss11 and oss12");
+    }
+
     private static void type(TestWindow window, String parameter, String value) {
         Frames.after(() -> window.lookup("#blueprint-value-" + parameter).queryTextInputControl().setText(value));
     }
