@@ -34,15 +34,16 @@ public final class PossibleAttributes {
     private final List<Nv> capacities;
 
     private PossibleAttributes(Facts facts) {
-        topology = facts.topology();
+        topology = facts.asWritten();
         nodes = facts.nodes();
-        values = NodeAttributeUse.testedValues(topology)
+        values = NodeAttributeUse.testedValues(facts.topology())
                 .filter(pair -> facts.toldAttributes().byAgent(pair.getKey()).isEmpty()
                         && nodes.all().stream().allMatch(node -> nodes.attribute(node.name(), pair.getKey()).isEmpty()))
                 .distinct().collect(Collectors.groupingBy(Map.Entry::getKey, LinkedHashMap::new,
                         Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
         capacities =
-                topology.all(Primitive.class).flatMap(primitive -> primitive.utilization().stream()).flatMap(set -> set.pairs().stream())
+                facts.topology().all(Primitive.class).flatMap(primitive -> primitive.utilization().stream())
+                        .flatMap(set -> set.pairs().stream())
                         .map(Nv::name).distinct()
                         .filter(name -> nodes.all().stream().noneMatch(node -> NvSet.names(nodes.utilization(node.name()), name)))
                         .map(name -> Nv.of(name, AMPLE_CAPACITY)).toList();
@@ -59,11 +60,14 @@ public final class PossibleAttributes {
         int uniform = Math.clamp(possible.values.values().stream().mapToInt(List::size).max().orElse(1), 1, MAX_UNIFORM_VARIANTS);
         Stream<IntUnaryOperator> choices =
                 Stream.concat(IntStream.range(0, uniform).mapToObj(choice -> _ -> choice), Stream.of(node -> node));
-        return choices.map(choice -> Facts.of(possible.variant(choice), facts.observed())).toList();
+        Topology onlyFirstNode = possible.variant(node -> Math.min(node, 1), 1);
+        return Stream.concat(choices.map(choice -> possible.variant(choice, Integer.MAX_VALUE)), Stream.of(onlyFirstNode))
+                .map(variant -> Facts.withoutFixes(variant, facts.observed())).toList();
     }
 
     /// @param choice maps the position of a node to the position of its value; one position past the values means unset
-    private Topology variant(IntUnaryOperator choice) {
+    /// @param withCapacity the number of nodes that have a capacity
+    private Topology variant(IntUnaryOperator choice, int withCapacity) {
         List<RemoteNodeEntry> entries = new ArrayList<>();
         for (Node node : nodes.all()) {
             int position = choice.applyAsInt(entries.size());
@@ -72,7 +76,7 @@ public final class PossibleAttributes {
                     .toList();
             entries.add(
                     new RemoteNodeEntry(ElementId.of("possible-attributes." + entries.size()), node.name(), List.of(NvSet.of(attributes)),
-                            List.of(NvSet.of(capacities)), Foreign.NONE));
+                            List.of(NvSet.of(entries.size() < withCapacity ? capacities : List.of())), Foreign.NONE));
         }
         return topology.withElements(topology.elements().with(entries.stream().map(this::merged).toList()));
     }

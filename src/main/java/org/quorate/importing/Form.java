@@ -56,6 +56,8 @@ public enum Form {
             return DESIGN;
         } else if (InventoryText.is(text)) {
             return INVENTORY;
+        } else if (HaClusterVariables.isDocument(text)) {
+            return HA_CLUSTER;
         }
         // a script may contain any other form in a here-document, and a playbook may contain commands
         Optional<String> program = ShellLines.program(text);

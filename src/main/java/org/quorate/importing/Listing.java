@@ -68,6 +68,7 @@ record Listing(String cib, String clusterName, String corosync, Optional<Sbd> sb
                 unsaid(form)
                         + (lacking.isEmpty() ? ""
                                 : " Unknown: %s.".formatted(lacking))
+                        + (form == Form.HA_CLUSTER && unknown.contains(ClusterPart.NODES) ? " Add the inventory for the nodes." : "")
                         + (counted ? " Node IDs are assumed to count from 1; add corosync.conf for the real IDs." : "");
         return new Listing(XmlText.of(draft.cib(ids)), draft.name(), draft.corosync(), draft.sbd(), unknown, Stream.of(
                 problems.stream().map(Listing::warning), pairing.stream(), skippedLines(draft, files).stream(),

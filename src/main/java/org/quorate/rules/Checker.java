@@ -261,12 +261,9 @@ public final class Checker {
         }
         List<Problem> open = new ArrayList<>();
         Map<Object, List<Problem>> byAcceptance = new LinkedHashMap<>();
-        List<Problem> found = found(rule, design, facts).toList();
-        if (found.isEmpty()) {
-            return new CheckResult(List.of(), List.of(), List.of());
-        }
-        List<Problem> certain = certain(found, rule, design, facts);
-        certain.forEach(problem -> accepted(judged(rule, problem, design.settings()), design.settings())
+        PossibleValues.Outcome outcome = PossibleValues.of(facts).compare(found(rule, design, facts).toList(),
+                variant -> foundInVariant(rule, design.withTopology(variant.asWritten()), variant));
+        outcome.certain().forEach(problem -> accepted(judged(rule, problem, design.settings()), design.settings())
                 .ifPresentOrElse(each -> byAcceptance.computeIfAbsent(List.of(cause(problem), each.waiver().map(Waiving::terms)),
                         _ -> new ArrayList<>()).add(problem), () -> open.add(problem)));
         List<CheckResult.Muted> muted = byAcceptance.values().stream().map(same -> {
@@ -274,8 +271,7 @@ public final class Checker {
             return new CheckResult.Muted(merged(rule, same, design.settings()).findFirst().orElseThrow(), first.reason(), first.waiver());
         }).toList();
         return new CheckResult(merged(rule, open, design.settings()).map(finding -> reminded(finding, design.settings())).toList(), muted,
-                certain.size() == found.size() ? List.of() : List.of(
-                        new CheckResult.Unjudged(rule.id(), "The node attributes of the cluster are unknown.", MissingData.CLUSTER_PARTS)));
+                outcome.decisive().isEmpty() ? List.of() : List.of(RequiredInputs.skippedFor(rule.id(), outcome.decisive())));
     }
 
     private static Object cause(Problem problem) {
@@ -296,15 +292,8 @@ public final class Checker {
         });
     }
 
-    /// Keeps the problems that hold whatever values the unknown node attributes have.
-    private List<Problem> certain(List<Problem> found, Rule rule, Design design, Facts facts) {
-        List<Problem> certain = new ArrayList<>(found);
-        for (Facts variant : facts.attributeVariants()) {
-            List<List<ElementId>> subjects = missing(rule, design, variant).isPresent() ? List.of()
-                    : found(rule, design.withTopology(variant.topology()), variant).map(Problem::subjects).toList();
-            certain.removeIf(problem -> !subjects.contains(problem.subjects()));
-        }
-        return certain;
+    private List<Problem> foundInVariant(Rule rule, Design design, Facts variant) {
+        return missing(rule, design, variant).isPresent() ? List.of() : found(rule, design, variant).toList();
     }
 
     private CheckResult together(List<CheckResult> ofEachRule) {

@@ -13,9 +13,8 @@ import org.quorate.text.Names;
 /// Lists the files and parts of a cluster that a rule requires. The rule is skipped when one of them is unknown.
 public final class RequiredInputs {
 
-    /// Few rules conclude anything from an operation that is not specified.
     private static final Set<ClusterPart> USUAL_PARTS = Stream.of(ClusterPart.values())
-            .filter(part -> part.steers() && part != ClusterPart.OPERATIONS).collect(Collectors.toUnmodifiableSet());
+            .filter(ClusterPart::steers).collect(Collectors.toUnmodifiableSet());
 
     /// For a rule about single values, which are wrong whatever else the cluster has.
     public static final RequiredInputs NONE = new RequiredInputs(Set.of(), Set.of());
@@ -84,19 +83,24 @@ public final class RequiredInputs {
         List<ClusterPart> unknown = facts.topology().cluster().unknown();
         if (!unknown.isEmpty()) {
             // one sentence for all rules, so that it is printed once
-            List<String> lacked = unknown.stream().filter(ClusterPart::steers).map(ClusterPart::words).toList();
+            List<ClusterPart> lacked = unknown.stream().filter(ClusterPart::steers).toList();
             return unknown.stream().filter(parts::contains)
-                    // Checker tries possible values instead
+                    // PossibleValues decides for these parts
+                    .filter(part -> part != ClusterPart.OPERATIONS)
                     .filter(part -> part != ClusterPart.NODE_ATTRIBUTES || unknown.contains(ClusterPart.NODES))
                     .filter(part -> part != ClusterPart.NODES || needs.contains(Need.NODES) || !facts.nodes().clusterNodes().isEmpty())
-                    .findAny().map(_ -> new CheckResult.Unjudged(rule,
-                            "The input does not show all of the cluster's %s.".formatted(Names.listed(lacked, lacked.size())),
-                            MissingData.CLUSTER_PARTS));
+                    .findAny().map(_ -> skippedFor(rule, lacked));
         }
         if (needs.contains(Need.NODE_LIST) && origins.lacksNodeList(facts.topology())) {
             return file(rule, "corosync.conf has no node list, and the CIB is missing.");
         }
         return needs.contains(Need.CIB) && !origins.cib() ? file(rule, "The CIB is missing.") : Optional.empty();
+    }
+
+    static CheckResult.Unjudged skippedFor(String rule, List<ClusterPart> unknown) {
+        String parts = Names.listed(unknown.stream().map(ClusterPart::words).toList(), unknown.size());
+        return new CheckResult.Unjudged(rule, "The input does not show all of the cluster's %s.".formatted(parts),
+                MissingData.CLUSTER_PARTS);
     }
 
     private static Optional<CheckResult.Unjudged> file(String rule, String reason) {

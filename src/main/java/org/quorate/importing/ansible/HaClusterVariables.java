@@ -1,5 +1,6 @@
 package org.quorate.importing.ansible;
 
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.quorate.importing.draft.CibDraft;
@@ -8,7 +9,10 @@ import org.quorate.model.ClusterPart;
 /// Reads the variables of the role from playbooks, inventories, variable files, or what `ha_cluster_info` exports.
 public final class HaClusterVariables {
 
+    /// Source: linux-system-roles/ha_cluster defaults/main.yml
+    private static final String DEFAULT_NAME = "my-cluster";
     private static final Pattern KEY = Pattern.compile("(?m)^[ \\t-]*[\"']?ha_cluster(?:_\\w+)?[\"']?:");
+    private static final Pattern ROLE = Pattern.compile("system[-_]roles\\.ha_cluster\\b");
 
     private HaClusterVariables() {
     }
@@ -16,6 +20,20 @@ public final class HaClusterVariables {
     /// Whether a text has such variables.
     public static boolean is(String text) {
         return KEY.matcher(text).find();
+    }
+
+    /// Whether the whole text is YAML that has such variables or uses the role. Commands and files in it then belong to its tasks.
+    public static boolean isDocument(String text) {
+        if (!text.contains("ha_cluster") || !is(text) && !ROLE.matcher(text).find()) {
+            return false;
+        }
+        try {
+            List<YamlNode> roots = YamlDocuments.parse(text).roots();
+            return roots.stream().allMatch(root -> root.isNull() || !root.entries().isEmpty() || !root.items().isEmpty())
+                    && (is(text) || Playbook.hasPlay(roots));
+        } catch (UnreadableException notYaml) {
+            return false;
+        }
     }
 
     public static CibDraft read(String text) {
@@ -29,13 +47,26 @@ public final class HaClusterVariables {
             return draft;
         }
         Playbook playbook = new Playbook(documents.roots(), usage);
+        if (!is(text) && !playbook.hasVariables()) {
+            usage.rejectAll(new UnreadableException(1, "The playbook has no ha_cluster variables. Add the file that defines them."), text);
+            return draft;
+        }
         usage.attempt(Set.of(), () -> draft.name(playbook.variable("cluster_name").text()));
         Members members = new Members(playbook, new ClusterHosts(documents.roots(), playbook, usage), usage);
         if (members.names().isEmpty()) {
             draft.lacks(ClusterPart.NODES);
         }
+        // A file of variables without a play or hosts may be one of several, so what it omits is unknown.
+        boolean usesDefaults = Playbook.hasPlay(documents.roots()) || !members.names().isEmpty();
+        if (usesDefaults && !playbook.variable("cluster_name").exists()) {
+            draft.name(DEFAULT_NAME);
+        }
         usage.attempt(Set.of(ClusterPart.FENCE_DEVICES), () -> members.sbd().ifPresent(draft::sbd));
-        usage.attempt(Set.of(ClusterPart.QUORUM_DEVICES), () -> draft.corosync(members.corosyncConf(draft.name(), draft.sbd())));
+        usage.attempt(Set.of(ClusterPart.QUORUM_DEVICES), () -> {
+            if (usesDefaults || members.configuresCorosync()) {
+                draft.corosync(members.corosyncConf(draft.name(), draft.sbd()));
+            }
+        });
         new RoleTasks(playbook, usage).run(members, draft);
         playbook.warnOfUnknownVariables();
         usage.finish(documents, text);

@@ -51,16 +51,17 @@ final class Members {
         return values.stream().filter(Variable::exists).findFirst().orElse(values.getFirst());
     }
 
-    /// Returns the empty string if the variables do not configure corosync.
+    boolean configuresCorosync() {
+        return Stream.of("transport", "totem", "quorum").map(playbook::variable).anyMatch(Variable::exists);
+    }
+
+    /// Returns the file that the role creates with `pcs cluster setup`, which has the defaults of pcs where no variable is set.
     String corosyncConf(String clusterName, Optional<Sbd> sbd) {
         Variable transport = playbook.variable("transport");
         Variable totem = playbook.variable("totem");
         Variable quorum = playbook.variable("quorum");
         CorosyncDraft conf = new CorosyncDraft();
-        boolean hasAddresses = addNodes(conf);
-        if (!hasAddresses && Stream.of(transport, totem, quorum).noneMatch(Variable::exists)) {
-            return "";
-        }
+        addNodes(conf);
         String type = transport.get("type").exists() ? transport.get("type").text() : "knet";
         conf.totem(Map.of("cluster_name", clusterName));
         conf.totem(Map.of("transport", type));
@@ -88,19 +89,16 @@ final class Members {
         return conf.text();
     }
 
-    /// Returns whether any node has addresses. Without `corosync_addresses`, pcs uses the address under which it reaches the node.
-    private boolean addNodes(CorosyncDraft conf) {
-        boolean hasAddresses = false;
+    /// Without `corosync_addresses`, pcs uses the address under which it reaches the node.
+    private void addNodes(CorosyncDraft conf) {
         for (String name : names()) {
             List<String> stated = setting(name, "corosync_addresses").texts();
             String pcsAddress = setting(name, "pcs_address").text().replaceFirst("^\\[(.+)](?::\\d+)?$|^([^:]+):\\d+$", "$1$2");
-            hasAddresses |= !stated.isEmpty() || !pcsAddress.isEmpty();
             Map<String, String> addresses = new LinkedHashMap<>();
             stated.forEach(address -> addresses.put(Integer.toString(addresses.size()), address));
             addresses.putIfAbsent("0", pcsAddress.isEmpty() ? name : pcsAddress);
             conf.node(name, Integer.toString(conf.nodeCount() + 1), addresses);
         }
-        return hasAddresses;
     }
 
     Optional<Sbd> sbd() {

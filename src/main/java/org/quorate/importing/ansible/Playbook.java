@@ -50,6 +50,10 @@ final class Playbook {
                 definition.map(Definition::scopes).orElse(List.of()));
     }
 
+    boolean hasVariables() {
+        return !roleVariables.isEmpty();
+    }
+
     /// Warns about the variables that were not read.
     void warnOfUnknownVariables() {
         roleVariables.forEach((name, definition) -> {
@@ -106,7 +110,7 @@ final class Playbook {
             }
         });
         node.items().forEach(item -> collect(item, key, scopes, inPlay));
-        if (key.matches("(?:.*\\.)?(?:command|shell|cmd)") && CLUSTER_COMMAND.matcher(node.text()).find()) {
+        if (key.matches("(?:.*\\.)?(?:command|shell|cmd|raw)") && CLUSTER_COMMAND.matcher(node.text()).find()) {
             usage.warn(node.line(),
                     "This task runs a cluster command. Quorate reads only the role's variables, so its effect is not imported.");
         }
@@ -123,6 +127,10 @@ final class Playbook {
                         "%s%s is defined more than once. This definition is not imported.".formatted(PREFIX, name));
             }
         }
+    }
+
+    static boolean hasPlay(List<YamlNode> documents) {
+        return documents.stream().flatMap(document -> document.items().stream()).anyMatch(item -> item.get("hosts").isPresent());
     }
 
     static boolean hasRoleVariables(YamlNode node) {

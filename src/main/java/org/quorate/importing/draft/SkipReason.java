@@ -2,6 +2,7 @@ package org.quorate.importing.draft;
 
 /// The reason why a line of the input is not used, although it is no error. A line with several reasons is listed under the first.
 public enum SkipReason {
+    PAGER("prompt of a pager"),
     COMMENT("comment"),
     COMMENTED_COMMAND("pcs or crm command that is commented out"),
     HARMLESS_COMMAND("command that does not change the cluster configuration"),

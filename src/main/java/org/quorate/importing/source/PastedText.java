@@ -46,11 +46,18 @@ final class PastedText {
 
     /// @return empty if the text has no configuration
     static Optional<Source> read(String name, List<String> original) {
-        PastedText text = new PastedText(name, Transcript.of(original));
+        List<Integer> ofPager = Prompts.ofPager(original);
+        List<String> content = new ArrayList<>(original);
+        ofPager.forEach(index -> content.set(index, ""));
+        PastedText text = new PastedText(name, Transcript.of(content));
+        LineLedger pager = new LineLedger();
+        ofPager.forEach(index -> pager.skipped(index + 1, index + 1, SkipReason.PAGER));
         text.choose(text.printed());
         text.listings.values().forEach(kept -> text.files.add(new NamedText(name, String.join("\n", kept))));
-        return text.files.isEmpty() ? Optional.empty() : Optional.of(new Source(text.files, Stream
-                .concat(text.warnings.stream(), text.ledger.skippedLines(original, 0).stream().map(each -> each.in(name))).toList()));
+        List<FileProblem> told = new ArrayList<>(text.warnings);
+        Stream.concat(text.ledger.skippedLines(content, 0).stream(), pager.skippedLines(original, 0).stream())
+                .forEach(skipped -> told.add(skipped.in(name)));
+        return text.files.isEmpty() ? Optional.empty() : Optional.of(new Source(text.files, told));
     }
 
     private List<Printed> printed() {

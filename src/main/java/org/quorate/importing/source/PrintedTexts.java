@@ -7,6 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.quorate.importing.Form;
+import org.quorate.importing.ansible.HaClusterVariables;
 
 /// Finds the CIBs, listings and configuration files in the text between commands.
 final class PrintedTexts {
@@ -59,6 +60,9 @@ final class PrintedTexts {
     /// Searches the lines from the index `from` up to `to`.
     static List<Printed> find(List<String> lines, int from, int to, String command) {
         PrintedTexts texts = new PrintedTexts(lines, command);
+        if (HaClusterVariables.isDocument(String.join("\n", lines.subList(from, to)))) {
+            return List.of(new Printed(Form.HA_CLUSTER, from, lines.subList(from, to), command));
+        }
         texts.divide(from, to);
         return texts.found;
     }

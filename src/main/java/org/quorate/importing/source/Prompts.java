@@ -1,5 +1,6 @@
 package org.quorate.importing.source;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +19,8 @@ final class Prompts {
     /// `$`, `#`, `node1#`, `[all]#`. Other text can look the same, so a known command must follow.
     private static final Pattern SHORT = Pattern.compile("\\s*+((?:\\[[^\\]]{1,40}\\] ?|[\\w.@:~/-]{1,40}+ ?)?[#$%>]) *(.*)");
     private static final Pattern SHELL_SYNTAX = Pattern.compile("(?:[A-Za-z_]\\w*=|\\./|for \\w+ in |while .*; *do|if .*; *then).*");
+    /// `(END)`, `cib.txt (END)`, `lines 1-40/40 (END)`. Other prompts of a pager show that text is missing.
+    private static final Pattern PAGER_END = Pattern.compile("\\s*+(?:[\\w./-]++ )??(?:lines \\d++-\\d++/\\d++ )?\\(END\\)\\s*+");
     private static final String HASH = "#";
 
     /// the short prompts that precede a pcs or crm command somewhere
@@ -53,6 +56,20 @@ final class Prompts {
     boolean isCertain(String line) {
         return FULL.matcher(line).matches()
                 || !line.stripLeading().startsWith(">") && typed(line).filter(ShellLines::isClusterCommand).isPresent();
+    }
+
+    /// Returns the indexes of the lines with which a pager marks the end of a text and fills the screen above that mark.
+    static List<Integer> ofPager(List<String> lines) {
+        List<Integer> found = new ArrayList<>();
+        boolean isAtEnd = false;
+        for (int index = lines.size() - 1; index >= 0; index--) {
+            String line = lines.get(index);
+            isAtEnd = PAGER_END.matcher(line).matches() || isAtEnd && line.strip().equals("~");
+            if (isAtEnd) {
+                found.add(index);
+            }
+        }
+        return found;
     }
 
     /// Whether the line is a pcs or crm command behind a comment sign.

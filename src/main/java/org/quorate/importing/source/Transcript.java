@@ -7,6 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.quorate.importing.Form;
+import org.quorate.importing.ansible.HaClusterVariables;
 import org.quorate.importing.shell.KnownCommands;
 import org.quorate.importing.shell.ShellLines;
 
@@ -56,6 +57,7 @@ final class Transcript {
     private static final Pattern DONE_ANYWAY =
             Pattern.compile("Do you still want to commit.* y(?:es)?\\s*|Error: .* is not running on any node");
 
+    private final List<String> original;
     private final List<String> lines;
     private final Prompts prompts;
     private final GuideSentences sentences;
@@ -69,6 +71,7 @@ final class Transcript {
     private int nextPrompt;
 
     private Transcript(List<String> text) {
+        original = text;
         lines = new ArrayList<>(text);
         prompts = new Prompts(text);
         int first = IntStream.range(0, text.size()).filter(index -> ShellLines.isClusterCommand(text.get(index))).findFirst().orElse(0);
@@ -102,6 +105,10 @@ final class Transcript {
 
     /// @return the index of the next line to read
     private int read(int index) {
+        int afterPlaybook = playbook(index);
+        if (afterPlaybook > index) {
+            return afterPlaybook;
+        }
         String line = lines.get(index);
         Matcher fence = FENCE.matcher(line);
         if (fence.matches() || FRAME.matcher(line).matches()) {
@@ -125,6 +132,34 @@ final class Transcript {
         }
         boolean isSentence = !inFence && sentences.includes(index);
         return line.isBlank() || isSentence ? text(index) : withoutPrompt(index);
+    }
+
+    /// Takes a playbook as one text, so that the commands of its tasks are not read as typed. It fills the whole text, a code block or
+    /// the output of a command.
+    ///
+    /// @return the index after the playbook, or the same index if none starts there
+    private int playbook(int index) {
+        boolean startsBlock = index == 0 || startsOrEndsBlock(original.get(index - 1));
+        if (!startsBlock) {
+            return index;
+        }
+        if (index == 0 && HaClusterVariables.isDocument(String.join("\n", lines))) {
+            entries.add(new Entry(Kind.TEXT, 0, lines.size()));
+            return lines.size();
+        }
+        int end = index;
+        while (end < lines.size() && !startsOrEndsBlock(lines.get(end))) {
+            end++;
+        }
+        if (!HaClusterVariables.isDocument(String.join("\n", lines.subList(index, end)))) {
+            return index;
+        }
+        entries.add(new Entry(Kind.TEXT, index, end));
+        return end;
+    }
+
+    private boolean startsOrEndsBlock(String line) {
+        return FENCE.matcher(line).matches() || prompts.typed(line).isPresent();
     }
 
     private int withoutPrompt(int index) {

@@ -5,11 +5,9 @@ import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
-import org.quorate.model.ClusterPart;
 import org.quorate.model.Primitive;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 
 final class Res14FailureTimeout implements Rule {
@@ -17,11 +15,6 @@ final class Res14FailureTimeout implements Rule {
     @Override
     public String id() {
         return "RES-14";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.and(ClusterPart.OPERATIONS);
     }
 
     @Override

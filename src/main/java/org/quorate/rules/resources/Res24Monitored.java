@@ -31,7 +31,7 @@ final class Res24Monitored implements Rule {
 
     @Override
     public RequiredInputs inputs() {
-        return RequiredInputs.CIB.only(ClusterPart.PARAMETERS, ClusterPart.OPERATIONS);
+        return RequiredInputs.CIB.only(ClusterPart.PARAMETERS);
     }
 
     @Override

@@ -8,11 +8,9 @@ import org.quorate.analysis.Actions;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.OwnAddresses;
-import org.quorate.model.ClusterPart;
 import org.quorate.model.Numbers;
 import org.quorate.model.Primitive;
 import org.quorate.rules.Problem;
-import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 import org.quorate.text.Names;
 
@@ -21,11 +19,6 @@ final class Res60PingAsksOutside implements Rule {
     @Override
     public String id() {
         return "RES-60";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.and(ClusterPart.OPERATIONS);
     }
 
     @Override

@@ -12,13 +12,11 @@ import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
-import org.quorate.model.ClusterPart;
 import org.quorate.model.Operation;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
-import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
 import org.quorate.text.Names;
@@ -40,11 +38,6 @@ final class Fen54MeasuredMonitors implements Rule {
     @Override
     public String id() {
         return "FEN-54";
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.and(ClusterPart.OPERATIONS);
     }
 
     @Override

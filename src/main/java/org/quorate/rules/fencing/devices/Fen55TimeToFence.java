@@ -19,10 +19,8 @@ import org.quorate.analysis.Platform;
 import org.quorate.analysis.TimedStep;
 import org.quorate.analysis.WatchdogWait;
 import org.quorate.finding.Trait;
-import org.quorate.model.ClusterPart;
 import org.quorate.model.Primitive;
 import org.quorate.rules.Problem;
-import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
 
@@ -47,11 +45,6 @@ final class Fen55TimeToFence implements Rule {
     @Override
     public Set<Trait> traits(Problem problem) {
         return problem.caseId().filter(KDUMP::equals).isPresent() ? Set.of(Trait.NO_GOAL) : Set.of();
-    }
-
-    @Override
-    public RequiredInputs inputs() {
-        return RequiredInputs.CIB.and(ClusterPart.OPERATIONS);
     }
 
     @Override
