@@ -14,6 +14,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Primitive;
 import org.quorate.model.SharedStorage;
+import org.quorate.simulate.whatif.reach.PathCaveats;
 
 /// The assumptions that make no verdict conditional, but may require a purchase. They are shown beside a goal that is met.
 public record Premises(Facts facts) {
@@ -27,6 +28,7 @@ public record Premises(Facts facts) {
         List<String> sentences = new ArrayList<>();
         mirroring().filter(_ -> takesMirror(failures)).ifPresent(sentences::add);
         capacity().filter(_ -> !failures.isEmpty()).ifPresent(sentences::add);
+        disks().filter(_ -> !failures.isEmpty()).ifPresent(sentences::add);
         return sentences;
     }
 
@@ -35,7 +37,7 @@ public record Premises(Facts facts) {
     }
 
     Stream<String> all() {
-        return Stream.concat(mirroring().stream(), capacity().stream());
+        return Stream.of(mirroring(), capacity(), disks()).flatMap(Optional::stream);
     }
 
     private Optional<String> mirroring() {
@@ -69,6 +71,12 @@ public record Premises(Facts facts) {
         return names.isEmpty() ? Optional.empty()
                 : Optional.of("Assuming that the VMs fit on the remaining nodes: the %s of %s is unknown."
                         .formatted(capacity.isByUtilization() ? "utilization" : "memory", ChainBuilder.listed(names)));
+    }
+
+    private Optional<String> disks() {
+        List<String> names = PathCaveats.vmsWithoutStorage(facts).toList();
+        return names.isEmpty() ? Optional.empty()
+                : Optional.of("Assuming that every host can reach the disks of %s.".formatted(ChainBuilder.listed(names)));
     }
 
     /// Returns the cluster nodes that are assumed to have room for any VM. Where Pacemaker uses utilization, such a node has none.

@@ -138,11 +138,15 @@ public final class PathCaveats {
 
     /// Returns one assumption for the VMs among some moved resources whose disks are on no known storage.
     public static Optional<Gap> ofDisks(Facts facts, Set<String> moved) {
-        List<String> unknown = moved.isEmpty() ? List.of() : facts.primitives(AgentTrait.MACHINE).map(Primitive::name)
-                .filter(vm -> moved.contains(vm) && !hasStorage(facts, vm)).toList();
+        List<String> unknown = moved.isEmpty() ? List.of() : vmsWithoutStorage(facts).filter(moved::contains).toList();
         String names = Names.listed(unknown, NAMED);
         return unknown.isEmpty() ? Optional.empty() : Optional.of(new Gap("the storage of " + names, "reachable from every host",
                 "The disks of %s are unknown: assuming that every host can reach them".formatted(names)));
+    }
+
+    /// Returns the names of the VM resources whose disks are on no known storage.
+    public static Stream<String> vmsWithoutStorage(Facts facts) {
+        return facts.primitives(AgentTrait.MACHINE).map(Primitive::name).filter(vm -> !hasStorage(facts, vm));
     }
 
     private static boolean hasStorage(Facts facts, String vm) {
