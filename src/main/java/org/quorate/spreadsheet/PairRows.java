@@ -38,8 +38,10 @@ final class PairRows {
             if (hasValue(line, partnerAt, cells)) {
                 pair(line.cell(nameAt), new SourcedValue(TableWords.withoutRemark(line.cell(partnerAt)), line, partnerAt, problems));
             } else if (hasValue(line, pairAt, cells)) {
-                byLabel.computeIfAbsent(CellValues.nameKey(line.cell(pairAt)), _ -> new ArrayList<>())
-                        .add(new SourcedValue(line.cell(nameAt), line, pairAt, problems));
+                List<SourcedValue> members = byLabel.computeIfAbsent(CellValues.nameKey(line.cell(pairAt)), _ -> new ArrayList<>());
+                if (members.stream().noneMatch(member -> CellValues.isSameName(member.text(), line.cell(nameAt)))) {
+                    members.add(new SourcedValue(line.cell(nameAt), line, pairAt, problems));
+                }
             }
         }
         for (List<SourcedValue> members : byLabel.values()) {
@@ -47,7 +49,7 @@ final class PairRows {
                 pair(members.getFirst().text(), members.getLast());
             } else {
                 members.forEach(member -> member.refuse(Severity.WARNING,
-                        "A pair needs exactly two imported rows with this value, but has %d.".formatted(members.size())));
+                        "A pair needs exactly two imported machines with this value, but has %d.".formatted(members.size())));
             }
         }
     }

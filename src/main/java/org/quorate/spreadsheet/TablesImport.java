@@ -2,6 +2,7 @@ package org.quorate.spreadsheet;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -10,6 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.compose.hosts.CellValues;
 import org.quorate.finding.FileProblem;
 import org.quorate.model.Design;
 import org.quorate.spreadsheet.Sheet.Line;
@@ -79,10 +81,17 @@ final class TablesImport {
         return pairs.design();
     }
 
+    /// A machine can have several rows, of which only the first is listed.
     private List<Line> importedLines(int at, TableChoices table) {
-        Set<Integer> numbers = Objects.requireNonNull(read.get(at)).rows(at).stream().filter(row -> row.kind().isPresent())
-                .map(SheetImport.Row::line).collect(Collectors.toSet());
-        return table.sheet().rows().stream().filter(line -> numbers.contains(line.number())).toList();
+        Set<Integer> first = new HashSet<>();
+        Set<Integer> skipped = new HashSet<>();
+        Objects.requireNonNull(read.get(at)).rows(at).forEach(row -> (row.kind().isPresent() ? first : skipped).add(row.line()));
+        int nameAt = table.mapping().namePosition();
+        List<Line> lines = table.sheet().rows();
+        Set<String> names = lines.stream().filter(line -> first.contains(line.number())).map(line -> CellValues.nameKey(line.cell(nameAt)))
+                .collect(Collectors.toSet());
+        return lines.stream().filter(line -> first.contains(line.number()) || !skipped.contains(line.number()))
+                .filter(line -> names.contains(CellValues.nameKey(line.cell(nameAt)))).toList();
     }
 
     private SheetProblems problemsOf(int at) {

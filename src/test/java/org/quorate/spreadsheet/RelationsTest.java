@@ -90,6 +90,12 @@ class RelationsTest {
     }
 
     @Test
+    void aMachineWithSeveralRowsHasOnePartner() throws Exception {
+        assertThat(pairs(imported("Hosts~Host;Role;Peer~a;node;~a;node;b~b;node;"))).isEqualTo("a+b");
+        assertThat(pairs(imported("Hosts~Host;Role;Pair~a;node;1~a;node;1~b;node;1"))).isEqualTo("a+b");
+    }
+
+    @Test
     void aNewPartnerReplacesTheOldOne() throws Exception {
         Design before = imported(HOSTS, "Pairs~Node A;Node B~n1;n2~n3;n4").design();
 
