@@ -62,6 +62,7 @@ public record RequiredConnectivity(ResourceSelection selection) {
     }
 
     private static List<String> words(String text) {
-        return NameRanges.listOrItems(text).stream().distinct().toList();
+        // A semicolon separates nothing here, so the text stays one invalid word.
+        return text.contains(";") ? List.of(text) : NameRanges.listOrItems(text).stream().distinct().toList();
     }
 }
