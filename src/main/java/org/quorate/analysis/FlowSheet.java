@@ -49,12 +49,19 @@ public final class FlowSheet {
         Routes.pairs(flow.purpose(), flow.source(), narrowed(destination), (from, to) -> {
             Optional<Network> network = facts.topology().find(to.network(), Network.class);
             String source = sourceAddress(flow, from, network).orElse("");
-            String address = to.address().map(FlowSheet::withoutPrefix).orElse("");
+            String address = address(to).map(FlowSheet::withoutPrefix).orElse("");
             for (String port : flow.ports().isEmpty() ? List.of(Traffic.UNKNOWN) : flow.ports()) {
                 rows.add(new Row(flow.purpose(), flow.source().name(), source, destination.name(), address, port,
                         network.map(Network::name).orElse("")));
             }
         });
+    }
+
+    /// A port without an address is bonded with the port that has one on the same network.
+    private static Optional<String> address(End end) {
+        return end.address()
+                .or(() -> end.endpoint().attachments().stream().filter(each -> end.network().equals(Optional.of(each.network())))
+                        .flatMap(each -> each.address().stream()).findFirst());
     }
 
     /// Omits the networks whose subnet excludes the address, unless the design specifies only one.
@@ -73,7 +80,7 @@ public final class FlowSheet {
         if (flow.source().name().equals(DirectFlows.LOAD_BALANCER)) {
             return from.address();
         }
-        Optional<String> own = from.address().map(FlowSheet::withoutPrefix);
+        Optional<String> own = address(from).map(FlowSheet::withoutPrefix);
         if (network.isEmpty() || (own.isPresent() && from.network().equals(network.map(Network::id)))) {
             return own;
         }

@@ -131,6 +131,15 @@ class FlowsExporterTest {
     }
 
     @Test
+    void aBondHasOneRow() {
+        String design = DESIGN.replace("address: 10.0.5.1}", "address: 10.0.5.1}, {network: data}")
+                + "    - {primitive: far, agent: 'ocf:pacemaker:remote', parameters: {server: 10.0.5.9}}";
+
+        assertThat(Answer.typing(design, "export", "-", "--format", "flows").out()).containsOnlyOnce("Remote connection,n1,")
+                .contains("Remote connection,n1,10.0.5.1,far,");
+    }
+
+    @Test
     void someFenceAgentsListen() {
         assertThat(rows("Fencing", "{primitive: dump, agent: 'stonith:fence_kdump', parameters: {pcmk_host_list: n1}}"))
                 .containsExactly("n1,10.0.0.1,n2,10.0.0.2,udp,7410,ring", "n1,10.0.5.1,n2,10.0.5.2,udp,7410,data");
