@@ -166,4 +166,10 @@ class RelationsTest {
         assertThat(Imports.machines(result).replace(" ;", ";").strip()).isEqualTo(machines);
         assertThat(Imports.places(result, Severity.ERROR)).isEqualTo(Stream.ofNullable(error).toList());
     }
+
+    @Test
+    void anyRowOfAHostCanNameItsPair() throws Exception {
+        assertThat(pairs(imported("Hosts~Host;Role;Partner~a;remote;~a;;b~b;remote;"))).isEqualTo("a+b");
+        assertThat(pairs(imported("Hosts~Host;Role;Pair~a;remote;p~a;;p~b;remote;p"))).isEqualTo("a+b");
+    }
 }
