@@ -72,6 +72,20 @@ final class CauseTracer {
         chain = new ChainBuilder(whatIf, outage, trial.failure());
     }
 
+    private CauseChain overloaded(Resource service) {
+        Overloads overloads = Overloads.of(facts);
+        Optional<MissingRoom> onAll = overloads.missingRoom(trial);
+        Optional<MissingRoom> onChosen =
+                onAll.isPresent() ? Optional.empty() : overloads.onChosenNode(service, outcome.after().placement());
+        Optional<MissingRoom> room = onAll.or(() -> onChosen);
+        chain.add(service, trial.effect().state().text(1));
+        room.ifPresent(each -> chain.add(each.node().name(), each.text(), Optional.of(each.node().element())));
+        String amount = room.map(each -> " (%s %s)".formatted(each.node().name(), each.text())).orElse("");
+        String cause = onChosen.isPresent() ? "Pacemaker has no placement strategy, and chooses a node that lacks capacity%s"
+                : "the remaining nodes lack capacity%s, and Pacemaker overloads them";
+        return chain.end(Kind.RESOURCE, List.of(trial.effect().state().name()), Phrase.of(cause, amount));
+    }
+
     /// @param countsInstances whether a service that is up is explained by its lost instances, instead of its downtime
     CauseChain trace(boolean countsInstances) {
         Resource service = resource(trial.service());
@@ -79,12 +93,7 @@ final class CauseTracer {
             return twoWriters(service);
         }
         if (trial.effect().state() == ServiceEffect.State.OVERLOADED) {
-            chain.add(service, trial.effect().state().text(1));
-            Optional<MissingRoom> room = Overloads.of(facts).missingRoom(trial);
-            room.ifPresent(each -> chain.add(each.node().name(), each.text(), Optional.of(each.node().element())));
-            String amount = room.map(each -> " (%s %s)".formatted(each.node().name(), each.text())).orElse("");
-            return chain.end(Kind.RESOURCE, List.of(trial.effect().state().name()),
-                    Phrase.of("the remaining nodes lack capacity%s, and Pacemaker overloads them", amount));
+            return overloaded(service);
         }
         if (!trial.effect().isDown()) {
             return trial.effect().downtime().filter(_ -> !countsInstances).map(time -> slow(service, time))

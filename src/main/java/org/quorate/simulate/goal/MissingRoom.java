@@ -11,9 +11,10 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.model.Primitive;
 import org.quorate.text.Count;
+import org.quorate.text.MemorySize;
 import org.quorate.text.Names;
 
-/// The capacity that a node lacks for a resource that fits nowhere.
+/// The capacity that a node lacks for a resource that does not fit.
 ///
 /// @param node    the eligible node that lacks the least
 /// @param amounts by utilization attribute
@@ -38,6 +39,28 @@ record MissingRoom(Primitive resource, Node node, Map<String, Integer> amounts, 
         return choices.stream().min(Comparator.comparingDouble(each -> each.shareOf(demand)));
     }
 
+    /// Returns one entry for each VM that a placement puts on a node whose VMs need more than it has.
+    ///
+    /// @param placement the node of each running resource
+    static List<MissingRoom> in(Facts facts, Map<String, String> placement) {
+        Capacity capacity = facts.capacity();
+        List<MissingRoom> missing = new ArrayList<>();
+        for (Node node : facts.nodes().clusterNodes()) {
+            List<Primitive> vms = capacity.vms().filter(vm -> node.name().equals(placement.get(vm.name()))).toList();
+            Map<String, Integer> amounts = lacking(capacity, vms, node);
+            if (!amounts.isEmpty()) {
+                vms.forEach(vm -> missing.add(new MissingRoom(vm, node, amounts, !capacity.isByUtilization(), 0)));
+            }
+        }
+        return missing;
+    }
+
+    static Map<String, Integer> lacking(Capacity capacity, List<Primitive> vms, Node node) {
+        Map<String, Integer> demand = new LinkedHashMap<>();
+        vms.forEach(vm -> capacity.demand(vm).forEach((name, amount) -> demand.merge(name, amount, Integer::sum)));
+        return lacking(demand, capacity.offer(node));
+    }
+
     private static Map<String, Integer> lacking(Map<String, Integer> demand, Map<String, Integer> left) {
         Map<String, Integer> lacking = new LinkedHashMap<>(demand);
         lacking.replaceAll((name, amount) -> amount - left.getOrDefault(name, 0));
@@ -50,10 +73,10 @@ record MissingRoom(Primitive resource, Node node, Map<String, Integer> amounts, 
                 .sum();
     }
 
-    /// Returns the words after the node's name: `needs 8192 MiB more memory for vm1`.
+    /// Returns the words after the node's name: `needs 8 GiB more memory for vm1`.
     String text() {
-        String form = isMemory ? "%d MiB more %s" : "%d more %s";
-        List<String> parts = amounts.entrySet().stream().map(each -> form.formatted(each.getValue(), each.getKey())).toList();
+        List<String> parts = new ArrayList<>();
+        amounts.forEach((name, amount) -> parts.add("%s more %s".formatted(isMemory ? new MemorySize(amount) : amount, name)));
         String more = others == 0 ? "" : "; %s not fit".formatted(Count.of(others, "more resource does", "more resources do"));
         return "needs %s for %s%s".formatted(Names.listed(parts), resource.name(), more);
     }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
@@ -20,17 +21,35 @@ import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.UnclearEventException;
 
-/// Finds the services that Pacemaker recovers although they do not fit on the remaining nodes. That happens without a placement
-/// strategy, where a prediction shows them as running. Safe for several threads.
+/// Finds the services that Pacemaker recovers although they fit on no remaining node, or not on the one that it chooses. That happens
+/// without a placement strategy, where a prediction shows them as running. Safe for several threads.
 public final class Overloads {
+
+    /// Checking the chosen nodes takes one more simulation of each failure.
+    private static final int MOST_REPLAYED_VMS = 32;
 
     private final Facts facts;
     private final boolean isPossible;
     private final Map<List<Node>, Set<ElementId>> byRemainingNodes = new ConcurrentHashMap<>();
+    private final Map<List<List<String>>, Map<String, String>> placementsBySteps = new ConcurrentHashMap<>();
+    private final boolean mayChooseFullNode;
+    private final boolean isSmall;
 
     private Overloads(Facts facts) {
         this.facts = facts;
         isPossible = !(facts.capacity().isHeeded() && facts.capacity().isByUtilization()) && facts.capacity().isKnown();
+        mayChooseFullNode = isPossible && facts.nodes().clusterNodes().stream().anyMatch(this::isEligibleForTooMuch);
+        isSmall = facts.capacity().vms().count() <= MOST_REPLAYED_VMS;
+    }
+
+    private boolean isEligibleForTooMuch(Node node) {
+        List<Primitive> allowed = facts.capacity().vms().filter(vm -> facts.locations().allows(vm, node)).toList();
+        return !MissingRoom.lacking(facts.capacity(), allowed, node).isEmpty();
+    }
+
+    /// Whether Pacemaker may choose a node that is too full, and that is not checked.
+    boolean assumesEvenSpread() {
+        return mayChooseFullNode && !isSmall;
     }
 
     public static Overloads of(Facts facts) {
@@ -71,12 +90,29 @@ public final class Overloads {
     }
 
     private GoalTrial corrected(GoalService service, GoalTrial trial) {
-        ServiceEffect effect = trial.service().equals(service.name()) ? effect(service, events(trial), trial.effect()) : trial.effect();
+        ServiceEffect effect = !trial.service().equals(service.name()) ? trial.effect()
+                : effect(service, events(trial), trial.effect(), () -> placement(trial));
         return new GoalTrial(trial.service(), trial.preparation(), trial.condition(), trial.failure(), effect);
     }
 
     Optional<MissingRoom> missingRoom(GoalTrial trial) {
         return MissingRoom.on(facts, remainingNodes(events(trial)));
+    }
+
+    /// Returns what the node lacks on which Pacemaker starts a VM of the service.
+    Optional<MissingRoom> onChosenNode(Resource service, Map<String, String> placement) {
+        List<String> nodes = facts.resources().primitives(service).map(each -> placement.getOrDefault(each.name(), "")).toList();
+        for (MissingRoom room : MissingRoom.in(facts, placement)) {
+            boolean isPart = facts.resources().primitives(service).anyMatch(room.resource()::equals);
+            if (isPart || room.resource().guestNode().filter(nodes::contains).isPresent()) {
+                return Optional.of(room);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Map<String, String> placement(GoalTrial trial) {
+        return placementsBySteps.computeIfAbsent(trial.steps(), _ -> trial.outcome(WhatIf.of(facts)).after().placement());
     }
 
     private List<Event> events(GoalTrial trial) {
@@ -91,7 +127,9 @@ public final class Overloads {
     }
 
     /// Corrects the predicted effect of some events on a service.
-    ServiceEffect effect(GoalService service, List<Event> events, ServiceEffect predicted) {
+    ///
+    /// @param placement the node of each resource after the events
+    ServiceEffect effect(GoalService service, List<Event> events, ServiceEffect predicted, Supplier<Map<String, String>> placement) {
         if (!isPossible || predicted.isDown() || predicted.downtime().isEmpty()) {
             return predicted;
         }
@@ -99,7 +137,8 @@ public final class Overloads {
         if (remaining.size() == facts.nodes().clusterNodes().size()) {
             return predicted;
         }
-        boolean fits = !needsAny(service.resource(), byRemainingNodes.computeIfAbsent(remaining, this::withoutRoom));
+        boolean fits = !needsAny(service.resource(), byRemainingNodes.computeIfAbsent(remaining, this::withoutRoom))
+                && !(mayChooseFullNode && isSmall && onChosenNode(service.resource(), placement.get()).isPresent());
         return fits ? predicted : new ServiceEffect(ServiceEffect.State.OVERLOADED, Optional.empty(), predicted.instances(), List.of(),
                 predicted.mayLoseData(), Optional.empty());
     }

@@ -85,8 +85,18 @@ class TwoBuildingsTest {
 
             assertThat(cell.value()).as(goal).isEqualTo("Does not fit");
             assertThat(CauseChain.of(GoalSearch.of(Facts.of(design.topology())).whatIf(), cell.worst().orElseThrow()).summary())
-                    .contains("kelp3 needs 8192 MiB more memory for vm-labsys");
+                    .contains("kelp3 needs 8 GiB more memory for vm-labsys");
         }
+    }
+
+    @Test
+    void theGuestMustFitOnTheNodeThatPacemakerChooses() {
+        Design design = withThirdSite("(?s)(name: kelp3\n.*?memory:) 65536", "$1 24576");
+        GoalCell cell = cell(design, SITE);
+
+        assertThat(cell.verdict()).contains(GoalVerdict.NOT_MET);
+        assertThat(CauseChain.of(GoalSearch.of(Facts.of(design.topology())).whatIf(), cell.worst().orElseThrow()).summary())
+                .contains("no placement strategy", "kelp3 needs 8 GiB more memory");
     }
 
     @Test
