@@ -18,6 +18,7 @@ import org.quorate.drawing.goals.GoalOverview;
 import org.quorate.model.FailureKind;
 import org.quorate.model.ServiceGoal;
 import org.quorate.simulate.goal.GoalMatrix;
+import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.text.Ranges;
 
 /// The verdict above the matrix, with the progress of the search and the buttons for goals.
@@ -59,11 +60,12 @@ final class GoalsHeader extends VBox {
         getChildren().addAll(line, causes);
     }
 
-    void show(GoalOverview overview) {
+    void show(GoalOverview overview, Services services) {
         GoalMatrix matrix = overview.matrix();
-        String hint = matrix.services().isEmpty() ? "The design has no services. Add one in the Services view."
+        String hint = matrix.services().isEmpty()
+                ? services.emptyGuestAdvice().orElse("The design has no services. Add one in the Services view.")
                 : "Add a goal to specify which service must survive which failures.";
-        show(matrix.headline(), matrix.verdict().isPresent() ? overview.causes() : hint);
+        show(matrix.headline(), matrix.verdict().isPresent() && !matrix.services().isEmpty() ? overview.causes() : hint);
         matrix.verdict().map(Verdicts::icon).ifPresent(headline::setGraphic);
     }
 

@@ -29,6 +29,7 @@ import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalRow;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.whatif.impact.Services;
 
 /// Connects the matrix, its side panel and the background search. Results of an earlier design stay, dimmed, until new ones arrive.
 final class GoalsPage extends BorderPane {
@@ -162,7 +163,7 @@ final class GoalsPage extends BorderPane {
         GoalOverview overview = result.overview();
         shown = Optional.of(result);
         table = Optional.of(table.map(overview.table()::completedFrom).orElse(overview.table()));
-        header.show(overview);
+        header.show(overview, Services.of(editing.session().facts()));
         footer.show(overview);
         grid.show(table.get());
         if (isChosen) {

@@ -75,7 +75,9 @@ final class Goal03GoalsAreValid implements Rule {
     private static Problem withoutService(Facts facts, int entry) {
         boolean hasNone = Services.of(facts).names().isEmpty();
         String reason = hasNone ? "the design has none" : "each service is named by another goal or is disabled";
-        return Problem.of("Goal %d covers no service, because %s.".formatted(entry + 1, reason)).withCase(hasNone ? "draft" : "empty")
+        String advice = Services.of(facts).emptyGuestAdvice().map(" "::concat).orElse("");
+        return Problem.of("Goal %d covers no service, because %s.%s".formatted(entry + 1, reason, advice))
+                .withCase(hasNone ? "draft" : "empty")
                 .as(Severity.WARNING).atRequirement(FindingTarget.GOAL, String.valueOf(entry));
     }
 

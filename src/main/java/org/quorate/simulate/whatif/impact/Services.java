@@ -64,6 +64,13 @@ public final class Services {
         return names;
     }
 
+    /// Says what to do if the only workloads are guest nodes, which a goal cannot cover.
+    public Optional<String> emptyGuestAdvice() {
+        boolean hasOnlyGuests = names.isEmpty() && units.stream().anyMatch(unit -> unit.kind() == Kind.GUEST_VM);
+        return hasOnlyGuests ? Optional.of("A guest node is not a service. Add the service that runs in it, or use a managed VM instead.")
+                : Optional.empty();
+    }
+
     /// Returns a warning about the members that run in none of these states. A failure cannot stop them, so no impact includes them.
     public Optional<String> neverRunning(ClusterCondition... states) {
         List<ActiveMembers> active = Stream.of(states).map(ActiveMembers::in).toList();
