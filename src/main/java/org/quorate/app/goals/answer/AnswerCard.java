@@ -1,15 +1,22 @@
 package org.quorate.app.goals.answer;
 
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import javafx.application.Platform;
+import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 import org.quorate.agents.AgentCatalogue;
@@ -30,8 +37,10 @@ import org.quorate.simulate.goal.Assumption;
 import org.quorate.text.Ranges;
 import org.quorate.text.Sentence;
 
-/// Asks for one fact, of one object or of several alike. The design changes only with Apply, as one undo step.
+/// Asks for one fact, of one object or of several alike. Apply or Enter applies the values of all cards, as one undo step.
 final class AnswerCard extends VBox {
+
+    private static final PseudoClass REFUSED = PseudoClass.getPseudoClass("refused");
 
     private final List<FactField> all;
     private final DesignSession session;
@@ -46,6 +55,10 @@ final class AnswerCard extends VBox {
     private List<Object> values = new ArrayList<>();
     /// Adds the new objects that the values refer to.
     private Edit additions = Edit.of("", design -> design);
+    /// What was entered for the objects that were chosen before.
+    private final List<Edit> earlier = new ArrayList<>();
+    private final Map<FactField, Object> entered = new IdentityHashMap<>();
+    private boolean isChanged;
     private Design draft;
     private Optional<Editor<Object>> editor = Optional.empty();
 
@@ -59,6 +72,12 @@ final class AnswerCard extends VBox {
         form.getStyleClass().add("form");
         warning.managedProperty().bind(warning.visibleProperty());
         apply.setId("answer-apply");
+        form.addEventFilter(KeyEvent.KEY_PRESSED, event -> {
+            if (event.getCode() == KeyCode.ENTER && event.getTarget() instanceof TextField) {
+                // The field reads its text first.
+                Platform.runLater(this::apply);
+            }
+        });
         getChildren().add(title);
         if (all.size() > 1) {
             getChildren().add(objectChoice());
@@ -86,10 +105,16 @@ final class AnswerCard extends VBox {
 
     @SuppressWarnings("unchecked") // The value of a field has the type of its editor.
     private void choose(List<FactField> fields) {
+        if (isChanged) {
+            earlier.add(edit());
+            for (int i = 0; i < chosen.size(); i++) {
+                entered.put(chosen.get(i), values.get(i));
+            }
+        }
+        isChanged = false;
         chosen = fields;
-        values = new ArrayList<>(fields.stream().map(FactField::value).toList());
-        additions = Edit.of("", design -> design);
-        draft = session.design();
+        values = new ArrayList<>(fields.stream().map(field -> entered.getOrDefault(field, field.value())).toList());
+        dropAdditions();
         title.setText(assumptions().isEmpty() ? "Specify the %s of %s.".formatted(label(), names(chosen))
                 : "Met if %s.".formatted(new AlikeConditions(assumptions()).clause()));
         FormContext context = new FormContext(() -> draft.topology(), id -> requests.inspect().accept(List.of(id), "name"),
@@ -123,8 +148,7 @@ final class AnswerCard extends VBox {
     /// A list can take several new objects. In other fields, a new object replaces the previous one.
     private void create(int position) {
         if (values.getFirst() instanceof Optional<?>) {
-            additions = Edit.of("", design -> design);
-            draft = session.design();
+            dropAdditions();
         }
         offers(Facts.of(draft.topology())).stream().skip(position).findFirst().ifPresent(creation -> {
             additions = additions.then(creation.edit());
@@ -133,7 +157,13 @@ final class AnswerCard extends VBox {
         });
     }
 
+    private void dropAdditions() {
+        additions = Edit.of("", design -> design);
+        draft = earlier.stream().reduce(additions, Edit::then).apply(session.design());
+    }
+
     private void change(UnaryOperator<Object> change) {
+        isChanged = true;
         values = new ArrayList<>(values.stream().map(change).toList());
         showValues();
     }
@@ -151,14 +181,45 @@ final class AnswerCard extends VBox {
         warning.setVisible(isAvoided);
     }
 
+    /// A change of the design replaces all cards, so none may keep a value back.
     private void apply() {
+        if (getParent() == null) {
+            return;
+        }
         // A text field gives up its value when it loses the focus.
         apply.requestFocus();
+        List<Edit> edits = new ArrayList<>();
+        for (Node sibling : getParent().getChildrenUnmodifiable()) {
+            if (sibling instanceof AnswerCard card) {
+                Optional<Node> refused = card.refusedField();
+                if (refused.isPresent()) {
+                    refused.get().requestFocus();
+                    return;
+                }
+                edits.addAll(card.earlier);
+                if (card.isChanged) {
+                    edits.add(card.edit());
+                }
+            }
+        }
+        Edit together = edits.stream().reduce(Edit.of("Add missing data", design -> design), Edit::then);
+        if (!edits.isEmpty()) {
+            session.commit(edits.size() == 1 ? edits.getFirst() : together);
+        }
+    }
+
+    private Optional<Node> refusedField() {
+        return form.lookupAll(".text-field").stream()
+                .filter(node -> node instanceof TextField field && !field.getText().isEmpty())
+                .filter(node -> node.getPseudoClassStates().contains(REFUSED)).findFirst();
+    }
+
+    private Edit edit() {
         Edit edit = Edit.of("Set %s of %s".formatted(label(), names(chosen)), design -> design).then(additions);
         for (int i = 0; i < chosen.size(); i++) {
             edit = edit.then(chosen.get(i).edit().apply(values.get(i)));
         }
-        session.commit(edit);
+        return edit;
     }
 
     private void openInspector() {

@@ -124,7 +124,8 @@ class AnswersTest {
         show("[host, site]", "[host], within: 300", "ocf:heartbeat:apache', parameters: {configfile: /etc/httpd/conf/httpd.conf}",
                 "ocf:heartbeat:pgsql'");
         window.enter(window.lookup("#answer-times #field-start .text-field").query(), "20");
-        fire("#answer-apply");
+        Frames.pass();
+        window.settle();
 
         assertThat(window.design().topology().named(Primitive.class, "httpd").orElseThrow().times())
                 .isEqualTo(new TypicalTimes(Optional.of(20), Optional.empty(), Optional.empty()));
