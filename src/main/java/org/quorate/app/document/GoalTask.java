@@ -15,6 +15,7 @@ import javafx.beans.property.ReadOnlyDoubleWrapper;
 import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.LongWork;
 import org.quorate.app.task.Tasks;
+import org.quorate.designfile.FailureText;
 import org.quorate.drawing.goals.GoalOverview;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
@@ -256,7 +257,7 @@ public final class GoalTask {
                 T value = LongWork.monitored(run, work::get);
                 run.finish(() -> onDone.accept(value));
             } catch (RuntimeException | VirtualMachineError failed) {
-                run.finish(() -> failure = Optional.of(failed.toString()));
+                run.finish(() -> failure = Optional.of(FailureText.of(failed)));
             }
         });
     }

@@ -21,6 +21,7 @@ import org.quorate.app.document.GoalTask;
 import org.quorate.app.goals.remedy.RemedyPane;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.view.DesignView;
+import org.quorate.designfile.FailureText;
 import org.quorate.drawing.TitleBlock;
 import org.quorate.drawing.goals.GoalOverview;
 import org.quorate.drawing.goals.GoalsDrawing;
@@ -150,7 +151,7 @@ public final class GoalsView implements DesignView {
         Supplier<GoalOverview> overview = task.allKinds();
         Window owner = page.getScene().getWindow();
         tasks.run("Drawing the matrix", _ -> GoalsDrawing.of(overview.get()), list -> new Printing(list, title).print(dialogs, owner),
-                failure -> dialogs.tell("The matrix cannot be printed.", failure.toString()));
+                failure -> dialogs.tell("The matrix cannot be printed.", FailureText.of(failure)));
     }
 
     @Override

@@ -47,6 +47,7 @@ import org.quorate.app.whatif.play.Playthrough;
 import org.quorate.app.whatif.scenarios.ScenarioEdits;
 import org.quorate.app.whatif.scenarios.ScenariosPanel;
 import org.quorate.app.whatif.timeline.TimelineBar;
+import org.quorate.designfile.FailureText;
 import org.quorate.drawing.ShownDevices;
 import org.quorate.drawing.StandingsReading;
 import org.quorate.finding.Finding;
@@ -179,7 +180,7 @@ public final class WhatIfMode implements Mode {
         LabPlan plan = new LabPlan(session.design(), session.facts());
         List<List<Event>> simulated = playthrough.instants();
         tasks.run("Checking the lab's requirements", _ -> LabOffer.of(plan, plan.unavailable(), simulated),
-                offer -> startLab(offer, LabSource::real), failure -> dialogs.tell("The lab is unavailable.", failure.toString()));
+                offer -> startLab(offer, LabSource::real), failure -> dialogs.tell("The lab is unavailable.", FailureText.of(failure)));
     }
 
     /// Asks the user, then shows a lab in place of the prediction.

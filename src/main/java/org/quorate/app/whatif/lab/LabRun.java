@@ -2,12 +2,12 @@ package org.quorate.app.whatif.lab;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
+import org.quorate.designfile.FailureText;
 import org.quorate.lab.LabPlan;
 import org.quorate.lab.LabState;
 import org.quorate.lab.compare.LabComparison;
@@ -76,9 +76,9 @@ final class LabRun {
         try (LabSource lab = starter.start(plan, line -> report(() -> listener.booting(line)))) {
             follow(lab);
         } catch (IOException failure) {
-            report(() -> listener.failed(message(failure)));
+            report(() -> listener.failed(FailureText.of(failure)));
         } catch (RuntimeException defect) {
-            report(() -> listener.failed(defect.toString()));
+            report(() -> listener.failed(FailureText.of(defect)));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
@@ -111,7 +111,7 @@ final class LabRun {
             lab.apply(events);
         } catch (IOException failure) {
             // A command has failed, but the hardware may have changed and the cluster still runs.
-            report(() -> listener.refused(message(failure)));
+            report(() -> listener.refused(FailureText.of(failure)));
         }
         return read(comparison, Stream.concat(last.snapshot().past().stream(), Stream.of(last.snapshot().outcome())).toList(),
                 comparison.predict(events), lab.state());
@@ -127,10 +127,6 @@ final class LabRun {
     private static List<Object> withoutTime(LabState state) {
         return List.of(state.isStable(), state.outage().failed(), state.partitions(), state.nodes(), state.instances(),
                 state.observations());
-    }
-
-    private static String message(IOException failure) {
-        return Objects.toString(failure.getMessage(), failure.toString());
     }
 
     private void report(Runnable call) {
