@@ -31,7 +31,7 @@ final class Explanation {
             case TARGETS_UNKNOWN ->
                     "Pacemaker queries the fence device for its targets at run time. To check the targets, set a host list.";
             case POWER_UNKNOWN ->
-                    "The power source of the host or fence device is unknown. To check it, add hosts and PDUs and connect them.";
+                    "The power source of the host or fence device is unknown. To check it, connect each node's host to a PDU.";
             default -> null;
         });
     }

@@ -69,7 +69,21 @@ public record NodeFenceability(ByDevice row, List<FencingCase> exceptions) {
             return Optional
                     .of(conditions.size() == 1 ? "if " + conditions.getFirst() : "under " + Count.of(conditions.size(), "condition"));
         }
-        return exception(nodes).or(() -> assumption(nodes));
+        Optional<String> unknown = unknown(nodes);
+        boolean hasPlace = nodes.stream().flatMap(node -> node.exceptions.stream()).anyMatch(FencingCase::isPlace);
+        if (unknown.isPresent() && hasPlace) {
+            return exception(nodes).map(exception -> exception + "; " + unknown.get());
+        }
+        return unknown.or(() -> exception(nodes));
+    }
+
+    /// Returns the reason for a question mark.
+    private static Optional<String> unknown(List<NodeFenceability> nodes) {
+        if (nodes.stream().anyMatch(node -> node.row.verdict().has(Cause.POWER_UNKNOWN))) {
+            return Optional.of("power source unknown");
+        }
+        boolean lacksCables = nodes.stream().anyMatch(node -> node.row.verdict().has(Cause.NETWORK_UNKNOWN));
+        return lacksCables ? Optional.of("network path unknown") : Optional.empty();
     }
 
     static Optional<String> exception(List<NodeFenceability> nodes) {
