@@ -146,6 +146,13 @@ final class CableLayer {
                 .ifPresent(port -> draft.put(PortEdits.with(host, Part.controller(host.id()), Optional.of(port))));
     }
 
+    private boolean assumesRouteToBmcs() {
+        List<Host> hosts = devices.hosts().stream().map(host -> draft.get(host.id(), Host.class)).toList();
+        List<Port> bmcs = hosts.stream().flatMap(host -> host.controller().flatMap(ManagementController::port).stream()).toList();
+        List<ElementId> reached = hosts.stream().flatMap(host -> host.ports().stream()).map(Port::network).distinct().toList();
+        return bmcs.stream().anyMatch(bmc -> !reached.contains(bmc.network()));
+    }
+
     private void cablePdu(Pdu pdu) {
         int index =
                 rowOfPdu(pdu).filter(row -> row.pattern() == CablePattern.TWO_SWITCHES && !devices.hosts().isEmpty()).isPresent() ? 1 : 0;
@@ -205,6 +212,9 @@ final class CableLayer {
             notes.add("Assigns %s.".formatted(Count.of(addresses.assigned(), "free IP address", "free IP addresses")));
         }
         connections.note().ifPresent(notes::add);
+        if (assumesRouteToBmcs()) {
+            notes.add("The nodes are assumed to reach the BMCs through a router.");
+        }
         if (!misplaced.isEmpty()) {
             notes.add("Not cabled, because no subnet contains the address: %s.".formatted(Names.listed(misplaced, NAMED)));
         }

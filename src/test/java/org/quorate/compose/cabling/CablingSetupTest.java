@@ -64,6 +64,7 @@ class CablingSetupTest {
 
         assertThat(result.switches()).containsExactly("sw-1", "sw-2", "sw-m1");
         assertThat(result.cableCount()).isEqualTo(40);
+        assertThat(result.notes()).contains("The nodes are assumed to reach the BMCs through a router.");
         assertThat(ports(result, "node2")).containsExactly("ring0 sw-1 10.0.0.12", "ring1 sw-2 10.0.1.12", "clients sw-1 192.168.7.12",
                 "clients sw-2", "management sw-m1");
         Topology topology = result.design().topology();
