@@ -6,6 +6,8 @@ import org.quorate.analysis.Facts;
 import org.quorate.drawing.DisplayList;
 import org.quorate.drawing.Font;
 import org.quorate.drawing.Group;
+import org.quorate.drawing.Icon;
+import org.quorate.drawing.Shape;
 import org.quorate.drawing.Token;
 import org.quorate.drawing.View;
 import org.quorate.drawing.sketch.Sketch;
@@ -52,7 +54,7 @@ public record SlidePicture(ViewPicture view, String caption, String detail, bool
         List<String> notes = new ArrayList<>(List.of(caption.isBlank() ? "" : design.title() + ".", fitted.omitted(), detail));
         notes.removeIf(String::isBlank);
         sketch.text(PAGE.x(), PAGE.bottom(), String.join(" ", notes), Sketch.TEXT, Token.MUTED, PAGE.right());
-        List<Group> groups = new ArrayList<>(fitted.groups());
+        List<Group> groups = new ArrayList<>(fitted.groups().stream().map(SlidePicture::withoutChevrons).toList());
         groups.add(sketch.group("slide", title, Group.Layer.MARKS, PAGE));
         return new Drawn(new DisplayList(View.at(1), PAGE, groups), "Slide: " + title);
     }
@@ -60,6 +62,13 @@ public record SlidePicture(ViewPicture view, String caption, String detail, bool
     @Override
     public FittedPicture fit(Design design, Facts facts, ExportOptions options, PictureArea area) {
         return view.fit(design, facts, options, area);
+    }
+
+    /// Nothing can be collapsed on a slide.
+    private static Group withoutChevrons(Group group) {
+        List<Shape> shapes = new ArrayList<>(group.shapes());
+        shapes.removeIf(shape -> shape instanceof Shape.Glyph glyph && (glyph.icon() == Icon.UNFOLDED || glyph.icon() == Icon.FOLDED));
+        return new Group(group.id(), group.name(), group.layer(), group.bounds(), shapes);
     }
 
     /// Returns where the heading ends.

@@ -19,6 +19,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
 import org.quorate.drawing.DisplayList;
+import org.quorate.drawing.Icon;
 import org.quorate.drawing.Shape;
 import org.quorate.export.svg.ClusterPicture;
 import org.quorate.export.svg.ServicesPicture;
@@ -173,5 +174,15 @@ class SlideLawTest {
 
         assertThatIllegalArgumentException().isThrownBy(() -> new SvgExporter().export(design, slideOf(HardwarePicture.NORMAL)))
                 .withMessageContaining("does not fit a slide");
+    }
+
+    @Test
+    void aSlideHasNoChevrons() throws Exception {
+        Design design = DesignFile.read(Path.of("samples/three-node-remotes-guests.yaml")).design();
+        ExportOptions options = slideOf(new HardwarePicture(Optional.empty(), true));
+        DisplayList list = options.look().view().draw(design, Facts.of(design.topology()), options).list();
+
+        assertThat(list.groups()).flatMap(group -> group.shapes())
+                .noneMatch(shape -> shape instanceof Shape.Glyph glyph && glyph.icon() == Icon.UNFOLDED);
     }
 }

@@ -69,7 +69,7 @@ class TaughtFailureTest {
 
     @Test
     void theVotesNameTheQuorumDevice() {
-        assertThat(step(Kind.QUORUM).text()).endsWith("keep quorum (16 votes including 1 from the quorum device, 9 required).");
+        assertThat(step(Kind.QUORUM).text()).endsWith("keep quorum (16 of 17 votes including 1 from the quorum device, 9 required).");
     }
 
     @Test

@@ -61,10 +61,16 @@ record ObjectCaptions(Facts facts, Placement placement) {
         return new Caption(node.name() + " · " + RoleWords.of(node, facts, placement), String.join(" ", details));
     }
 
+    /// Names the devices. Their conditions are too long for an audience.
     private static String fencing(Shield shield) {
-        List<String> lines = shield.description();
-        // The first line would repeat the condition of a level.
-        boolean levelsSayAll = shield.state() == Shield.State.LIMITED && !shield.levels().isEmpty();
-        return (levelsSayAll ? "Fencing: " + String.join("; ", lines.subList(1, lines.size())) : String.join("; ", lines)) + ".";
+        if (shield.levels().isEmpty()) {
+            return "Fencing: " + shield.reason() + ".";
+        }
+        List<String> levels = new ArrayList<>();
+        for (Shield.Level level : shield.levels()) {
+            String number = level.way().level().map(each -> "Level " + each.index() + ": ").orElse("");
+            levels.add(number + String.join(", ", level.devices()) + (level.mark() == Shield.Mark.BROKEN ? " (cannot work)" : ""));
+        }
+        return (shield.state() == Shield.State.LIMITED ? "Fencing (limited): " : "Fencing: ") + String.join("; ", levels) + ".";
     }
 }

@@ -56,16 +56,21 @@ public record Reason(Key key, List<String> arguments) {
         }
         boolean awaitsAll = waiting && total != votes.expected();
         if (awaitsAll && total >= votes.quorum()) {
-            return of(Key.WAIT_FOR_ALL, count(total, deviceVotes), votes.expected());
+            return of(Key.WAIT_FOR_ALL, count(votes, deviceVotes), votes.expected());
         }
         boolean tie = !awaitsAll && total == votes.expected() / 2 && !none;
-        return tie ? of(Key.TIE_LOST, rules.tieBreak().words()) : of(Key.TOO_FEW, count(total, deviceVotes), votes.quorum(),
+        return tie ? of(Key.TIE_LOST, rules.tieBreak().words()) : of(Key.TOO_FEW, count(votes, deviceVotes), votes.quorum(),
                 awaitsAll ? "; wait_for_all requires all %d to regain quorum".formatted(votes.expected()) : "");
     }
 
     /// Names the quorum device's share, without which the votes would not match the nodes.
-    private static String count(int total, int deviceVotes) {
-        return Count.of(total, "vote") + (deviceVotes > 0 ? " including %d from the quorum device".formatted(deviceVotes) : "");
+    private static String count(NodeVotes votes, int deviceVotes) {
+        if (deviceVotes <= 0) {
+            return Count.of(votes.total(), "vote");
+        }
+        String share = votes.total() < votes.expected() ? votes.total() + " of " + Count.of(votes.expected(), "vote")
+                : Count.of(votes.total(), "vote");
+        return "%s including %d from the quorum device".formatted(share, deviceVotes);
     }
 
     private static Reason quorate(VoteRules rules, NodeVotes votes, int deviceVotes) {
@@ -77,10 +82,10 @@ public record Reason(Key key, List<String> arguments) {
             return of(Key.TWO_NODE);
         }
         if (deviceVotes > 0 && total - deviceVotes < votes.quorum()) {
-            return of(Key.DEVICE, count(total, deviceVotes), votes.quorum());
+            return of(Key.DEVICE, count(votes, deviceVotes), votes.quorum());
         }
         boolean shrunk = rules.lastManStanding() && total < rules.expectedAtStart() / 2 + 1;
-        return shrunk ? of(Key.LAST_MAN_STANDING, votes.expected(), total) : of(Key.MAJORITY, count(total, deviceVotes), votes.quorum());
+        return shrunk ? of(Key.LAST_MAN_STANDING, votes.expected(), total) : of(Key.MAJORITY, count(votes, deviceVotes), votes.quorum());
     }
 
     static Optional<Reason> refusal(VoteRules rules) {

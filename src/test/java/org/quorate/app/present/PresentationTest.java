@@ -24,6 +24,7 @@ import org.quorate.app.action.Command;
 import org.quorate.app.canvas.CanvasView;
 import org.quorate.app.canvas.state.Viewport;
 import org.quorate.app.lesson.LessonRoom;
+import org.quorate.app.mode.Playback;
 import org.quorate.drawing.Shape;
 import org.quorate.layout.Rect;
 import org.quorate.model.Design;
@@ -131,7 +132,7 @@ class PresentationTest {
 
         click("node3");
         assertThat(caption()).contains("Cluster node in a VM on kvm1: has a vote", "does not start, stop or move this VM", "Level 1")
-                .containsOnlyOnce("kvm1 is up and runs node3");
+                .contains("Level 2: fence-kvm1.").doesNotContain("only if");
         assertThat(texts()).extracting(Shape.Text::text).anyMatch(text -> text.contains("not in the cluster"));
         click("mail");
         assertThat(caption()).contains("has no vote and is no node", "vm-mail");
@@ -235,5 +236,18 @@ class PresentationTest {
         assertThat(caption()).contains("Incorrect.");
         press(KeyCode.PAGE_DOWN);
         assertThat(caption()).contains("Step ").doesNotContain("[1] ");
+    }
+
+    @Test
+    void theCaptionSaysThatASimulationRuns() throws Exception {
+        open(ROLES);
+        presentOnAProjector();
+        press(KeyCode.PAGE_DOWN);
+
+        Frames.after(() -> {
+            Event.fireEvent(scene().getFocusOwner(), new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.ENTER, false, false, false, false));
+            assertThat(((Playback) scene().lookup("#timeline")).caption().text()).isEqualTo("Simulating…");
+        });
+        settle();
     }
 }

@@ -115,7 +115,7 @@ class VoteStateTest {
         VoteState state = running(Designs.cluster().nodes(4).qdevice("ffsplit")).next(event("1 2 !", "3 4 !"));
 
         assertThat(signs(state)).isEqualTo("++ --");
-        assertThat(reasons(state)).containsExactly("3 votes including 1 from the quorum device, 3 required", "2 votes, 3 required");
+        assertThat(reasons(state)).containsExactly("3 of 5 votes including 1 from the quorum device, 3 required", "2 votes, 3 required");
         assertThat(signs(state.next(event("3 4 !")))).as("the vote moves when the winner dies").isEqualTo("++");
     }
 

@@ -189,6 +189,10 @@ public final class Playthrough {
         return plays.isBusy();
     }
 
+    public boolean startsAtFirstStep() {
+        return startsAtFirstStep;
+    }
+
     /// Sets whether new events are shown from their first step, instead of their result.
     public void startAtFirstStep(boolean wanted) {
         startsAtFirstStep = wanted;

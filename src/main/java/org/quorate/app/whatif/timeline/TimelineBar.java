@@ -33,6 +33,7 @@ import org.quorate.simulate.whatif.timeline.TimelineStep;
 public final class TimelineBar extends VBox implements Playback {
 
     private static final Duration PACE = Duration.seconds(1.5);
+    private static final Duration PER_WORD = Duration.millis(300);
 
     /// below this width the sentence has a row of its own
     private static final double WIDE = 1000;
@@ -135,6 +136,9 @@ public final class TimelineBar extends VBox implements Playback {
     /// The present step, and after the last one the answer.
     @Override
     public Caption caption() {
+        if (!hasSteps() && playthrough.isBusy() && !playthrough.instants().isEmpty()) {
+            return new Caption("Simulating…", "");
+        }
         if (!hasSteps()) {
             return new Caption("What-if: click an object to fail it, or type its name and press Enter.", "The design is not changed.");
         }
@@ -204,6 +208,10 @@ public final class TimelineBar extends VBox implements Playback {
         clock.stop();
     }
 
+    static Duration readingTime(String caption) {
+        return PACE.add(PER_WORD.multiply(caption.split(" ", -1).length));
+    }
+
     private void tick() {
         step(1);
         if (playthrough.isAtEnd()) {
@@ -226,6 +234,8 @@ public final class TimelineBar extends VBox implements Playback {
                     .orElseGet(() -> moment.step().text()));
             detail.setText(detail(moment));
         }
+        // An audience, which follows from the first step, reads each caption.
+        clock.setRate(playthrough.startsAtFirstStep() ? PACE.toMillis() / readingTime(words.getText()).toMillis() : 1);
         words.setTooltip(new Tooltip(words.getText()));
         lanes.setAccessibleText("%s %s %s".formatted(time.getText(), words.getText(), detail.getText()));
         lanes.setVisible(body.getChildren().size() == 1 || playthrough.moments().size() > 1);

@@ -150,7 +150,7 @@ class ConsequencesTest {
     @Test
     void theQuorumDevicesPartIsTold() throws UnclearEventException {
         Verdict quorum = verdict(rows(template("two-node-qdevice"), END, "host:node1"), "The remaining nodes keep quorum");
-        assertThat(quorum.lines()).contains("2 votes including 1 from the quorum device, 2 required");
+        assertThat(quorum.lines()).contains("2 of 3 votes including 1 from the quorum device, 2 required");
         assertThat(quorum.votes()).hasValueSatisfying(tally -> assertThat(tally.device()).isEqualTo(1));
     }
 
