@@ -65,7 +65,8 @@ public final class Numbering {
         for (int link = 0; link < links; link++) {
             int number = link;
             add(links == 1 ? "Cluster nodes" : "Cluster nodes, link " + link, nodes,
-                    node -> ((ClusterNode) node).addresses().stream().skip(number).findFirst(), node -> linkPortAddress((ClusterNode) node, number),
+                    node -> ((ClusterNode) node).addresses().stream().skip(number).findFirst(),
+                    node -> linkPortAddress((ClusterNode) node, number),
                     likelyOnLink(link), (node, address) -> onLink((ClusterNode) node, number, address));
         }
         addConnections("Remote nodes", draft.all(Primitive.class).filter(Primitive::isRemoteConnection).toList(), FIRST_REMOTE);

@@ -64,7 +64,8 @@ public final class StartsAfter extends ConstraintList<OrderConstraint> {
     List<Setting> settings(List<OrderConstraint> row) {
         boolean hasRoles = row.stream().allMatch(each -> selection.isPromotable(each.first()));
         return List.of(
-                setting("first-action", row, each -> Sentence.capitalised(each.firstAction().filter(action -> !action.isEmpty()).orElse(START)),
+                setting("first-action", row,
+                        each -> Sentence.capitalised(each.firstAction().filter(action -> !action.isEmpty()).orElse(START)),
                         hasRoles ? List.of("Promote", "Start", "Demote", "Stop") : List.of("Start", "Stop"),
                         (each, action) -> each.withActions(action.toLowerCase(Locale.ROOT), START)),
                 setting("kind", row, each -> each.kind().orElse(MANDATORY), List.of(MANDATORY, "Optional", "Serialize"),

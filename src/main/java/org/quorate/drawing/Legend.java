@@ -81,7 +81,8 @@ public record Legend(String title, String remark, List<Entry> entries) {
     /// The other areas in the colour of cluster nodes are upright bars and squares.
     private static boolean hasVoteBlock(List<Shape> shapes) {
         return shapes.stream().anyMatch(
-                shape -> shape instanceof Shape.Fill(Rect area, Ink ink, double _) && ink == Token.MEMBER && area.width() > 1.05 * area.height());
+                shape -> shape instanceof Shape.Fill(Rect area, Ink ink, double _) && ink == Token.MEMBER
+                        && area.width() > 1.05 * area.height());
     }
 
     private static boolean hasPort(Scene scene, Predicate<Lead> wanted) {

@@ -73,7 +73,8 @@ final class FrontPage {
         counts.add(Count.of(Services.of(review.facts()).names().size(), "service"));
         String size = String.join(", ", counts);
         List<String> parts =
-                new ArrayList<>(List.of(revision.isBlank() ? "" : "Revision " + revision, review.title().contains(size) ? "" : size, origin()));
+                new ArrayList<>(List.of(revision.isBlank() ? "" : "Revision " + revision,
+                        review.title().contains(size) ? "" : size, origin()));
         parts.removeIf(String::isEmpty);
         return String.join(" · ", parts);
     }

@@ -47,7 +47,8 @@ class FencingPanelTest {
         window.settle();
         Frames.pass();
         assertThat(window.lookup(".matrix .text").queryAll()).filteredOn(Text.class::isInstance).extracting(text -> ((Text) text).getText())
-                .anyMatch(text -> text.startsWith("can be fenced, power source unknown")).anyMatch(text -> text.startsWith("cannot fence: "))
+                .anyMatch(text -> text.startsWith("can be fenced, power source unknown"))
+                .anyMatch(text -> text.startsWith("cannot fence: "))
                 .noneMatch(text -> text.endsWith("...") || text.endsWith("…"));
     }
 
