@@ -43,7 +43,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `quorate import`
-@Command(name = "import", description = {"Create a design from a cluster's CIB, corosync.conf, or pcs or crm text.",
+@Command(name = "import", description = {"Create a design from a cluster's files, pcs or crm text, or a spreadsheet.",
         "If the design exists, replace what the files define and keep the rest.",
         "A spreadsheet of hosts and VMs (.xlsx or CSV) is merged by name, and deletes nothing."}, mixinStandardHelpOptions = true)
 final class ImportCommand implements Callable<Integer> {

@@ -65,7 +65,7 @@ final class SimulateCommand implements Callable<Integer> {
 
     @Option(names = "--do", paramLabel = "EVENT,...", description = "Apply these events at the same time: fail:NAME, crash:NAME[@NODE], return:NAME, standby:NODE, unstandby:NODE, "
             + "maintenance:NODE, unmaintenance:NODE, shutdown:NODE, move:RESOURCE@NODE, start-fails:RESOURCE@NODE, stop-fails:RESOURCE, cut:RESOURCE@NODE, uncut:RESOURCE@NODE, grant:TICKET, revoke:TICKET, split:NODE+NODE/NODE, join, "
-            + "cold-start, cold-start-without:NAME.")
+            + "unreachable:ADDRESS[@NODE], cold-start, cold-start-without:NAME.")
     private List<String> events = List.of();
 
     @Option(names = "--then", paramLabel = "EVENT,...", description = "Apply these events after the cluster is stable again. Repeatable.")
