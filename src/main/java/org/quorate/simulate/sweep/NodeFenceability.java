@@ -69,12 +69,7 @@ public record NodeFenceability(ByDevice row, List<FencingCase> exceptions) {
             return Optional
                     .of(conditions.size() == 1 ? "if " + conditions.getFirst() : "under " + Count.of(conditions.size(), "condition"));
         }
-        Optional<String> unknown = unknown(nodes);
-        boolean hasPlace = nodes.stream().flatMap(node -> node.exceptions.stream()).anyMatch(FencingCase::isPlace);
-        if (unknown.isPresent() && hasPlace) {
-            return exception(nodes).map(exception -> exception + "; " + unknown.get());
-        }
-        return unknown.or(() -> exception(nodes));
+        return exception(nodes).or(() -> unknown(nodes));
     }
 
     /// Returns the reason for a question mark.

@@ -70,11 +70,11 @@ class StatusItemsTest {
         Frames.after(() -> {
             bar.resize(2000, bar.getHeight());
             bar.layout();
-            assertThat(fencing.getText()).isEqualTo("5 of 5 can be fenced, power source unknown");
+            assertThat(fencing.getText()).isEqualTo("5 of 5 can be fenced, unless the BMC fails too");
             bar.resize(1280, bar.getHeight());
             bar.layout();
-            assertThat(fencing.getText()).isEqualTo("5 of 5, power source unknown");
-            assertThat(fencing.getAccessibleText()).isEqualTo("Fencing, open: 5 of 5 can be fenced, power source unknown");
+            assertThat(fencing.getText()).isEqualTo("5 of 5, unless the BMC fails too");
+            assertThat(fencing.getAccessibleText()).isEqualTo("Fencing, open: 5 of 5 can be fenced, unless the BMC fails too");
             assertThat(bar.lookupAll(".status-step")).hasSize(6)
                     .allSatisfy(step -> assertThat(((Button) step).getWidth()).isGreaterThanOrEqualTo(step.prefWidth(-1)));
         });
@@ -90,14 +90,14 @@ class StatusItemsTest {
         window.clickOn(fencing);
         FencingUser user = new FencingUser(window).fillSeries("192.0.2.11");
         user.awaitForecast();
-        assertThat(window.labels("#fencing-verdict .label")).containsExactly("5 of 5 can be fenced", "power source unknown");
+        assertThat(window.labels("#fencing-verdict .label")).containsExactly("5 of 5 can be fenced", "unless the BMC fails too");
         user.apply();
         window.settle();
 
-        assertThat(fencing.getAccessibleText()).isEqualTo("Fencing, open: 5 of 5 can be fenced, power source unknown");
+        assertThat(fencing.getAccessibleText()).isEqualTo("Fencing, open: 5 of 5 can be fenced, unless the BMC fails too");
         window.clickOn(fencing);
         Frames.pass();
-        assertThat(window.labels(".matrix-verdict")).hasSize(5).containsOnly("can be fenced, power source unknown");
+        assertThat(window.labels(".matrix-verdict")).hasSize(5).containsOnly("can be fenced, unless the BMC fails too");
     }
 
     @Test

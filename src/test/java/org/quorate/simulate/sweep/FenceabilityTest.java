@@ -24,10 +24,10 @@ class FenceabilityTest {
     }
 
     @Test
-    void theWordsGiveTheReasonForAnUnknownVerdict() {
+    void ipmiAloneFencesUnlessTheBmcFailsToo() {
         Fenceability answer = of(Designs.cluster().hosts(5).fenceEach());
 
-        assertThat(answer.text()).isEqualTo("5 of 5 can be fenced, power source unknown");
+        assertThat(answer.text()).isEqualTo("5 of 5 can be fenced, unless the BMC fails too");
         assertThat(answer.kind()).as("the power sources are unknown").isEqualTo(Kind.UNKNOWN);
         assertThat(answer.needsSetup()).isFalse();
         assertThat(answer.details()).anyMatch(sentence -> sentence.startsWith("The design does not specify if the fence device has power"));
@@ -55,7 +55,7 @@ class FenceabilityTest {
         Designs sites = Designs.cluster().hosts(3).fenceEach().site("east").site("west").place("host1", "east").place("host2", "west")
                 .place("host3", "west");
 
-        assertThat(of(sites).text()).isEqualTo("3 of 3 can be fenced, unless the BMC or site fails too; power source unknown");
+        assertThat(of(sites).text()).isEqualTo("3 of 3 can be fenced, unless the BMC or site fails too");
     }
 
     @Test
