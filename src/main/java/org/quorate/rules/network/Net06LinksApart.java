@@ -1,5 +1,7 @@
 package org.quorate.rules.network;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -59,10 +61,46 @@ final class Net06LinksApart implements Rule {
 
     /// @param apart those that have no link to lose
     private static Stream<Problem> problem(Facts facts, FailureDomain domain, List<Node> apart) {
-        List<Node> cut = cutOff(facts, facts.failureDomains().outage(domain)).stream().filter(node -> !apart.contains(node)).toList();
-        return cut.isEmpty() ? Stream.empty() : Stream.of(Problem.of("All corosync links of %s depend on %s.".formatted(names(cut), domain),
-                Stream.concat(Stream.of(domain.element()), cut.stream().map(Node::element)).toList()).withCase("shared")
-                .because("If %s fails, all of these links fail together and the cluster splits.".formatted(domain)));
+        Outage outage = facts.failureDomains().outage(domain);
+        List<Node> cut = cutOff(facts, outage).stream().filter(node -> !apart.contains(node)).toList();
+        if (cut.isEmpty()) {
+            return Stream.empty();
+        }
+        List<ElementId> subjects = Stream.concat(Stream.of(domain.element()), cut.stream().map(Node::element)).toList();
+        List<Node> crossed = crossedWith(facts, cut, outage);
+        if (crossed.isEmpty()) {
+            return Stream.of(Problem.of("All corosync links of %s depend on %s.".formatted(names(cut), domain), subjects).withCase("shared")
+                    .because("If %s fails, all of these links fail together and the cluster splits.".formatted(domain)));
+        }
+        String message = "If %s fails, no corosync link connects %s to %s.".formatted(domain, names(cut), names(crossed));
+        return Stream.of(Problem.of(message, subjects).withCase("crossed")
+                .because("The cabling is crossed: %s, but %s. Corosync connects only links with the same number, so the cluster splits."
+                        .formatted(keeps(facts, cut.getFirst(), outage), keeps(facts, crossed.getFirst(), outage))));
+    }
+
+    /// The nodes that keep only other links than the cut nodes do; none if a cut node keeps no link.
+    private static List<Node> crossedWith(Facts facts, List<Node> cut, Outage outage) {
+        List<List<Integer>> kept = cut.stream().map(node -> working(facts, node, outage)).toList();
+        if (kept.contains(List.<Integer>of())) {
+            return List.of();
+        }
+        List<Node> crossed = new ArrayList<>();
+        for (Node node : facts.nodes().clusterNodes()) {
+            List<Integer> own = working(facts, node, outage);
+            if (outage.works(node) && !own.isEmpty() && kept.stream().allMatch(links -> Collections.disjoint(links, own))) {
+                crossed.add(node);
+            }
+        }
+        return crossed;
+    }
+
+    private static List<Integer> working(Facts facts, Node node, Outage outage) {
+        return IntStream.range(0, facts.links().count()).filter(link -> facts.links().works(node, link, outage)).boxed().toList();
+    }
+
+    private static String keeps(Facts facts, Node node, Outage outage) {
+        return node.name() + " keeps only "
+                + working(facts, node, outage).stream().map(link -> "link " + link).collect(Collectors.joining(" and "));
     }
 
     private static boolean hasOnlyOtherPorts(Facts facts, Node node) {
@@ -84,7 +122,7 @@ final class Net06LinksApart implements Rule {
 
     private static List<Node> linkless(Facts facts, Outage outage) {
         return facts.nodes().clusterNodes().stream().filter(outage::works)
-                .filter(node -> IntStream.range(0, facts.links().count()).noneMatch(link -> facts.links().works(node, link, outage))).toList();
+                .filter(node -> working(facts, node, outage).isEmpty()).toList();
     }
 
     private static String names(List<Node> nodes) {

@@ -32,6 +32,14 @@ class Net06LinksApartTest {
     }
 
     @Test
+    void crossedCablingLeavesNoCommonLink() {
+        Designs crossed = twoNetworks().switches("sw1", "ring0", "ring1").switches("sw2", "ring0", "ring1")
+                .port("host1", "ring0", "sw1").port("host1", "ring1", "sw2").port("host2", "ring0", "sw2").port("host2", "ring1", "sw1");
+
+        RuleVerdict.of(rule, crossed).finds(on("sw1", "node2").ofCase("crossed").stating("node1"), on("sw2", "node2").ofCase("crossed"));
+    }
+
+    @Test
     void aHostOnNoneOfTheNetworksHasNoLinkToLose() {
         RuleVerdict.of(rule, twoNetworks().network("other", Network.Purpose.CLUSTER).switches("sw1", "ring0", "other").switches("sw2", "ring1")
                 .port("host2", "other", "sw1")).finds(on("node2").ofCase("no-port").as(Severity.INFO));
