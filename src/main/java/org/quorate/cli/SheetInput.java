@@ -198,7 +198,12 @@ final class SheetInput {
         }
         for (TableChoices table : tables) {
             List<Integer> positions = new ArrayList<>(table.mapping().ignored());
-            headers().forEach(header -> positions.removeAll(table.mapping().positions(header)));
+            for (String text : columns) {
+                Assignment assignment = Assignment.ofColumn(text);
+                if (Target.named(assignment.value()).equals(Optional.of(Target.IGNORE))) {
+                    positions.removeAll(table.mapping().positions(assignment.key()));
+                }
+            }
             if (table.included() && table.mapping().hasNames() && !positions.isEmpty()) {
                 Sheet sheet = table.sheet();
                 notes.add(new FileProblem(Severity.WARNING, sheet.header().number(), 0,

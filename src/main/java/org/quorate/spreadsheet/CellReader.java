@@ -152,7 +152,7 @@ final class CellReader {
         if (!hasOwnPort(cell) || !port.matches()) {
             return cell.text();
         }
-        problems.add(Severity.INFO, cell.line(), cell.at(), "The port of the switch is ignored.");
+        problems.note(Severity.INFO, cell.line(), cell.at(), "is imported without the port of the switch.");
         return port.group(1);
     }
 
@@ -165,6 +165,9 @@ final class CellReader {
         }
         Matcher address = DECORATED_ADDRESS.matcher(text);
         boolean isDecorated = address.matches() && (text.startsWith("http") || IpAddress.parse(address.group(1)).isPresent());
+        if (isDecorated && text.matches(".*/\\d+")) {
+            problems.note(Severity.INFO, cell.line(), cell.at(), "is imported without its prefix length.");
+        }
         return Optional.of(isDecorated ? address.group(1) : text);
     }
 

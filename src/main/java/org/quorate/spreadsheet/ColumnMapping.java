@@ -112,6 +112,22 @@ public record ColumnMapping(Sheet sheet, List<Target> targets) {
         return problems;
     }
 
+    /// Reports the assigned columns that this table cannot use.
+    void reportUnusable(SheetProblems problems) {
+        for (int at = 0; at < targets.size(); at++) {
+            Target target = targets.get(at);
+            boolean isOfMachines = target.is(MachineField.ROLE)
+                    || List.of(Target.KIND, Target.SOCKETS, Target.PARTNER, Target.PAIR).contains(target);
+            String skipped = "The column %s was skipped. ".formatted(sheet.title(at));
+            if (listsSwitches() && isOfMachines) {
+                problems.add(Severity.WARNING, sheet.header(), at, skipped + "It does not apply to a switch.");
+            } else if (target.equals(Target.SOCKETS)
+                    && positions(MachineField.CPUS).stream().map(sheet::title).allMatch(TableWords.Word.VIRTUAL_CPUS::matches)) {
+                problems.add(Severity.WARNING, sheet.header(), at, skipped + "Map the column with the cores per socket to CPUs.");
+            }
+        }
+    }
+
     private Optional<Integer> rival(int at) {
         Target target = targets.get(at);
         return IntStream.range(0, at).filter(other -> target.isSameColumn(targets.get(other)) && !complement(sheet, target, at, other))

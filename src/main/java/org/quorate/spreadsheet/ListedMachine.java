@@ -24,6 +24,7 @@ final class ListedMachine {
     private final Optional<ElementId> target;
     private final Map<MachineColumn, SourcedValue> values = new LinkedHashMap<>();
     private RowKinds.Decision decision;
+    private boolean hasRoleText;
 
     /// @param target its object in the design; empty: the machine is new
     ListedMachine(SourcedValue name, Optional<ElementId> target, RowKinds.Decision decision) {
@@ -78,6 +79,15 @@ final class ListedMachine {
 
     Optional<Role> role() {
         return Optional.ofNullable(values.get(MachineColumn.of(MachineField.ROLE))).flatMap(value -> TableWords.BUNDLED.role(value.text()));
+    }
+
+    void markRoleText() {
+        hasRoleText = true;
+    }
+
+    /// A text that is not mapped to a role states that the machine has none.
+    Optional<Role> statedRole() {
+        return role().or(() -> Optional.of(Role.NONE).filter(_ -> hasRoleText));
     }
 
     /// Reports the values that a machine of this kind cannot have.

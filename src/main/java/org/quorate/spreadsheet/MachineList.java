@@ -57,6 +57,32 @@ final class MachineList {
         excluded.add(name, 0);
     }
 
+    /// Whether each name matches one machine, and not the same one.
+    boolean areTwo(String one, String other) {
+        List<String> first = names(one);
+        List<String> second = names(other);
+        return first.size() == 1 && second.size() == 1 && !first.equals(second);
+    }
+
+    /// The role in the design, or else in the file; empty if neither states one.
+    Optional<Role> statedRole(String name) {
+        return roleInDesign(name, MachineKind.HOST).or(() -> listed(name).flatMap(ListedMachine::statedRole));
+    }
+
+    void giveRole(SourcedValue name, Role role) {
+        listed(name.text()).or(() -> provide(name, new Decision(MachineKind.HOST, Evidence.NONE)))
+                .ifPresent(machine -> machine.put(MachineColumn.of(MachineField.ROLE), name.withText(role.title())));
+    }
+
+    private Optional<Role> roleInDesign(String name, MachineKind kind) {
+        return index.find(name, kind).stream().map(match -> match.table().role(match.row())).filter(role -> role != Role.NONE).findFirst();
+    }
+
+    private Optional<ListedMachine> listed(String name) {
+        return Stream.concat(index.find(name, MachineKind.HOST).stream().flatMap(match -> Stream.ofNullable(existing.get(match.id()))),
+                newNames.rows(name).stream().map(machines::get)).findFirst();
+    }
+
     /// The machine that a row describes; empty, with an error, if that is not clear.
     Optional<ListedMachine> provide(SourcedValue name, Decision decision) {
         List<MachineIndex.Match> matches = index.find(name.text(), decision.kind());
@@ -128,8 +154,7 @@ final class MachineList {
 
     /// A role in the design takes precedence, because an import keeps it.
     private boolean isManaged(ListedMachine vm) {
-        return index.find(vm.name().text(), MachineKind.VM).stream().map(match -> match.table().role(match.row()))
-                .filter(role -> role != Role.NONE).findFirst().or(vm::role).filter(Role::isManaged).isPresent();
+        return roleInDesign(vm.name().text(), MachineKind.VM).or(vm::role).filter(Role::isManaged).isPresent();
     }
 
     private List<ListedMachine> ofKind(MachineKind kind) {
@@ -138,14 +163,12 @@ final class MachineList {
 
     private void place(ListedMachine vm, SourcedValue hostName) {
         vm.put(RUNS_ON, hostName);
-        Stream.concat(index.find(hostName.text(), MachineKind.HOST).stream().flatMap(match -> Stream.ofNullable(existing.get(match.id()))),
-                newNames.rows(hostName.text()).stream().map(machines::get)).findFirst()
-                .ifPresent(host -> vm.passHardware(host, !withoutRow.contains(host)));
+        listed(hostName.text()).ifPresent(host -> vm.passHardware(host, !withoutRow.contains(host)));
     }
 
     /// Spells the host of a VM as its own row does. A host that has no row is added.
     private Optional<SourcedValue> host(SourcedValue cell) {
-        List<String> names = names(cell);
+        List<String> names = names(cell.text());
         hostsOfVms.addAll(names);
         if (names.isEmpty() && !excluded.rows(cell.text()).isEmpty()) {
             cell.refuse(Severity.WARNING, "The row of this host is not imported.");
@@ -164,12 +187,12 @@ final class MachineList {
     }
 
     private SourcedValue spelled(SourcedValue cell) {
-        List<String> names = names(cell);
+        List<String> names = names(cell.text());
         return names.size() == 1 ? cell.withText(names.getFirst()) : cell;
     }
 
-    private List<String> names(SourcedValue cell) {
-        return Stream.concat(index.find(cell.text(), MachineKind.HOST).stream().map(MachineIndex.Match::name),
-                newNames.rows(cell.text()).stream().map(at -> machines.get(at).name().text())).toList();
+    private List<String> names(String name) {
+        return Stream.concat(index.find(name, MachineKind.HOST).stream().map(MachineIndex.Match::name),
+                newNames.rows(name).stream().map(at -> machines.get(at).name().text())).toList();
     }
 }

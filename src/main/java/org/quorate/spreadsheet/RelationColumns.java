@@ -99,18 +99,27 @@ final class RelationColumns {
         if (SheetSelection.hasMachineColumn(machines)) {
             return false;
         }
+        int label = first(Word.PAIR) >= 0 ? first(Word.PAIR) : first(Word.PAIR_LABEL);
         int one = first(Word.PAIR_FIRST);
         int other = Math.max(first(Word.PAIR_SECOND), first(Word.PARTNER));
         if (one >= 0 && other >= 0 && hasNames(one) && hasNames(other) && (!machines.hasNames() || hasTitle(Word.PAIRS))) {
             mapOnly(one, other, Target.PARTNER);
+            if (label >= 0 && hasOwnValues(label)) {
+                targets.set(label, Target.PAIR);
+            }
             return true;
         }
         int members = first(Word.PAIR_MEMBERS);
-        if (members >= 0 && first(Word.PAIR) >= 0 && !machines.hasNames()) {
-            mapOnly(members, first(Word.PAIR), Target.PAIR);
+        if (members >= 0 && label >= 0 && !machines.hasNames() && (first(Word.PAIR) >= 0 || hasTitle(Word.PAIRS))) {
+            mapOnly(members, label, Target.PAIR);
             return true;
         }
         return false;
+    }
+
+    /// A value that several rows share is not the name of one pair.
+    private boolean hasOwnValues(int at) {
+        return values(at).map(CellValues::nameKey).distinct().count() == values(at).count();
     }
 
     private void mapOnly(int nameAt, int otherAt, Target other) {

@@ -188,6 +188,9 @@ final class SheetRows {
         rows.add(new RowMerger.Row(line, values));
         if (cells.isReadable(line, roleAt)) {
             addRole(line, values);
+            if (line.hasValue(roleAt) || TableWords.BUNDLED.role(line.cell(roleAt)).isPresent()) {
+                machine.markRoleText();
+            }
         }
         if (cells.isReadable(line, kindAt) && line.hasValue(kindAt) && kind.evidence() == RowKinds.Evidence.NONE) {
             problems.cell(Severity.WARNING, line, kindAt, "The value means neither host nor VM.");

@@ -42,7 +42,8 @@ public final class SheetSelection {
     }
 
     private static boolean listsOnlyPairs(ColumnMapping mapping) {
-        return mapping.hasNames() && mapping.hasPairs() && knownColumns(mapping) == 2;
+        return mapping.hasNames() && mapping.hasPairs() && mapping.targets().stream()
+                .allMatch(target -> target.isName() || List.of(Target.IGNORE, Target.PARTNER, Target.PAIR).contains(target));
     }
 
     private static boolean listsMachines(ColumnMapping mapping) {

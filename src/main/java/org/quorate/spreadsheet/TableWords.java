@@ -95,6 +95,10 @@ final class TableWords {
         PAIR_FIRST,
         PAIR_SECOND,
         PAIR_MEMBERS,
+        /// A header that means the name of a pair only in such a table.
+        PAIR_LABEL,
+        /// In the header of the node that normally runs the services of a pair.
+        PREFERRED,
         SOCKETS,
         CORES_PER_SOCKET,
         STATUS,

@@ -34,6 +34,7 @@ final class TablesImport {
             if (tables.get(at).included()) {
                 SheetProblems own = new SheetProblems(tables.get(at).sheet());
                 problems.put(at, own);
+                tables.get(at).mapping().reportUnusable(own);
                 MixedTable parts = MixedTable.of(RangeRows.expanded(tables.get(at), own));
                 parts.machines().ifPresent(table -> ofMachines.put(at, table));
                 parts.switches().filter(table -> table.sheet().errors().isEmpty()).ifPresent(table -> ofSwitches.put(at, table));
@@ -42,19 +43,22 @@ final class TablesImport {
     }
 
     SheetImport into(Design design, Facts facts) {
-        Design merged = withPairs(withSwitches(withMachines(design, facts)));
+        MachineList machines = machines(design, facts);
+        PairRows pairs = pairs(design);
+        pairs.implyRoles(machines);
+        Design merged = pairs.write(withSwitches(machines.write()));
         List<SheetImport.Row> rows = read.entrySet().stream().flatMap(table -> table.getValue().rows(table.getKey()).stream()).toList();
         return new SheetImport(design, merged, allProblems(), rows);
     }
 
-    private Design withMachines(Design design, Facts facts) {
+    private MachineList machines(Design design, Facts facts) {
         MachineList machines = new MachineList(design, facts);
         List<Integer> main = ofMachines.keySet().stream().filter(at -> !SheetSelection.isSupplement(tables.get(at).mapping())).toList();
         for (int at : Stream.concat(main.stream(), ofMachines.keySet().stream()).distinct().toList()) {
             TableChoices table = Objects.requireNonNull(ofMachines.get(at));
             read.put(at, new SheetRows(table, machines, design.topology(), main.isEmpty() || main.contains(at)));
         }
-        return machines.write();
+        return machines;
     }
 
     private Design withSwitches(Design design) {
@@ -66,11 +70,8 @@ final class TablesImport {
         return switches.design();
     }
 
-    private Design withPairs(Design design) {
-        if (ofMachines.values().stream().noneMatch(table -> table.mapping().hasPairs())) {
-            return design;
-        }
-        PairRows pairs = new PairRows(design);
+    private PairRows pairs(Design design) {
+        PairRows pairs = new PairRows();
         ofMachines.forEach((at, table) -> {
             if (table.mapping().hasPairs()) {
                 List<Line> lines = importedLines(at, table);
@@ -78,7 +79,7 @@ final class TablesImport {
                         problemsOf(at));
             }
         });
-        return pairs.design();
+        return pairs;
     }
 
     /// A machine can have several rows, of which only the first is listed.

@@ -312,6 +312,13 @@ class HostTableCommandTest {
     }
 
     @Test
+    void aColumnThatALaterOptionReplacesIsListedAsIgnored() throws IOException {
+        Answer answer = imported("Name;Here;There\nn1;r1;r2", "--column", "Here=rack", "--column", "There=rack");
+
+        assertThat(answer.err()).contains("Ignored columns: Here.");
+    }
+
+    @Test
     void otherHeadersAreMappedAndInvalidValuesSkippedOnRequest() throws IOException, UnusableFileException {
         String table = "Asset;Name;Schrank;Kerne\nn1;Billing server;r1;viele";
 

@@ -2,9 +2,13 @@ package org.quorate.spreadsheet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -14,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailoverPairs;
 import org.quorate.analysis.Node;
+import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
@@ -69,7 +74,7 @@ class RelationsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Pair;Node A;Node B;IP~1;n1;n3;192.0.2.1~2;n2;n4;192.0.2.2", "Primary;Standby~n[1-2];n[3-4]",
+    @ValueSource(strings = {"Pair;Node A;Node B;IP~1;n1;n3;192.0.2.1~2;n2;n4;192.0.2.2", "First;Second~n[1-2];n[3-4]",
             "Pair;Members~A;n1 / n3~B;n[2,4]", "Host;Failover partner~n1;n3~n2;n4", "Pair name;Server 1;Server 2~a;n1;n3~b;n2;n4"})
     void aSheetListsPairs(String table) throws Exception {
         SheetImport result = imported("Pairs~" + table, HOSTS);
@@ -79,9 +84,88 @@ class RelationsTest {
         assertThat(result.problems()).isEmpty();
     }
 
+    private static String labels(SheetImport result) {
+        Facts facts = Facts.of(result.design().topology());
+        return facts.nodes().all().stream().map(Node::name).sorted()
+                .map(node -> facts.nodes().attribute(node, FailoverPairs.ATTRIBUTE).orElse("-")).collect(Collectors.joining(","));
+    }
+
+    private static List<String> messages(SheetImport result) {
+        return result.problems().stream().map(FileProblem::message).toList();
+    }
+
+    private static SheetImport mapped(String csv, Map<Integer, Target> meanings, Map<String, RoleChoice> roles) throws Exception {
+        Sheet sheet =
+                Spreadsheet.read("file", new ByteArrayInputStream(csv.getBytes(StandardCharsets.UTF_8)), Set.of()).sheets().getFirst();
+        ColumnMapping mapping = ColumnMapping.of(sheet);
+        for (Map.Entry<Integer, Target> meaning : meanings.entrySet()) {
+            mapping = mapping.with(meaning.getKey(), meaning.getValue());
+        }
+        return SheetImport.of(Design.EMPTY, Facts.of(Design.EMPTY.topology()),
+                List.of(new TableChoices(mapping, true, Optional.empty(), roles, Map.of())));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            a;~b;~c;       | host a Cluster node; host b Cluster node; host c | a+b
+            a;~b;remote    | host a Remote node; host b Remote node           | a+b
+            a;~b;None      | host a; host b                                   | ''
+            a;Database~b;  | host a; host b                                   | ''
+            """)
+    void membersWithoutARoleBecomeNodes(String rows, String machines, String pairs) throws Exception {
+        SheetImport result = imported("Hosts~Host;Role~" + rows, "Pairs~Node A;Node B~a;B");
+
+        assertThat(Imports.machines(result).replace(" ;", ";").strip()).isEqualTo(machines);
+        assertThat(pairs(result)).isEqualTo(pairs);
+        assertThat(messages(result).stream().filter(message -> message.contains("no role become"))).hasSize(pairs.isEmpty() ? 0 : 1);
+    }
+
+    @Test
+    void theDesignAndTheUserDecideTheRolesOfAPair() throws Exception {
+        Design before = imported("Hosts~Host;Role~a;remote~b;").design();
+
+        assertThat(Imports.machines(imported(before, "Pairs~Node A;Node B~a;b"))).isEqualTo("host a Remote node; host b Remote node");
+        assertThat(mapped("Host,Peer\na,b\nb,a\n", Map.of(), Map.of("", RoleChoice.NONE)).added()).isEqualTo("2 hosts");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Service;Node A;Node B~Orders DB;n1;n2~Web;n3;n4", "Node A;Node B;Cluster~n1;n2;Orders DB~n3;n4;Web",
+            "Pair;Members~Orders DB;n1/n2~Web;n3/n4"})
+    void aLabelNamesItsPair(String table) throws Exception {
+        SheetImport result = imported(HOSTS, "Pairs~" + table);
+
+        assertThat(labels(result)).isEqualTo("Orders DB,Orders DB,Web,Web");
+        assertThat(result.problems()).isEmpty();
+        assertThat(labels(imported(imported(HOSTS, "Pairs~Node A;Node B~n1;n2").design(), "Pairs~" + table))).isEqualTo(labels(result));
+    }
+
+    @Test
+    void aNameBelongsToOnePair() throws Exception {
+        Design before = imported(HOSTS, "Pairs~Pair;Node A;Node B~A;n1;n2").design();
+        SheetImport taken = imported(before, "Pairs~Pair;Node A;Node B~A;n3;n4");
+
+        assertThat(labels(taken)).isEqualTo("A,A,n3+n4,n3+n4");
+        assertThat(Imports.places(taken, Severity.WARNING)).containsExactly("2:1");
+        assertThat(labels(imported(before, "Pairs~Pair;Node A;Node B~A;n2;n4~B;n1;n3"))).isEqualTo("B,A,B,A");
+    }
+
+    @Test
+    void whatIsNotStoredIsMentioned() throws Exception {
+        assertThat(messages(imported(HOSTS, "Pairs~Active;Standby~n1;n2~n3;n4"))).singleElement().asString()
+                .startsWith("Active and Standby only name the nodes");
+        assertThat(messages(imported("Hosts~Host;IP;Uplink A;Uplink B~a;192.0.2.1/24;t1 Eth1/1;t2 Eth1/1"))).containsExactly(
+                "IP \"192.0.2.1/24\" is imported without its prefix length.",
+                "Uplink A \"t1 Eth1/1\" is imported without the port of the switch.",
+                "Uplink B \"t2 Eth1/1\" is imported without the port of the switch.");
+        assertThat(Imports.places(mapped("Host,Rack,X\na,R1,2\n", Map.of(2, Target.SOCKETS), Map.of()), Severity.WARNING))
+                .containsExactly("1:3");
+        assertThat(Imports.places(mapped("Switch,Uplink,X\nt1,,p\n", Map.of(2, Target.PAIR), Map.of()), Severity.WARNING))
+                .containsExactly("1:3");
+    }
+
     @Test
     void unusablePartnersAreNamed() throws Exception {
-        SheetImport result = imported("Hosts~Host;Role;Peer~a;node;b~b;node;c~c;node;c~d;node;typo~e;;d");
+        SheetImport result = imported("Hosts~Host;Role;Peer~a;node;b~b;node;c~c;node;c~d;node;typo~e;spare;d");
 
         assertThat(pairs(result)).isEqualTo("a+b");
         assertThat(Imports.places(result, Severity.ERROR)).containsExactly("3:3", "4:3");
