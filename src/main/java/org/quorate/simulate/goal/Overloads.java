@@ -137,8 +137,9 @@ public final class Overloads {
         if (remaining.size() == facts.nodes().clusterNodes().size()) {
             return predicted;
         }
-        boolean fits = !needsAny(service.resource(), byRemainingNodes.computeIfAbsent(remaining, this::withoutRoom))
-                && !(mayChooseFullNode && isSmall && onChosenNode(service.resource(), placement.get()).isPresent());
+        Set<ElementId> homeless = byRemainingNodes.computeIfAbsent(remaining, this::withoutRoom);
+        boolean checksChoice = homeless.isEmpty() && mayChooseFullNode && isSmall;
+        boolean fits = checksChoice ? onChosenNode(service.resource(), placement.get()).isEmpty() : !needsAny(service.resource(), homeless);
         return fits ? predicted : new ServiceEffect(ServiceEffect.State.OVERLOADED, Optional.empty(), predicted.instances(), List.of(),
                 predicted.mayLoseData(), Optional.empty());
     }

@@ -89,6 +89,7 @@ class BlueprintDialogTest {
 
         assertThat(window.lookup("#blueprint-pairs-oss").<String>queryListView().getItems())
                 .containsExactly("oss09 and oss10", "oss11 and oss12");
+        window.tap(KeyCode.ESCAPE);
     }
 
     private static void type(TestWindow window, String parameter, String value) {

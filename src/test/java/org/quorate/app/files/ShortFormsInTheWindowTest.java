@@ -49,17 +49,17 @@ class ShortFormsInTheWindowTest {
         Verdict drop = PaletteDrop.of(session.design(), session.facts(), PaletteItem.CLUSTER_NODE, Optional.of(ElementId.of("r1")));
         session.commit(((Verdict.Offers) drop).best().edit());
         assertThat(session.design().topology().fenceDevices()).as("until the BMC has an address").hasSize(3);
-        Host host = session.design().topology().named(Host.class, "gamma2").orElseThrow();
+        Host host = session.design().topology().named(Host.class, "node1").orElseThrow();
         session.commit(Edit.put("Set address",
                 host.withController(host.controller().map(bmc -> bmc.withAddress(Optional.of("10.0.9.14"))))));
         assertThat(session.design().topology().fenceDevices()).hasSize(4);
         assertThat(store.text()).isEqualTo(TEXT.replace("cluster:\n  name", """
-                    - name: gamma2
+                    - name: node1
                       place: r1
                       controller: {address: 10.0.9.14}
                       ports: [{network: ring0, address: 10.0.0.14}]
                 cluster:
-                  name""").replace("{node: gamma}]", "{node: gamma}, {node: gamma2}]"));
+                  name""").replace("{node: gamma}]", "{node: gamma}, {node: node1}]"));
     }
 
     @Test

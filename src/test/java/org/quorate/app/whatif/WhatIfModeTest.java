@@ -61,7 +61,7 @@ class WhatIfModeTest {
                 .contains(host.name());
         assertThat(window.labels("#consequences .label")).as("the result").contains("The remaining nodes keep quorum");
         window.fire("#timeline-first");
-        assertThat(window.labels("#timeline-words")).as("the first moment").containsExactly("host " + host.name() + " fails.");
+        assertThat(window.labels("#timeline-words")).as("the first moment").containsExactly("Host " + host.name() + " fails.");
         assertThat(window.labels("#consequences .label")).anyMatch(text -> text.startsWith("Down: 1 host"))
                 .contains("The failure is not detected yet");
         window.run(Command.WHAT_IF_END);

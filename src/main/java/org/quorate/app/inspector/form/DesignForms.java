@@ -7,6 +7,7 @@ import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.agents.OptionCatalogue;
 import org.quorate.agents.Parameter;
 import org.quorate.app.inspector.editor.Codec;
@@ -52,7 +53,7 @@ final class DesignForms {
     }
 
     static List<Form<?>> all() {
-        return List.of(design(), info(), topology(), intentions(), clusterName(), cluster(), corosync(), link(), subsystem(), otherSection(), sbd(),
+        return List.of(design(), info(), topology(), intentions(), cluster(), corosync(), link(), subsystem(), otherSection(), sbd(),
                 settings(), waiver(), task());
     }
 
@@ -90,7 +91,7 @@ final class DesignForms {
     private static Form<Topology> topology() {
         return Form.of(Topology.class,
                 Field.of("intentions", "", RecordEditor.of(intentions())),
-                Field.of("cluster", "", RecordEditor.of(cluster())));
+                Field.of("cluster", "", RecordEditor.of(clusterSettings())));
     }
 
     private static Form<Intentions> intentions() {
@@ -112,7 +113,12 @@ final class DesignForms {
         return Form.of(Cluster.class, Field.of("name", "Cluster name", Editors.text("none")));
     }
 
+    /// The design's form shows the name at its top, and the settings further down.
     private static Form<Cluster> cluster() {
+        return new Form<>(Cluster.class, Stream.concat(clusterName().sections().stream(), clusterSettings().sections().stream()).toList());
+    }
+
+    private static Form<Cluster> clusterSettings() {
         return new Form<>(Cluster.class, List.of(
                 section("Cluster properties", Field.of("properties", "", KnownParameters.of("property", KnownOptions::ofCluster,
                         SetForms.sets(names(OptionCatalogue.CLUSTER_PROPERTIES))))),
