@@ -56,7 +56,7 @@ class PlannedClusterTest {
 
         assertThat(named.topology().quorumDevice().orElseThrow().name()).isEqualTo("umpire");
         assertThat(named.topology().quorumDevice().orElseThrow().net()).containsEntry("host", "umpire.example.org");
-        assertThat(planned(2, 2, 0, 0, Plan.Service.values()[0], "10.0.0.200").topology().quorumDevice().orElseThrow().name())
+        assertThat(planned(2, 2, 0, 0, Plan.Service.NGINX, "10.0.0.200").topology().quorumDevice().orElseThrow().name())
                 .isEqualTo("qnetd1");
     }
 

@@ -31,7 +31,7 @@ class HostileInputTest {
                 Arguments.of("a picture", "\u0089PNG\r\n\u001a\n\u0000", "The file format is not recognised. Expected a CIB, a corosync.conf, 'pcs config', 'crm configure show' or pcs commands."),
                 Arguments.of("pcs status", "Cluster name: shop\nCluster Summary:\n  * Current DC: n1\n",
                         "This is cluster status output, which has no parameters or constraints. Import the output of 'cibadmin --query' instead."),
-                Arguments.of("a design", "quorate: 1\n", "The file format is not recognised. Expected a CIB, a corosync.conf, 'pcs config', 'crm configure show' or pcs commands."),
+                Arguments.of("a design", "quorate: 1\n", "This file is already a design. To update it from other files, specify it with -o."),
                 Arguments.of("a web page", "<html><body/></html>", "Line 1: The root element is <html>; expected <cib> or <configuration>. Import the output of 'cibadmin --query'."),
                 Arguments.of("half a file", "<cib>\n  <configuration>\n    <nodes", "Line 3, column 11: XML document structures must start and end within the same entity."),
                 Arguments.of("not closed", "<cib><configuration></cib>", "Line 1, column 23: The element type \"configuration\" must be terminated by the matching end-tag \"</configuration>\"."),

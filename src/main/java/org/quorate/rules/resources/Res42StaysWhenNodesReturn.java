@@ -131,7 +131,10 @@ final class Res42StaysWhenNodesReturn implements Rule {
         Problem explained = problem.because("%s %s a higher score than the stickiness%s.".formatted(Names.listed(constraints, 3),
                 Count.form(constraints.size(), "has", "have"),
                 alike.stream().allMatch(each -> each.held() == 0) ? " (0)" : alike.size() == 1 ? " (" + first.held() + ")" : ""));
-        return alike.stream().anyMatch(each -> each.drawn() >= Score.LIMIT / 2) ? explained
+        // More stickiness would also prevent the moves that a time-based rule asks for.
+        boolean isScheduled =
+                alike.stream().flatMap(each -> facts.locations().of(each.resource()).stream()).anyMatch(TimedPreferences::schedulesMove);
+        return isScheduled || alike.stream().anyMatch(each -> each.drawn() >= Score.LIMIT / 2) ? explained
                 : explained.choice("Raise the stickiness of %s".formatted(names),
                         alike.stream().map(each -> Remedy.setMeta(each.resource(), Stickiness.OPTION,
                                 Integer.toString(2 * each.drawn()))).reduce(Edit::then).orElseThrow());

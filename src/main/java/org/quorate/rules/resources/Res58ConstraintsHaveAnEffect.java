@@ -31,7 +31,7 @@ final class Res58ConstraintsHaveAnEffect implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         Stream<Problem> ofResources = Stream.concat(facts.resources().topLevel().flatMap(whole -> evenly(facts, whole).stream()),
-                TimedPreferences.outweighed(facts));
+                TimedPreferences.outweighed(facts).map(problem -> problem.withCase("timed")));
         return Stream.concat(facts.topology().all(Constraint.class).flatMap(constraint -> switch (constraint) {
             case ColocationSetConstraint colocation -> loose(constraint, colocation.sets());
             case OrderSetConstraint order when order.kind().filter("Serialize"::equalsIgnoreCase).isEmpty() ->

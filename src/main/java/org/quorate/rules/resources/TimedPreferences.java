@@ -43,7 +43,7 @@ final class TimedPreferences {
     }
 
     /// A rule that only expires, such as that of a move with a lifetime, schedules nothing.
-    private static boolean schedulesMove(LocationConstraint location) {
+    static boolean schedulesMove(LocationConstraint location) {
         return !location.isLeftByCommand() && location.rules().stream().flatMap(CibRule::dates)
                 .anyMatch(date -> date.spec().isPresent() || date.start().isPresent());
     }
@@ -77,7 +77,7 @@ final class TimedPreferences {
     private Problem describe(Resource whole, LocationConstraint location, int lead, int stickiness) {
         Problem problem = Problem.of("The time-based rule of %s never moves %s: it favours a node by %s, and the stickiness is %s."
                 .formatted(location.name(), whole.name(), Stickiness.words(lead), Stickiness.words(stickiness)), location.id(), whole.id())
-                .withCase("timed").because("The rule applies only when the resource must start anyway.");
+                .because("The rule applies only when the resource must start anyway.");
         long members = facts.resources().primitives(whole).count();
         Problem explained = members < 2 ? problem : problem.because("The stickiness is the sum over %d group members.".formatted(members));
         CibRule rule = location.rules().getFirst();

@@ -3,7 +3,6 @@ package org.quorate.app.goals.answer;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -57,7 +56,7 @@ final class AnswerCard extends VBox {
     private Edit additions = Edit.of("", design -> design);
     /// What was entered for the objects that were chosen before.
     private final List<Edit> earlier = new ArrayList<>();
-    private final Map<FactField, Object> entered = new IdentityHashMap<>();
+    private final IdentityHashMap<FactField, Object> entered = new IdentityHashMap<>();
     private boolean isChanged;
     private Design draft;
     private Optional<Editor<Object>> editor = Optional.empty();
