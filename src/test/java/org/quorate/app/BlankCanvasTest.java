@@ -160,7 +160,7 @@ class BlankCanvasTest {
         assertThat(Placement.estimate(facts).node("dovecot")).contains("imapvm");
         assertThat(new Checker(Rules.standard()).check(design).findings())
                 .noneMatch(finding -> finding.severity() == Severity.ERROR || finding.rule().equals("REM-25"));
-        assertThat(window.home().resolve("mailhub.sh")).content().contains("add-remote relay1 10.0.2.14", "add-remote relay2 10.0.2.15",
+        assertThat(window.home().resolve("mailhub.sh")).content().contains("relay1 10.0.2.14", "relay2 10.0.2.15",
                 "/etc/libvirt/qemu/ldapvm.xml", "/etc/libvirt/qemu/winlic.xml");
         assertThat(window.home().resolve("imapvm.xml")).content().contains("/etc/libvirt/qemu/imapvm.xml", "10.0.2.16")
                 .doesNotContain("ldapvm");

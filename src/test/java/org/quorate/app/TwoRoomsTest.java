@@ -261,7 +261,7 @@ class TwoRoomsTest {
         assertThat(List.of(0, 1, 2, 3)).extracting(instance -> placement.node("nginx:" + instance).orElseThrow())
                 .containsExactlyInAnyOrder("guest3", "guest4", "guest5", "guest6");
         for (int number = 1; number <= 4; number++) {
-            assertThat(allowed(facts, "filesystem" + number))
+            assertThat(allowed(facts, number == 1 ? "filesystem" : "filesystem" + number))
                     .isEqualTo(number <= 2 ? List.of("remote1", "remote2") : List.of("remote3", "remote4"));
         }
         assertThat(design.topology().named(Primitive.class, opaqueVm).orElseThrow().guestNode()).isEmpty();
