@@ -55,7 +55,7 @@ public final class ConnectionPorts {
         Stream<Network> candidates = own.isEmpty() ? topology.all(Network.class).filter(network -> shared.contains(network.id()))
                 : own.stream().flatMap(id -> topology.find(id, Network.class).stream());
         return candidates.sorted(Comparator.comparing((Network network) -> !shared.contains(network.id()))
-                .thenComparing(network -> PREFERRED.indexOf(network.purpose()))).toList();
+                .thenComparingInt(network -> PREFERRED.indexOf(network.purpose()))).toList();
     }
 
     /// Returns the port address that suits a connection best.

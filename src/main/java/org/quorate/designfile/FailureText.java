@@ -16,7 +16,7 @@ public final class FailureText {
     public static String of(Throwable failure) {
         return switch (failure) {
             case IOException ofFile -> FileTrouble.sentence(ofFile);
-            case UncheckedIOException wrapper when wrapper.getCause() instanceof IOException ofFile -> FileTrouble.sentence(ofFile);
+            case UncheckedIOException wrapper -> FileTrouble.sentence(Objects.requireNonNull(wrapper.getCause()));
             default -> ofDefect(failure, Objects.toString(FailureText.class.getPackage().getImplementationVersion(), "unreleased"));
         };
     }

@@ -43,8 +43,9 @@ public record Premises(Facts facts) {
     private Optional<String> mirroring() {
         List<String> volumes = facts.topology().all(SharedStorage.class).flatMap(storage -> storage.luns().stream())
                 .filter(lun -> !lun.mirrors().isEmpty()).map(SharedStorage.Lun::name).distinct().toList();
-        String form = "Assuming that the mirroring of %s is synchronous and fails over automatically, which needs a storage witness.";
-        return volumes.isEmpty() ? Optional.empty() : Optional.of(form.formatted(ChainBuilder.listed(volumes)));
+        return volumes.isEmpty() ? Optional.empty()
+                : Optional.of("Assuming that the mirroring of " + ChainBuilder.listed(volumes)
+                        + " is synchronous and fails over automatically, which needs a storage witness.");
     }
 
     private boolean takesMirror(List<GoalFailure> failures) {
