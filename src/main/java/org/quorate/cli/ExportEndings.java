@@ -13,7 +13,8 @@ final class ExportEndings {
     private static final Set<String> TYPED =
             Set.of("csv", "tsv", "xlsx", "xlsm", "xlsb", "xls", "ods", "png", "jpg", "jpeg", "svg", "pdf", "html", "docx", "odt");
     private static final Map<String, List<String>> BY_FORMAT = Map.of("xlsx", List.of("xlsx"), "csv", List.of("csv", "xlsx"),
-            "flows", List.of("csv", "xlsx"), "png", List.of("png"), "svg", List.of("svg"), "pdf", List.of("pdf"),
+            "flows", List.of("csv", "xlsx"), "firewall", List.of("csv", "xlsx"),
+            "png", List.of("png"), "svg", List.of("svg"), "pdf", List.of("pdf"),
             "report", List.of("html", "pdf"));
 
     private ExportEndings() {

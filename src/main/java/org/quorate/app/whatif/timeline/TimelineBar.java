@@ -247,7 +247,6 @@ public final class TimelineBar extends VBox implements Playback {
         lanes.show();
     }
 
-    /// With a capital letter where it begins with an article: a name stays as it is written.
     private String detail(Playthrough.Moment moment) {
         List<String> parts = new ArrayList<>(List.of(number()));
         if (moment.step().kind() != TimelineStep.Kind.EVENT) {
