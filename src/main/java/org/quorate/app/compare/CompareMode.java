@@ -8,6 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import javafx.application.Platform;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
@@ -274,13 +275,22 @@ public final class CompareMode implements Mode {
         }
         Version before = view.before().getValue();
         Version now = view.now().getValue();
-        boolean asks = versions.isAnother(before) || versions.isAnother(now);
-        Optional<Version> file = asks ? versions.ask() : Optional.empty();
-        if (asks && file.isEmpty()) {
+        if (versions.isAnother(before) || versions.isAnother(now)) {
+            // JavaFX throws if the items of a list are replaced while it handles a click on one of them.
+            Platform.runLater(() -> askForFile(before, now));
+        } else {
+            last = new Pair(before, now);
+            compare(true);
+        }
+    }
+
+    private void askForFile(Version before, Version now) {
+        Optional<Version> file = on ? versions.ask() : Optional.empty();
+        if (file.isEmpty()) {
             list(last.before(), last.now());
             return;
         }
-        list(versions.isAnother(before) ? file.orElseThrow() : before, versions.isAnother(now) ? file.orElseThrow() : now);
+        list(versions.isAnother(before) ? file.get() : before, versions.isAnother(now) ? file.get() : now);
         compare(true);
     }
 

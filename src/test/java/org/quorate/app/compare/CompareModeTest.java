@@ -11,6 +11,7 @@ import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.ListView;
+import javafx.scene.control.skin.ComboBoxListViewSkin;
 import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.KeyCode;
 import org.fxmisc.richtext.CodeArea;
@@ -109,10 +110,19 @@ class CompareModeTest {
         DesignFile.write(other, Designs.cluster().nodes(3).links(1).fenceEach().resource("mail").design(), Comments.NONE);
         window.dialogs().willChoose(other);
         ComboBox<?> before = window.lookup("#compare-before").queryComboBox();
-        Frames.after(() -> before.getSelectionModel().selectLast());
-        window.settle();
+        clickItem(window, before, "Another file…");
         assertThat(before.getValue()).hasToString("other.yaml");
         assertThat(List.of(script(window))).singleElement().asString().contains("new resource remove mail", "new resource create");
+        clickItem(window, before, "current design");
+        assertThat(window.labels("#compare-same")).containsExactly("No configuration differences.");
+    }
+
+    /// Selects as a mouse press in the open list does.
+    private static void clickItem(TestWindow window, ComboBox<?> choice, String item) throws Exception {
+        ListView<?> list = (ListView<?>) ((ComboBoxListViewSkin<?>) choice.getSkin()).getPopupContent();
+        int index = choice.getItems().stream().map(String::valueOf).toList().indexOf(item);
+        Frames.after(() -> list.getSelectionModel().clearAndSelect(index));
+        window.settle();
     }
 
     @Test
