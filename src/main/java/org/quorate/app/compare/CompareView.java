@@ -126,6 +126,9 @@ final class CompareView extends BorderPane implements Lens {
     void ask(Optional<Question> asked) {
         question.setVisible(asked.isPresent());
         question.setManaged(asked.isPresent());
+        // The answer applies to the two designs that the question is about.
+        before.setDisable(asked.isPresent());
+        now.setDisable(asked.isPresent());
         asked.ifPresent(about -> {
             Label text = Labels.wrapped(about.text() + (about.remarks().isEmpty() ? "" : "\n" + String.join("\n", about.remarks())));
             text.setMaxWidth(Double.MAX_VALUE);

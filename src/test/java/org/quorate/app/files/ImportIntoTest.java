@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
@@ -35,6 +36,7 @@ class ImportIntoTest {
         compared(window);
         assertThat(window.labels("#compare-question .label")).first().asString().startsWith("Import corosync.conf into this design?");
         assertThat(window.design()).as("nobody has agreed yet").isSameAs(before);
+        assertThat(List.of("#compare-before", "#compare-now")).allMatch(choice -> window.lookup(choice).query().isDisabled());
         window.fire("#compare-import");
         Frames.until(() -> window.design().topology().cluster().name().equals("renamed"));
         assertThat(window.design().diagram()).isEqualTo(before.diagram());
