@@ -24,6 +24,15 @@ record CellDetails(Set<Mark> marks, String amount) {
         return new CellDetails(more, amount);
     }
 
+    /// The facts that matter if the cell holds a size or a count.
+    CellDetails asAmount() {
+        return marks.contains(Mark.CONVERTED) ? without(Mark.CONVERTED) : this;
+    }
+
+    boolean isVoid() {
+        return marks.stream().anyMatch(Mark::voidsValue);
+    }
+
     CellDetails without(Mark mark) {
         Set<Mark> fewer = EnumSet.complementOf(EnumSet.of(mark));
         fewer.retainAll(marks);

@@ -83,7 +83,8 @@ final class CellReader {
 
     /// Reports the doubts about a cell; false if it gives no value.
     boolean isReadable(Line line, int at) {
-        List<Mark> doubts = line.details(at).marks().stream().filter(mark -> !mark.message().isEmpty()).sorted().toList();
+        CellDetails details = at >= 0 && isAmount(mapping.targets().get(at)) ? line.details(at).asAmount() : line.details(at);
+        List<Mark> doubts = details.marks().stream().filter(mark -> !mark.message().isEmpty()).sorted().toList();
         Optional<Mark> voiding = doubts.stream().filter(Mark::voidsValue).findFirst();
         if (voiding.isPresent()) {
             problems.cell(voiding.get().severity(), line, at, voiding.get().message());

@@ -29,9 +29,10 @@ final class ColumnRecognition {
     private final List<Line> rows;
     private final List<Target> targets = new ArrayList<>();
 
-    ColumnRecognition(Sheet sheet) {
+    /// @param skipped the positions of the columns that get no meaning
+    ColumnRecognition(Sheet sheet, Set<Integer> skipped) {
         this.sheet = sheet;
-        titles = sheet.currentHeaders();
+        titles = sheet.headersWithout(skipped);
         rows = sheet.rows().stream().filter(row -> !Remarks.isRemark(sheet, row, row.start())).toList();
     }
 

@@ -23,6 +23,7 @@ enum Mark {
     NOT_FOUND(Severity.WARNING, true, "A formula has found no value."),
     NOTHING_ABOVE(Severity.WARNING, true, "The row above has no value to repeat."),
     DATE(Severity.ERROR, true, "The cell contains a date. Format it as text, and enter the value again."),
+    /// Concerns only names and labels. A size or a count is the same in any notation.
     CONVERTED(Severity.ERROR, true, "The cell shows a fraction or a power of ten. Format it as text, and enter the value again."),
     ERROR(Severity.ERROR, true, "The formula has an error. Correct it, or enter the value."),
     NO_RESULT(Severity.ERROR, true, "The formula has no saved result. Open the workbook in a spreadsheet program, and save it."),

@@ -85,6 +85,7 @@ final class RelationColumns {
 
     private void mapSwitches(int nameAt) {
         targets.replaceAll(target -> target.is(MachineField.RACK) || target.is(MachineField.SITE) ? target : Target.IGNORE);
+        positions().filter(sheet::isSetAside).forEach(at -> targets.set(at, Target.IGNORE));
         uplinks().forEach(at -> targets.set(at, Target.UPLINK));
         targets.set(nameAt, Target.SWITCH_NAME);
     }

@@ -70,13 +70,13 @@ public record Sheet(Source source, String heading, Line header, List<Line> rows,
 
         /// The text of a cell; empty if a mark voids it.
         String value(int index) {
-            return details(index).marks().stream().anyMatch(Mark::voidsValue) ? "" : cell(index);
+            return details(index).isVoid() ? "" : cell(index);
         }
 
         /// The value of a cell as a size or a count.
         String amount(int index) {
-            String amount = details(index).amount();
-            return amount.isEmpty() || value(index).isEmpty() ? value(index) : amount;
+            CellDetails cell = details(index).asAmount();
+            return cell.amount().isEmpty() || cell.isVoid() ? value(index) : cell.amount();
         }
 
         /// A cell with an error counts, so that its column is imported and the error is reported.
@@ -134,14 +134,15 @@ public record Sheet(Source source, String heading, Line header, List<Line> rows,
         return header.cell(at).isEmpty() ? "Column " + (at + 1) : header.cell(at).replaceAll("\\s+", " ");
     }
 
-    /// Whether a column is hidden, or its header is struck through. Such a column is imported only if the user maps it.
+    /// Whether a column is hidden, or its header is struck through.
     boolean isSetAside(int at) {
         return source.hiddenColumns().contains(at) || header.is(at, Mark.STRUCK_THROUGH);
     }
 
-    /// The headers; empty for the columns that are set aside.
-    List<String> currentHeaders() {
-        return IntStream.range(0, header.cells().size()).mapToObj(at -> isSetAside(at) ? "" : header.cell(at)).toList();
+    /// The headers; empty for the skipped columns, and where a header is struck through.
+    List<String> headersWithout(Set<Integer> skipped) {
+        return IntStream.range(0, header.cells().size())
+                .mapToObj(at -> skipped.contains(at) || header.is(at, Mark.STRUCK_THROUGH) ? "" : header.cell(at)).toList();
     }
 
     public boolean isEmptyColumn(int at) {

@@ -57,10 +57,13 @@ record XlsxCell(String text, CellDetails details) {
             double days = number.doubleValue();
             return plain(days < 0 || days > LAST_DAY ? digits : date(days, dayZero)).with(Mark.DATE);
         }
-        if (section.isConverted()) {
-            return plain(digits).with(Mark.CONVERTED);
-        }
         String shown = Line.stripped(section.shown(number));
+        Matcher unit = UNIT.matcher(shown);
+        CellDetails quantity =
+                new CellDetails(number.scale() > 0 ? Set.of(Mark.DECIMAL) : Set.of(), unit.find() ? digits + " " + unit.group() : digits);
+        if (section.isConverted()) {
+            return new XlsxCell(digits, quantity).with(Mark.CONVERTED);
+        }
         if (shown.isEmpty()) {
             return number.signum() == 0 ? EMPTY : plain(digits).with(Mark.INVISIBLE);
         }
@@ -68,9 +71,7 @@ record XlsxCell(String text, CellDetails details) {
         if (section.shift() != 0 || !shownNumber.find()) {
             return plain(shown);
         }
-        Matcher unit = UNIT.matcher(shown);
-        String amount = unit.find() ? digits + " " + unit.group() : digits;
-        XlsxCell cell = new XlsxCell(shown, new CellDetails(number.scale() > 0 ? Set.of(Mark.DECIMAL) : Set.of(), amount));
+        XlsxCell cell = new XlsxCell(shown, quantity);
         boolean isRounded = number.scale() > 0 && new BigDecimal(shownNumber.group().replace(",", "")).compareTo(number.abs()) != 0;
         return isRounded ? cell.with(Mark.ROUNDED) : cell;
     }

@@ -264,7 +264,34 @@ class WorkbookTest {
     }
 
     @Test
-    void aHiddenOrStruckColumnIsSkipped() throws Exception {
+    void aSizeCountsInAnyNotation() throws Exception {
+        SheetImport result = imported(workbook(book -> {
+            Worksheet sheet = sheet(book, "Hosts", "Name,CPUs,RAM (GB)", "a,16,1024", "b,8,1.5", "c,4,512");
+            sheet.range(1, 1, 1, 2).style().format("0.00E+00").set();
+            sheet.range(2, 1, 2, 2).style().format("# ?/?").set();
+            sheet.style(3, 2).format("0.0E+00 \\M\\B").set();
+        }));
+
+        assertThat(Imports.machines(result)).isEqualTo("host a 16 1024; host b 8 1.5; host c 4 0.5");
+        assertThat(result.problems()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Name,Rack        | a,R1    | 0 | host a R1
+            Name,PDU 1,PDU 2 | a,p1,p2 | 2 | host a p1 p2
+            Name,Cores,CPU   | a,8,AMD | 1 | host a 8
+            VM,Host          | a,h1    | 0 | host h1; VM a h1
+            """)
+    void aHiddenColumnThatNoVisibleOneReplacesIsImportedAndNamed(String header, String row, int hidden, String machines) throws Exception {
+        SheetImport result = imported(workbook(book -> sheet(book, "Sheet1", header, row).hideColumn(hidden)));
+
+        assertThat(Imports.machines(result)).isEqualTo(machines);
+        assertThat(Imports.places(result, Severity.WARNING)).contains("1:" + (hidden + 1));
+    }
+
+    @Test
+    void aReplacedOrStruckColumnIsSkipped() throws Exception {
         SheetImport result = imported(workbook(book -> {
             Worksheet sheet = sheet(book, "Hosts", "Name,IP,IP,Rack,Site", "a,10.0.0.1,10.1.0.1,R1,north");
             sheet.hideColumn(1);
@@ -272,7 +299,7 @@ class WorkbookTest {
             sheet.style(0, 4).strikethrough().set();
         }));
 
-        assertThat(Imports.machines(result)).isEqualTo("host a 10.1.0.1");
+        assertThat(Imports.machines(result)).isEqualTo("host a R1 10.1.0.1");
         assertThat(Imports.places(result, Severity.WARNING)).containsExactly("1:2", "1:4", "1:5");
     }
 
