@@ -98,7 +98,7 @@ public enum Form {
     }
 
     /// Whether it only adds to another file.
-    boolean isSupplement() {
+    public boolean isSupplement() {
         return this == SURVEY || this == INVENTORY;
     }
 

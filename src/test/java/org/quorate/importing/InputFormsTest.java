@@ -109,6 +109,23 @@ class InputFormsTest {
     }
 
     @Test
+    void withoutVariablesAPlaybookGivesItsCommandsOrYieldsToOtherFiles() throws Exception {
+        String play = "- hosts: pair\n  roles:\n    - rhel-system-roles.ha_cluster\n";
+        String command = "pcs resource create vip ocf:heartbeat:IPaddr2 ip=192.0.2.5\n";
+        Source withTask = source("site.yml", play + "  tasks:\n    - shell: |\n        " + command);
+
+        for (List<Source> sources : List.of(List.of(withTask), List.of(source("site.yml", play), source("vip.sh", command)))) {
+            Source all = Source.together(sources);
+
+            assertThat(Importer.read(all.files(), false).design().topology().all(Primitive.class)).extracting(Primitive::name)
+                    .containsExactly("vip");
+            assertThat(all.told()).extracting(FileProblem::message).anyMatch(message -> message.contains("role ha_cluster"));
+        }
+        Source withVariables = Source.together(List.of(withTask, source("all.yml", "ha_cluster_cluster_name: shop\n")));
+        assertThat(withVariables.files()).containsAll(withTask.files());
+    }
+
+    @Test
     void aPlaybookNeedsTheFileWithItsVariables() throws Exception {
         String playbook = sample("playbook-with-pcs-task.yml").replaceAll("(?m)^ +(vars|ha_cluster_\\w+):.*\n", "");
 

@@ -36,6 +36,16 @@ public final class HaClusterVariables {
         }
     }
 
+    /// Whether the text is a playbook that uses the role, but sets none of its variables.
+    public static boolean isBarePlaybook(String text) {
+        return !is(text) && isDocument(text) && !new Playbook(YamlDocuments.parse(text).roots(), new Usage(new CibDraft())).hasVariables();
+    }
+
+    /// Returns a bare playbook with the same lines, but no longer recognised as one.
+    public static String withoutRole(String playbook) {
+        return ROLE.matcher(playbook).replaceAll("role");
+    }
+
     public static CibDraft read(String text) {
         CibDraft draft = new CibDraft();
         Usage usage = new Usage(draft);

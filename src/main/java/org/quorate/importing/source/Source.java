@@ -68,7 +68,8 @@ public record Source(List<NamedText> files, List<FileProblem> told) {
     /// The same sources, where the reports of the nodes of one cluster have become one.
     public static List<Source> byCluster(List<Source> sources) throws UnusableFileException {
         List<List<Source>> clusters = new ArrayList<>();
-        sources.forEach(source -> clusters.stream().filter(cluster -> cluster.stream().allMatch(source::isBeside)).findFirst()
+        BarePlaybooks.resolved(sources).forEach(source -> clusters.stream()
+                .filter(cluster -> cluster.stream().allMatch(source::isBeside)).findFirst()
                 .ifPresentOrElse(cluster -> cluster.add(source), () -> clusters.add(new ArrayList<>(List.of(source)))));
         List<Source> joined = new ArrayList<>();
         for (List<Source> cluster : clusters) {
