@@ -11,6 +11,7 @@ import javafx.beans.value.ObservableValue;
 import javafx.util.Subscription;
 import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.LongWork;
+import org.quorate.designfile.FailureText;
 import org.quorate.model.Design;
 
 /// A value that follows from the design and is computed in the background, from an immutable snapshot.
@@ -44,6 +45,7 @@ public final class Derived<I, T> {
     private boolean due = true;
     private boolean stale = true;
     private @Nullable RuntimeException failure;
+    private @Nullable String failureText;
 
     /// @param foreground brings a result back to the JavaFX thread
     /// @param delay      how long the design has to rest; zero: it is computed at once, or when what is under way has ended
@@ -78,6 +80,14 @@ public final class Derived<I, T> {
     /// Why the latest computation gave no value; empty when it did.
     public Optional<RuntimeException> failure() {
         return Optional.ofNullable(failure);
+    }
+
+    /// The failure in words. Its log file is written once, on the first request.
+    public Optional<String> failureText() {
+        if (failure != null && failureText == null) {
+            failureText = FailureText.of(failure);
+        }
+        return Optional.ofNullable(failureText);
     }
 
     /// Hears of new values, and when the present one becomes stale.
@@ -148,6 +158,7 @@ public final class Derived<I, T> {
         if (run == newest && snapshot == wanted) {
             value = result == null ? value : result;
             failure = broken;
+            failureText = null;
             stale = false;
             listeners.forEach(Runnable::run);
         }

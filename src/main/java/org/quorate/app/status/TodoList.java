@@ -11,7 +11,6 @@ import org.quorate.app.document.Derived;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.GoalTask;
 import org.quorate.app.finding.Mark;
-import org.quorate.designfile.FailureText;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
 import org.quorate.rules.CheckResult;
@@ -62,7 +61,7 @@ public final class TodoList {
                 return;
             }
             patience.stop();
-            Optional<StepState> failed = source.failure().map(FailureText::of)
+            Optional<StepState> failed = source.failureText()
                     .map(failure -> StepState.of(Mark.OPEN, "could not be checked", button.state().destination(), failure));
             failed.or(() -> source.value().map(state)).ifPresent(button::show);
         };

@@ -2,6 +2,8 @@ package org.quorate.app.document;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -65,5 +67,18 @@ class DerivedTest {
         assertThat(slow.failure()).isEmpty();
         background.remove().run();
         assertThat(slow.value().orElseThrow()).hasSize(3);
+    }
+
+    @Test
+    void aFailureIsLoggedOnce() throws Exception {
+        background.clear();
+        Derived<Design, String> broken = new Derived<>(session, design -> design, _ -> {
+            throw new IllegalStateException("planted");
+        }, background::add, Runnable::run, Duration.ZERO, new SimpleBooleanProperty(true));
+        background.remove().run();
+        String text = broken.failureText().orElseThrow();
+        Files.delete(Path.of(text.replaceFirst(".*Details: ", "")));
+
+        assertThat(broken.failureText()).contains(text);
     }
 }
