@@ -48,6 +48,25 @@ public record TableChoices(ColumnMapping mapping, boolean included, Optional<Mac
         return new TableChoices(mapping, included, kind, changed, lines);
     }
 
+    public TableChoices withoutRole(String value) {
+        Map<String, RoleChoice> changed = new HashMap<>(roles);
+        changed.remove(key(value));
+        return new TableChoices(mapping, included, kind, changed, lines);
+    }
+
+    public boolean isRoleChosen(String value) {
+        return roles.containsKey(key(value));
+    }
+
+    /// Whether a value of the Role column states nothing, so that a failover pair makes its members nodes.
+    public static boolean leavesRoleOpen(String value) {
+        return TableWords.BUNDLED.isUnknown(value) && TableWords.BUNDLED.role(value).isEmpty();
+    }
+
+    public boolean importsPairs() {
+        return included && mapping.hasPairs();
+    }
+
     public TableChoices withLines(List<Integer> numbers, boolean imported) {
         Map<Integer, Boolean> changed = new HashMap<>(lines);
         numbers.forEach(number -> changed.put(number, imported));

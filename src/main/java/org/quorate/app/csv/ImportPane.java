@@ -130,14 +130,18 @@ final class ImportPane extends HBox {
     }
 
     private TableForm form(int at) {
-        return forms.computeIfAbsent(at, _ -> new TableForm(tables.get(at), change -> edit(at, change)));
+        return forms.computeIfAbsent(at, _ -> new TableForm(tables.get(at), importsPairs(), change -> edit(at, change)));
+    }
+
+    private boolean importsPairs() {
+        return tables.stream().anyMatch(TableChoices::importsPairs);
     }
 
     private void edit(int at, UnaryOperator<TableChoices> change) {
         TableChoices changed = change.apply(tables.get(at));
         if (!changed.equals(tables.get(at))) {
             tables.set(at, changed);
-            form(at).show(changed);
+            forms.forEach((index, form) -> form.show(tables.get(index), importsPairs()));
             show();
         }
     }

@@ -1,5 +1,6 @@
 package org.quorate.app.csv;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,19 +37,21 @@ final class TableForm extends VBox {
     private final Consumer<UnaryOperator<TableChoices>> edit;
     private final GridPane roles = grid(252, 160);
     private final GridPane general = grid(252, 160);
-    private final Map<String, ComboBox<RoleChoice>> roleBoxes = new HashMap<>();
+    /// An empty choice leaves the role to the failover pairs.
+    private final Map<String, ComboBox<Optional<RoleChoice>>> roleBoxes = new HashMap<>();
     private final Map<Integer, ComboBox<Target>> columnBoxes = new HashMap<>();
     private final ComboBox<Optional<MachineKind>> kind;
     private boolean updating;
+    private boolean hasPairs;
 
-    TableForm(TableChoices table, Consumer<UnaryOperator<TableChoices>> edit) {
+    TableForm(TableChoices table, boolean importsPairs, Consumer<UnaryOperator<TableChoices>> edit) {
         super(12);
         this.edit = edit;
         kind = choice("csv-kind", "Host or VM", KINDS, each -> each.map(known -> "Assume " + known.noun()).orElse("Automatic"),
                 chosen -> edit.accept(present -> present.withKind(chosen)));
         general.addRow(0, new Label("Host or VM, if a row does not specify it"), kind);
         getChildren().addAll(roles, columns(table.mapping()), general);
-        show(table);
+        show(table, importsPairs);
     }
 
     private static GridPane grid(int... widths) {
@@ -73,14 +76,16 @@ final class TableForm extends VBox {
         return grid;
     }
 
-    void show(TableChoices table) {
+    /// @param importsPairs whether any table of the file gives failover pairs
+    void show(TableChoices table, boolean importsPairs) {
         updating = true;
         Map<String, RoleChoice> meanings = table.roleValues();
         List<String> values = meanings.keySet().stream().limit(MOST_ROLES).toList();
-        if (!roleBoxes.keySet().equals(Set.copyOf(values))) {
+        if (!roleBoxes.keySet().equals(Set.copyOf(values)) || hasPairs != importsPairs) {
+            hasPairs = importsPairs;
             listRoles(values);
         }
-        roleBoxes.forEach((value, box) -> box.setValue(meanings.get(value)));
+        roleBoxes.forEach((value, box) -> box.setValue(shownRole(table, value, meanings)));
         columnBoxes.forEach((at, box) -> box.setValue(table.mapping().targets().get(at)));
         kind.setValue(table.kind());
         for (GridPane ofMachines : List.of(roles, general)) {
@@ -96,11 +101,31 @@ final class TableForm extends VBox {
         roles.addRow(0, Labels.of("Role in the file", "strong"), Labels.of("Role in the cluster", "strong"));
         for (String value : values) {
             String title = value.isEmpty() ? "Rows without a role" : value;
-            ComboBox<RoleChoice> box = choice("csv-role-" + roleBoxes.size(), "Role for " + title, RoleChoice.all(), RoleChoice::title,
-                    chosen -> edit.accept(table -> chosen.equals(table.roleValues().get(value)) ? table : table.withRole(value, chosen)));
+            List<Optional<RoleChoice>> choices = new ArrayList<>(RoleChoice.all().stream().map(Optional::of).toList());
+            if (mayFollowPairs(value)) {
+                choices.add(Optional.empty());
+            }
+            ComboBox<Optional<RoleChoice>> box = choice("csv-role-" + roleBoxes.size(), "Role for " + title, choices,
+                    each -> each.map(RoleChoice::title).orElse("Node if in a pair"),
+                    chosen -> edit.accept(table -> withRole(table, value, chosen)));
             roleBoxes.put(value, box);
             roles.addRow(roleBoxes.size(), new Label(title), box);
         }
+    }
+
+    private boolean mayFollowPairs(String value) {
+        return hasPairs && TableChoices.leavesRoleOpen(value);
+    }
+
+    private Optional<RoleChoice> shownRole(TableChoices table, String value, Map<String, RoleChoice> meanings) {
+        return mayFollowPairs(value) && !table.isRoleChosen(value) ? Optional.empty() : Optional.ofNullable(meanings.get(value));
+    }
+
+    private TableChoices withRole(TableChoices table, String value, Optional<RoleChoice> chosen) {
+        if (chosen.equals(shownRole(table, value, table.roleValues()))) {
+            return table;
+        }
+        return chosen.map(role -> table.withRole(value, role)).orElseGet(() -> table.withoutRole(value));
     }
 
     private <T> ComboBox<T> choice(String id, String description, List<T> items, Function<T, String> title, Consumer<T> chosen) {

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
@@ -18,10 +19,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
+import org.quorate.compose.hosts.Role;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.Host;
+import org.quorate.spreadsheet.RoleChoice;
 import org.quorate.spreadsheet.XlsxWriter;
 
 @ExtendWith(WindowExtension.class)
@@ -78,6 +81,32 @@ class CsvImportTest {
 
         assertThat(window.design().topology().all(ClusterNode.class)).extracting(Element::name).contains("node1", "db1")
                 .doesNotContain("db2");
+    }
+
+    @Test
+    void theRoleListShowsThatPairsCreateNodesAndNoneOverridesIt(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        List<String> texts = new ArrayList<>();
+        window.dialogs().willOpen(Files.writeString(window.home().resolve("hosts.csv"), "Name,Partner\na,b\nb,a\n"));
+        window.dialogs().willFill(pane -> {
+            ScrollPane form = (ScrollPane) pane.getChildrenUnmodifiable().getFirst();
+            ComboBox<?> role = (ComboBox<?>) form.getContent().lookup("#csv-role-0");
+            texts.add(shownText(role));
+            texts.add(((Label) pane.lookup("#csv-summary")).getText());
+            role.getSelectionModel().select(RoleChoice.all().indexOf(new RoleChoice(Optional.of(Role.NONE))));
+        });
+        window.dialogs().willAnswer("Import");
+        window.run(Command.IMPORT_INTO);
+        window.settle();
+
+        assertThat(texts.getFirst()).isEqualTo("Node if in a pair");
+        assertThat(texts.getLast()).contains("2 cluster nodes");
+        assertThat(window.design().topology().named(Host.class, "a")).isPresent();
+        assertThat(window.design().topology().all(ClusterNode.class)).hasSize(3);
+    }
+
+    private static <T> String shownText(ComboBox<T> box) {
+        return box.getConverter().toString(box.getValue());
     }
 
     @Test
