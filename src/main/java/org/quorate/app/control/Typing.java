@@ -1,6 +1,7 @@
 package org.quorate.app.control;
 
 import javafx.css.PseudoClass;
+import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.TextInputControl;
 
@@ -19,6 +20,15 @@ public final class Typing {
     public static boolean isRefused(Scene scene) {
         return scene.getRoot().lookupAll(".text-input").stream()
                 .anyMatch(field -> field.isVisible() && field.getPseudoClassStates().contains(PseudoClass.getPseudoClass("refused")));
+    }
+
+    /// Takes the texts of all fields of a form, which may have left its scene.
+    public static void endIn(Node form) {
+        for (Node field : form.lookupAll(".text-input")) {
+            if (field.getProperties().get(Typing.class) instanceof Runnable take) {
+                take.run();
+            }
+        }
     }
 
     /// Takes the text of the field that has the keyboard. Typing goes on where it was.

@@ -77,6 +77,12 @@ final class GoalDetails extends VBox {
         remedy.clear();
     }
 
+    /// Applies the entered values before the user turns to something else. Returns false if one is refused, so the content must stay.
+    boolean leave() {
+        // A disabled panel belongs to an earlier design.
+        return isDisable() || answers.apply(this);
+    }
+
     void showText(String title, String text) {
         begin(title, Optional.empty());
         note(text);
@@ -105,7 +111,9 @@ final class GoalDetails extends VBox {
         boolean isRequired = editing.isRequired(focus.row(), kind);
         CheckBox box = GoalControls.box("goal-required", "Must survive any " + focus.noun(), isRequired);
         box.setOnAction(_ -> {
-            editing.toggle(focus.row(), kind);
+            if (leave()) {
+                editing.toggle(focus.row(), kind);
+            }
             box.setSelected(editing.isRequired(focus.row(), kind));
         });
         add(box);
@@ -205,8 +213,10 @@ final class GoalDetails extends VBox {
     private Node failureLink(CellFocus other) {
         String loss = other.trial().filter(trial -> trial.effect().mayLoseData()).map(_ -> " (" + GoalTable.DATA_LOSS + ")").orElse("");
         Hyperlink link = link("goal-other", other.title() + loss, () -> {
-            show(other);
-            requestFocus();
+            if (leave() && !isDisable()) {
+                show(other);
+                requestFocus();
+            }
         });
         other.verdict().map(Verdicts::icon).ifPresent(link::setGraphic);
         return link;

@@ -2,6 +2,7 @@ package org.quorate.app.goals;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import javafx.beans.property.DoubleProperty;
 import javafx.beans.property.SimpleDoubleProperty;
@@ -53,9 +54,10 @@ final class GoalGrid extends ScrollPane {
     record Position(int line, int column) {
     }
 
+    /// @param leave  runs before the user chooses another cell, and can refuse that
     /// @param moved  runs after the user has chosen another cell
     /// @param toggle requires or releases the current cell
-    record Requests(Runnable moved, Runnable toggle, Runnable play) {
+    record Requests(BooleanSupplier leave, Runnable moved, Runnable toggle, Runnable play) {
     }
 
     GoalGrid(Requests requests) {
@@ -167,8 +169,10 @@ final class GoalGrid extends ScrollPane {
     }
 
     private void move(int down, int right) {
-        select(current.line() + down, current.column() + right);
-        requests.moved().run();
+        if (requests.leave().getAsBoolean()) {
+            select(current.line() + down, current.column() + right);
+            requests.moved().run();
+        }
     }
 
     private void markAll() {

@@ -37,7 +37,11 @@ final class GoalsFooter extends HBox {
     private Node scenarios(GoalOverview overview) {
         Label result = Labels.of(overview.scenarios());
         overview.scenarioVerdict().map(Verdicts::icon).ifPresent(result::setGraphic);
-        Hyperlink show = GoalControls.link("goals-scenarios", "Show", () -> details.showScenarios(overview));
+        Hyperlink show = GoalControls.link("goals-scenarios", "Show", () -> {
+            if (details.leave()) {
+                details.showScenarios(overview);
+            }
+        });
         show.setVisible(overview.scenarioVerdict().isPresent());
         VBox box = new VBox(6, Labels.of("Scenarios", "goal-section"), GoalControls.withLink(result, show));
         box.setMinWidth(220);

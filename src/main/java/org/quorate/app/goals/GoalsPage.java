@@ -38,7 +38,7 @@ final class GoalsPage extends BorderPane {
     private final GoalEditing editing;
     private final GoalNavigation navigation;
     private final GoalsHeader header;
-    private final GoalGrid grid = new GoalGrid(new GoalGrid.Requests(this::moved, this::toggle, this::play));
+    private final GoalGrid grid = new GoalGrid(new GoalGrid.Requests(this::leave, this::moved, this::toggle, this::play));
     private final GoalsFooter footer;
     private final GoalDetails details;
     private final PauseTransition patience = new PauseTransition(Derived.PATIENCE);
@@ -79,7 +79,12 @@ final class GoalsPage extends BorderPane {
         setRight(side);
         patience.setOnFinished(_ -> dim());
         task.listen(this::update);
-        parentProperty().subscribe((_, parent) -> task.setShown(parent != null));
+        parentProperty().subscribe((_, parent) -> {
+            if (parent == null) {
+                leave();
+            }
+            task.setShown(parent != null);
+        });
         reset();
     }
 
@@ -104,12 +109,17 @@ final class GoalsPage extends BorderPane {
     /// Goes to the worst cell of a service, unless its row is current.
     void reveal(String service) {
         lineOf(service).filter(line -> line != grid.current().line()).ifPresent(line -> {
-            selectWorst(IntStream.of(line));
-            moved();
+            if (leave()) {
+                selectWorst(IntStream.of(line));
+                moved();
+            }
         });
     }
 
     void showWorstCell() {
+        if (!leave()) {
+            return;
+        }
         isChosen = false;
         isAsking = false;
         if (shown.isPresent()) {
@@ -121,6 +131,9 @@ final class GoalsPage extends BorderPane {
 
     /// Lists the missing data of all goals, until it is complete or the user chooses a cell.
     void askForMissingData() {
+        if (!leave()) {
+            return;
+        }
         isAsking = true;
         if (shown.isPresent()) {
             explain();
@@ -192,6 +205,10 @@ final class GoalsPage extends BorderPane {
                 .min(Comparator.comparingInt(rank)).ifPresent(worst -> grid.select(worst.line(), worst.column()));
     }
 
+    private boolean leave() {
+        return details.leave();
+    }
+
     private void moved() {
         isChosen = true;
         isAsking = false;
@@ -217,7 +234,9 @@ final class GoalsPage extends BorderPane {
 
     private void toggle() {
         isChosen = true;
-        row().ifPresent(row -> editing.toggle(row, kind()));
+        if (leave()) {
+            row().ifPresent(row -> editing.toggle(row, kind()));
+        }
     }
 
     private void play() {

@@ -9,6 +9,7 @@ import java.util.function.UnaryOperator;
 import javafx.application.Platform;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;
+import javafx.scene.Parent;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Hyperlink;
@@ -22,6 +23,7 @@ import org.quorate.agents.AgentCatalogue;
 import org.quorate.analysis.Facts;
 import org.quorate.app.control.Buttons;
 import org.quorate.app.control.Labels;
+import org.quorate.app.control.Typing;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.goals.answer.NewAnswers.Creation;
 import org.quorate.app.inspector.editor.Editor;
@@ -36,7 +38,7 @@ import org.quorate.simulate.goal.Assumption;
 import org.quorate.text.Ranges;
 import org.quorate.text.Sentence;
 
-/// Asks for one fact, of one object or of several alike. Apply or Enter applies the values of all cards, as one undo step.
+/// Asks for one fact, of one object or of several alike. Apply, Enter or leaving applies all cards, as one undo step.
 final class AnswerCard extends VBox {
 
     private static final PseudoClass REFUSED = PseudoClass.getPseudoClass("refused");
@@ -180,20 +182,25 @@ final class AnswerCard extends VBox {
         warning.setVisible(isAvoided);
     }
 
-    /// A change of the design replaces all cards, so none may keep a value back.
     private void apply() {
-        if (getParent() == null) {
-            return;
+        if (getParent() != null) {
+            apply.requestFocus();
+            applyAll(getParent(), session);
         }
-        // A text field gives up its value when it loses the focus.
-        apply.requestFocus();
+    }
+
+    /// A change of the design replaces all cards, so none may keep a value back.
+    ///
+    /// @return false if a value is refused; its field then shows the reason and has the focus
+    static boolean applyAll(Parent panel, DesignSession session) {
         List<Edit> edits = new ArrayList<>();
-        for (Node sibling : getParent().getChildrenUnmodifiable()) {
-            if (sibling instanceof AnswerCard card) {
+        for (Node child : panel.getChildrenUnmodifiable()) {
+            if (child instanceof AnswerCard card) {
+                Typing.endIn(card.form);
                 Optional<Node> refused = card.refusedField();
                 if (refused.isPresent()) {
                     refused.get().requestFocus();
-                    return;
+                    return false;
                 }
                 edits.addAll(card.earlier);
                 if (card.isChanged) {
@@ -205,6 +212,7 @@ final class AnswerCard extends VBox {
         if (!edits.isEmpty()) {
             session.commit(edits.size() == 1 ? edits.getFirst() : together);
         }
+        return true;
     }
 
     private Optional<Node> refusedField() {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import javafx.scene.Node;
+import javafx.scene.Parent;
 import javafx.scene.layout.VBox;
 import org.quorate.analysis.Lazy;
 import org.quorate.app.control.Labels;
@@ -45,6 +46,11 @@ public final class Answers {
         UnstatedFacts unstated = new UnstatedFacts(session.facts());
         return cells.stream().anyMatch(cell -> !cell.conditions().isEmpty()) || !unstated.of(cells).isEmpty()
                 || !unstated.capacities().isEmpty();
+    }
+
+    /// Puts the values on the cards of a panel into the design; false if one is refused.
+    public boolean apply(Parent panel) {
+        return AnswerCard.applyAll(panel, session);
     }
 
     public List<Node> cards(List<GoalCell> cells) {

@@ -134,6 +134,40 @@ class AnswersTest {
     }
 
     @Test
+    void aClickOnAnotherCellAppliesATypedValueOrIsRefused() throws Exception {
+        show("[host, site]", "[host], within: 300", "ocf:heartbeat:apache', parameters: {configfile: /etc/httpd/conf/httpd.conf}",
+                "ocf:heartbeat:pgsql'");
+        TextField start = window.lookup("#answer-times #field-start .text-field").query();
+        Frames.after(() -> {
+            start.requestFocus();
+            start.setText("soon");
+        });
+        window.clickOn("#goal-0-crash");
+        window.settle();
+        assertThat(currentCell()).contains("Host");
+        assertThat(window.labels("#goal-details .field-error")).anyMatch(reason -> !reason.isEmpty());
+        assertThat(start.getText()).isEqualTo("soon");
+
+        Frames.after(() -> start.setText("20"));
+        window.clickOn("#goal-0-crash");
+        window.settle();
+        assertThat(window.design().topology().named(Primitive.class, "httpd").orElseThrow().times())
+                .isEqualTo(new TypicalTimes(Optional.of(20), Optional.empty(), Optional.empty()));
+        assertThat(window.session().steps()).hasSize(1);
+        assertThat(currentCell()).contains("Crash");
+    }
+
+    @Test
+    void anotherViewAppliesAnAnswer() throws Exception {
+        show();
+        fire("#answer-new-1");
+        window.run(Command.VIEW_HARDWARE);
+        window.settle();
+
+        assertThat(window.session().steps()).containsExactly("Set location of qnetd");
+    }
+
+    @Test
     void theLinksOfTheFindingsPanelAndTheFooterEndAtTheField() throws Exception {
         window.open(design("two-rooms"));
         window.checkGoals();
