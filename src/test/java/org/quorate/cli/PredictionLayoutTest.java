@@ -69,21 +69,21 @@ class PredictionLayoutTest {
                 Quorum           Kept       Kept      Kept      Kept       Kept       Kept
                 Fencing          VM stop    Level 1   Level 1   –          –          Level 3
 
-                SERVICE          SITE        NODES
-                db-3             Stops       63 s + ?
-                  failure        hall-1      node2
-                  goal                       met if…
-                web-1 and web-2  Stops       63 s
-                  failure        hall-1      node3
-                  goal                       met
-                mail-4           Stops       63 s
-                  failure        hall-1      node3
-                  goal                       met
-                backup-1…2       Stops       No outage
+                SERVICE          SITE          NODES
+                db-3             Stops         63 s + ?
+                  failure        hall-1        node2
+                  goal                         met if…
+                web-1 and web-2  Stops         63 s
+                  failure        hall-1        node3
+                  goal                         met
+                mail-4           Stops         63 s
+                  failure        hall-1        node3
+                  goal                         met
+                backup-1…2       Stops         No outage
                   failure        hall-1
-                  goal                       met
-                Quorum           Lost        Kept
-                Fencing          Not fenced  Level 1
+                  goal                         met
+                Quorum           Lost          Kept
+                Fencing          No node left  Level 1
 
                 Met if:  db-3 starts within 9 s.
                 Slowest failover: about 231 s (web-2, if rack-a fails).

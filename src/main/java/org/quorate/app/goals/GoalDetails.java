@@ -241,8 +241,17 @@ final class GoalDetails extends VBox {
     }
 
     void showFencing(GoalColumn column) {
-        if (column.lacksQuorumToFence()) {
-            showText("No node can fence if " + column.withoutQuorum().getFirst().phrase(), "Reason: no partition has quorum.");
+        Optional<GoalFailure> inquorate = column.withoutQuorumToFence();
+        if (inquorate.isPresent()) {
+            showText("No node can fence if " + inquorate.get().phrase(), "Reason: no partition has quorum.");
+            return;
+        }
+        Optional<GoalFailure> total = column.withoutNodeToFence();
+        if (total.isPresent()) {
+            boolean isPlace = new ClusterRows(editing.session().facts()).containsAllNodes(total.get());
+            showText("No cluster node is left if " + total.get().phrase(),
+                    "Reason: all cluster nodes %s. No node remains to vote or to fence."
+                            .formatted(isPlace ? "are located in " + total.get().label() : "go down with this failure"));
             return;
         }
         column.hardestFencing().ifPresentOrElse(fencing -> {

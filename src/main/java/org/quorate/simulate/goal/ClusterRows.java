@@ -2,6 +2,7 @@ package org.quorate.simulate.goal;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
@@ -9,8 +10,12 @@ import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.Votes;
+import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
+import org.quorate.model.Host;
+import org.quorate.model.Rack;
 import org.quorate.model.SiteLink;
+import org.quorate.model.VirtualMachine;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.text.Count;
 
@@ -82,13 +87,39 @@ public record ClusterRows(Facts facts) {
         return new Entry("Fencing", "highest level needed");
     }
 
-    /// Returns the level and its method, or `Not fenced` with a node that cannot be fenced or with the lack of quorum.
+    /// Returns the level and its method, or `Not fenced` with a node that cannot be fenced or with the lack of quorum. If the whole
+    /// cluster is lost, it names the cause.
     public Entry fencing(GoalColumn column) {
-        if (column.lacksQuorumToFence()) {
+        if (column.withoutQuorumToFence().isPresent()) {
             return new Entry("Not fenced", "no quorum");
+        }
+        Optional<GoalFailure> total = column.withoutNodeToFence();
+        if (total.isPresent()) {
+            return new Entry("No node left", totalLoss(column.kind(), total.get()));
         }
         boolean losesGuest = column.kind() == FailureKind.CRASH && facts.nodes().of(Node.Kind.GUEST).findAny().isPresent();
         return column.hardestFencing().map(this::fencing).orElse(losesGuest ? new Entry("VM stop", "") : NOTHING);
+    }
+
+    private String totalLoss(FailureKind kind, GoalFailure failure) {
+        return switch (kind) {
+            case SITE, RACK -> (containsAllNodes(failure) ? "all in " : "all need ") + failure.label();
+            case HOST, POWER, STORAGE, NETWORK -> "all need " + failure.label();
+            case CRASH, NODES, RETURN, COLD_START -> failure.label();
+        };
+    }
+
+    /// Whether every cluster node is located in a failed place. Others can fail with it through their power or storage.
+    public boolean containsAllNodes(GoalFailure failure) {
+        List<ElementId> failed = failure.parts().stream().filter(part -> part.aspect() == Part.Aspect.WHOLE).map(Part::element).toList();
+        return facts.nodes().clusterNodes().stream().allMatch(node -> isIn(node.machine(), failed));
+    }
+
+    private boolean isIn(Optional<ElementId> element, List<ElementId> places) {
+        Optional<ElementId> host = facts.topology().find(element, VirtualMachine.class).flatMap(VirtualMachine::place).or(() -> element);
+        Optional<ElementId> rack = facts.topology().find(host, Host.class).flatMap(Host::place).or(() -> host);
+        Optional<ElementId> site = facts.topology().find(rack, Rack.class).flatMap(Rack::site);
+        return Stream.of(host, rack, site).flatMap(Optional::stream).anyMatch(places::contains);
     }
 
     private Entry fencing(FencingOutcome outcome) {

@@ -129,7 +129,8 @@ public final class GoalSearch {
         List<GoalFailure> withoutQuorum = failures.stream().filter(each -> !plan(each).isQuorate()).toList();
         List<GoalFailure> inDoubt = withoutQuorum.isEmpty()
                 ? worstCases.computeIfAbsent(kind, this::worstCases).get().withoutQuorum(Set.copyOf(failures)) : List.of();
-        return new GoalColumn(kind, failures, withoutQuorum, inDoubt,
+        List<GoalFailure> withoutNodes = withoutQuorum.stream().filter(each -> plan(each).membership().up().isEmpty()).toList();
+        return new GoalColumn(kind, failures, withoutQuorum, withoutNodes, inDoubt,
                 failures.stream().map(this::plan).filter(FencingPlan::isQuorate).flatMap(plan -> plan.duties().stream())
                         .map(whatIf().fencingStage()::result).max(BY_DIFFICULTY));
     }

@@ -8,6 +8,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.quorate.Designs;
 import org.quorate.analysis.Facts;
 import org.quorate.drawing.goals.GoalOverview;
 import org.quorate.model.Design;
@@ -75,6 +76,18 @@ class TwoBuildingsTest {
 
         assertThat(rows.quorum(matrix.columns().getFirst(), matrix)).isEqualTo(new ClusterRows.Entry("Kept", "as assumed"));
         assertThat(rows.fencing(matrix.columns().getLast())).isEqualTo(new ClusterRows.Entry("Not fenced", "no quorum"));
+    }
+
+    @Test
+    void aFailureThatTakesAllNodesIsNoFaultOfFencing() {
+        Design design = Designs.cluster().site("hall").rack("r1", "hall").feed("mains").hosts(3).fenceEach().resource("web")
+                .place("host1", "r1").place("host2", "r1").place("host3", "r1")
+                .supplies("host1", "mains", "mains").supplies("host2", "mains", "mains").supplies("host3", "mains", "mains").design();
+        Facts facts = Facts.of(design.topology());
+        GoalMatrix matrix = GoalSearch.of(facts).matrix(design, LocalDate.EPOCH, List.of(FailureKind.POWER, RACK, SITE));
+
+        assertThat(matrix.columns()).map(new ClusterRows(facts)::fencing).allMatch(entry -> entry.value().equals("No node left"))
+                .map(ClusterRows.Entry::detail).containsExactly("all need mains", "all in r1", "all in hall");
     }
 
     @Test
