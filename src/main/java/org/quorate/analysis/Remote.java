@@ -24,11 +24,16 @@ public record Remote(Node node, Primitive resource) {
 
     /// The address that the design writes down; empty: the node's name is the address.
     public Optional<String> writtenAddress() {
-        return option(addressOption());
+        return writtenAddressOf(resource);
+    }
+
+    /// The same for the connection of a remote node, or the VM of a guest node.
+    public static Optional<String> writtenAddressOf(Primitive resource) {
+        return resource.isRemoteConnection() ? resource.parameter("server") : resource.meta("remote-addr");
     }
 
     public String port() {
-        return option(portOption()).orElse(DEFAULT_PORT);
+        return (isGuest() ? resource.meta(portOption()) : resource.parameter(portOption())).orElse(DEFAULT_PORT);
     }
 
     /// What the address is called: a parameter of the connection, or a meta attribute of the VM.
@@ -38,10 +43,6 @@ public record Remote(Node node, Primitive resource) {
 
     public String portOption() {
         return isGuest() ? "remote-port" : "port";
-    }
-
-    private Optional<String> option(String name) {
-        return isGuest() ? resource.meta(name) : resource.parameter(name);
     }
 
     private boolean isGuest() {

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Addresses;
+import org.quorate.compose.cabling.PortEdits;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
@@ -34,15 +35,11 @@ public final class ConnectionPorts {
                 topology.all(ClusterNode.class).flatMap(node -> topology.find(node.machine(), Machine.class).stream()).toList();
         shared = topology.all(Network.class).map(Network::id)
                 .filter(network -> !members.isEmpty()
-                        && members.stream().allMatch(member -> portsOn(member, network).findAny().isPresent()))
+                        && members.stream().allMatch(member -> !PortEdits.portsOn(member, network).isEmpty()))
                 .collect(Collectors.toSet());
     }
 
     /// @param resource the connection of a remote node, or the VM resource of a guest node
-    static Optional<String> address(Primitive resource) {
-        return resource.isRemoteConnection() ? resource.parameter("server") : resource.meta("remote-addr");
-    }
-
     public static Primitive withAddress(Primitive resource, String address) {
         Optional<Value> value = Optional.of(Value.of(address));
         return resource.isRemoteConnection() ? resource.withInstanceAttributes(NvSet.with(resource.instanceAttributes(), "server", value))
@@ -60,7 +57,7 @@ public final class ConnectionPorts {
 
     /// Returns the port address that suits a connection best.
     public Optional<String> portAddress(Machine machine) {
-        return networks(Optional.of(machine)).stream().flatMap(network -> portsOn(machine, network.id()))
+        return networks(Optional.of(machine)).stream().flatMap(network -> PortEdits.portsOn(machine, network.id()).stream())
                 .flatMap(port -> port.fixedAddress().stream()).map(Addresses::plain).findFirst();
     }
 
@@ -87,9 +84,5 @@ public final class ConnectionPorts {
 
     private Optional<Boolean> contains(Port port, String address) {
         return topology.find(port.network(), Network.class).flatMap(Network::subnet).flatMap(subnet -> Addresses.isIn(address, subnet));
-    }
-
-    private static Stream<Port> portsOn(Machine machine, ElementId network) {
-        return machine.ports().stream().filter(port -> port.network().equals(network));
     }
 }

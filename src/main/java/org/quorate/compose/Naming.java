@@ -41,7 +41,7 @@ public final class Naming {
 
     /// Unless the design was imported, [GeneratedValues] and the generated names of groups, clones and bundles follow.
     public static Verdict of(Design design, ElementId id, String name) {
-        return of(design, id, name, true, Deployment.isImported(design.topology()));
+        return of(design, id, name, true, DesignOrigin.isImported(design.topology()));
     }
 
     /// For a cluster that may be deployed, where files and images keep their names.
@@ -51,7 +51,7 @@ public final class Naming {
 
     /// For the element alone: so a node gets another name than its machine.
     public static Verdict alone(Design design, ElementId id, String name) {
-        return of(design, id, name, false, Deployment.isImported(design.topology()));
+        return of(design, id, name, false, DesignOrigin.isImported(design.topology()));
     }
 
     private static Verdict of(Design design, ElementId id, String name, boolean asOne, boolean isDeployed) {

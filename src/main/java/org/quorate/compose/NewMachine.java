@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.MachineRole;
 import org.quorate.analysis.Reconnection;
+import org.quorate.analysis.Remote;
 import org.quorate.fencing.ReconnectDefaults;
 import org.quorate.model.AgentName;
 import org.quorate.model.ClusterNode;
@@ -105,7 +106,7 @@ final class NewMachine {
 
     /// A host that has ports also needs one in the network of its connection address.
     private Host withConnectionPort(Host host, Primitive connection) {
-        Optional<String> address = ConnectionPorts.address(connection);
+        Optional<String> address = Remote.writtenAddressOf(connection);
         Optional<ElementId> network = address.flatMap(draft.facts().endpoints()::network);
         if (network.isEmpty() || host.ports().isEmpty() || host.ports().stream().anyMatch(port -> port.network().equals(network.get()))) {
             return host;

@@ -3,6 +3,7 @@ package org.quorate.compose;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.analysis.Remote;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
@@ -38,14 +39,14 @@ public final class NodeAddresses {
 
     /// Returns the resource with the new address of its port, or the machine with the new address of its connection.
     private static Optional<Element> followConnection(Primitive old, Topology before, Topology after) {
-        Optional<String> address = ConnectionPorts.address(old);
+        Optional<String> address = Remote.writtenAddressOf(old);
         Optional<Primitive> resource = after.find(old.id(), Primitive.class).filter(now -> now.machine().equals(old.machine()));
         Optional<Machine> machine = after.find(old.machine(), Machine.class);
         if (address.isEmpty() || resource.isEmpty() || machine.isEmpty()) {
             return Optional.empty();
         }
         List<Port> oldPorts = before.find(old.machine(), Machine.class).map(Machine::ports).orElse(List.of());
-        Optional<String> written = ConnectionPorts.address(resource.get());
+        Optional<String> written = Remote.writtenAddressOf(resource.get());
         if (written.equals(address)) {
             String followed = followed(address.get(), oldPorts, machine.get().ports());
             return followed.equals(address.get()) ? Optional.empty() : Optional.of(ConnectionPorts.withAddress(resource.get(), followed));

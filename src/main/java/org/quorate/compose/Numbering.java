@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.quorate.address.IpAddress;
 import org.quorate.address.Subnet;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Remote;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Corosync;
 import org.quorate.model.Design;
@@ -87,7 +88,7 @@ public final class Numbering {
     private void addConnections(String title, List<Primitive> resources, int number) {
         String likely = resources.stream().flatMap(resource -> ports.networks(machine(resource)).stream())
                 .flatMap(network -> host(network, number).stream()).findFirst().orElse("10.0.0." + number);
-        add(title, resources, resource -> ConnectionPorts.address((Primitive) resource),
+        add(title, resources, resource -> Remote.writtenAddressOf((Primitive) resource),
                 resource -> machine((Primitive) resource).flatMap(ports::portAddress), likely,
                 (resource, address) -> ConnectionPorts.withAddress((Primitive) resource, address));
     }
@@ -171,7 +172,7 @@ public final class Numbering {
                     String address = (kept.test(i) ? row.drawn().apply(element) : Optional.<String>empty()).orElseGet(next::next);
                     changed.put(element.id(), row.write().apply(changed.getOrDefault(element.id(), element), address));
                     if (element instanceof Primitive resource) {
-                        machine(resource).map(machine -> ports.following(machine, ConnectionPorts.address(resource), address))
+                        machine(resource).map(machine -> ports.following(machine, Remote.writtenAddressOf(resource), address))
                                 .ifPresent(machine -> changed.put(machine.id(), machine));
                     }
                 }
@@ -191,7 +192,7 @@ public final class Numbering {
             if (element instanceof Primitive resource) {
                 machine(resource).ifPresent(machine -> {
                     machine.ports().forEach(port -> port.fixedAddress().ifPresent(used::add));
-                    ports.portFor(machine, ConnectionPorts.address(resource), first).flatMap(Port::address).ifPresent(used::remove);
+                    ports.portFor(machine, Remote.writtenAddressOf(resource), first).flatMap(Port::address).ifPresent(used::remove);
                 });
             } else {
                 row.drawn().apply(element).ifPresent(used::remove);

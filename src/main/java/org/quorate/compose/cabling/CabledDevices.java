@@ -135,7 +135,7 @@ final class CabledDevices {
     }
 
     private static boolean hasPort(Element device, CableRow row) {
-        return !CablingDraft.portsOn(device, row.id()).isEmpty();
+        return !PortEdits.portsOn(device, row.id()).isEmpty();
     }
 
     /// Returns the row of a BMC or PDU: that of its port, else that of its address, else the first management network.
@@ -154,7 +154,7 @@ final class CabledDevices {
     /// Whether a network is for Fibre Channel, which has no IP addresses and shares no switch with Ethernet.
     boolean isFibreChannel(Network network) {
         List<SharedStorage> users = topology.all(SharedStorage.class)
-                .filter(array -> array.ports().isEmpty() || !CablingDraft.portsOn(array, network.id()).isEmpty()).toList();
+                .filter(array -> array.ports().isEmpty() || !PortEdits.portsOn(array, network.id()).isEmpty()).toList();
         return network.purpose() == Network.Purpose.STORAGE && !users.isEmpty()
                 && users.stream().allMatch(array -> array.protocol().filter("FC"::equalsIgnoreCase).isPresent());
     }

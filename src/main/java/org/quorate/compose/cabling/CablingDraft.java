@@ -65,12 +65,7 @@ final class CablingDraft {
         return Stream.concat(PortEdits.ports(element).stream(), bmc.stream()).toList();
     }
 
-    /// Returns the ports of an element on one network, without that of its BMC.
-    static List<Port> portsOn(Element element, ElementId network) {
-        return PortEdits.ports(element).stream().filter(port -> port.network().equals(network)).toList();
-    }
-
     static List<ElementId> switchesOn(Element element, ElementId network) {
-        return portsOn(element, network).stream().flatMap(port -> port.through().stream()).distinct().toList();
+        return PortEdits.portsOn(element, network).stream().flatMap(port -> port.through().stream()).distinct().toList();
     }
 }

@@ -7,7 +7,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.Remote;
 import org.quorate.compose.ConnectionPorts;
-import org.quorate.compose.Deployment;
+import org.quorate.compose.DesignOrigin;
 import org.quorate.model.Machine;
 import org.quorate.model.Network;
 import org.quorate.model.Port;
@@ -35,7 +35,7 @@ final class ConnectionAddresses {
 
     /// An imported cluster already reaches these nodes by name, and a new address would break their connections.
     void assign(List<CableRow> rows) {
-        if (Deployment.isImported(draft.original())) {
+        if (DesignOrigin.isImported(draft.original())) {
             return;
         }
         ConnectionPorts ports = new ConnectionPorts(draft.result().topology());
@@ -67,7 +67,7 @@ final class ConnectionAddresses {
                 .flatMap(network -> rows.stream().filter(each -> each.id().equals(network) && each.subnet().isPresent())).findFirst();
         Optional<String> address = row.flatMap(each -> addresses.take(each, List.of()));
         if (address.isPresent()) {
-            List<Port> own = CablingDraft.portsOn(machine, row.orElseThrow().id());
+            List<Port> own = PortEdits.portsOn(machine, row.orElseThrow().id());
             Port port = new Port(row.orElseThrow().id(), own.stream().findFirst().flatMap(Port::through), address);
             draft.put(own.isEmpty() ? machine.withPorts(List.of(port))
                     : PortEdits.with(machine, Part.port(machine.id(), machine.ports().indexOf(own.getFirst()) + 1), Optional.of(port)));

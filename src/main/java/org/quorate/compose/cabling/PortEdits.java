@@ -33,6 +33,11 @@ public final class PortEdits {
         };
     }
 
+    /// Returns the ports of an element on one network, without that of its BMC.
+    public static List<Port> portsOn(Element element, ElementId network) {
+        return ports(element).stream().filter(port -> port.network().equals(network)).toList();
+    }
+
     public static Optional<Port> find(Element element, Part port) {
         if (port.aspect() == Part.Aspect.CONTROLLER) {
             return element instanceof Host host ? host.controller().flatMap(ManagementController::port) : Optional.empty();

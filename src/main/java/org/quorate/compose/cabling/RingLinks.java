@@ -78,7 +78,7 @@ final class RingLinks {
 
     private Optional<String> portAddress(ClusterNode node, CableRow row) {
         return draft.original().find(node.machine(), Machine.class).stream()
-                .flatMap(machine -> CablingDraft.portsOn(machine, row.id()).stream()).flatMap(port -> port.fixedAddress().stream())
+                .flatMap(machine -> PortEdits.portsOn(machine, row.id()).stream()).flatMap(port -> port.fixedAddress().stream())
                 .findFirst();
     }
 

@@ -169,7 +169,7 @@ final class RowProposal {
 
     /// A network that has cables keeps their pattern.
     private CableRow withPattern(CableRow row) {
-        boolean hasBonds = topology.all(Host.class).anyMatch(host -> CablingDraft.portsOn(host, row.id()).size() > 1);
+        boolean hasBonds = topology.all(Host.class).anyMatch(host -> PortEdits.portsOn(host, row.id()).size() > 1);
         boolean isRedundant = row.purpose() == Network.Purpose.MANAGEMENT ? separatesPdus(row)
                 : hasBonds || (!isCabled(row) && (row.network().bonded() || needsBonds(row)));
         if (isInEachRack(row)) {

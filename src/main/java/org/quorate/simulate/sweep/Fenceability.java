@@ -89,7 +89,7 @@ public record Fenceability(FencingMatrix matrix, List<NodeFenceability> nodes, L
                     names(node -> node.exceptions().contains(each)));
         }
         addNames(sentences, "The design lacks data to confirm that %s can be fenced.", names(node -> node.kind() == Kind.UNKNOWN));
-        NodeFenceability.assumption(nodes).ifPresent(clause -> sentences.add("The design does not specify %s.".formatted(clause)));
+        addNames(sentences, "The design does not specify the %s of the fence device.", NodeFenceability.unknown(nodes));
         guests().ifPresent(sentences::add);
         return sentences;
     }

@@ -11,7 +11,6 @@ import org.quorate.analysis.Verdict;
 import org.quorate.analysis.Verdict.Cause;
 import org.quorate.analysis.Verdict.Kind;
 import org.quorate.text.Count;
-import org.quorate.text.Names;
 
 /// Whether one cluster node or remote node can be fenced, in the words that every part of the window uses.
 ///
@@ -69,16 +68,19 @@ public record NodeFenceability(ByDevice row, List<FencingCase> exceptions) {
             return Optional
                     .of(conditions.size() == 1 ? "if " + conditions.getFirst() : "under " + Count.of(conditions.size(), "condition"));
         }
-        return exception(nodes).or(() -> unknown(nodes));
+        return exception(nodes).or(() -> unknown(nodes).stream().findFirst().map(fact -> fact + " unknown"));
     }
 
-    /// Returns the reason for a question mark.
-    private static Optional<String> unknown(List<NodeFenceability> nodes) {
+    /// Returns the facts about the fence devices that the design lacks, the most important one first.
+    static List<String> unknown(List<NodeFenceability> nodes) {
+        List<String> lacking = new ArrayList<>();
         if (nodes.stream().anyMatch(node -> node.row.verdict().has(Cause.POWER_UNKNOWN))) {
-            return Optional.of("power source unknown");
+            lacking.add("power source");
         }
-        boolean lacksCables = nodes.stream().anyMatch(node -> node.row.verdict().has(Cause.NETWORK_UNKNOWN));
-        return lacksCables ? Optional.of("network path unknown") : Optional.empty();
+        if (nodes.stream().anyMatch(node -> node.row.verdict().has(Cause.NETWORK_UNKNOWN))) {
+            lacking.add("network path");
+        }
+        return lacking;
     }
 
     static Optional<String> exception(List<NodeFenceability> nodes) {
@@ -89,16 +91,5 @@ public record NodeFenceability(ByDevice row, List<FencingCase> exceptions) {
         }
         String others = String.join(", ", parts.subList(0, parts.size() - 1));
         return Optional.of("unless the %s%s fails too".formatted(others.isEmpty() ? "" : others + " or ", parts.getLast()));
-    }
-
-    static Optional<String> assumption(List<NodeFenceability> nodes) {
-        List<String> needs = new ArrayList<>();
-        if (nodes.stream().anyMatch(node -> node.row.verdict().has(Cause.POWER_UNKNOWN))) {
-            needs.add("has power");
-        }
-        if (nodes.stream().anyMatch(node -> node.row.verdict().has(Cause.NETWORK_UNKNOWN))) {
-            needs.add("is reachable");
-        }
-        return needs.isEmpty() ? Optional.empty() : Optional.of("if the fence device " + Names.listed(needs));
     }
 }

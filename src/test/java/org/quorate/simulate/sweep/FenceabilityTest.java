@@ -30,7 +30,7 @@ class FenceabilityTest {
         assertThat(answer.text()).isEqualTo("5 of 5 can be fenced, unless the BMC fails too");
         assertThat(answer.kind()).as("the power sources are unknown").isEqualTo(Kind.UNKNOWN);
         assertThat(answer.needsSetup()).isFalse();
-        assertThat(answer.details()).anyMatch(sentence -> sentence.startsWith("The design does not specify if the fence device has power"));
+        assertThat(answer.details()).anyMatch(sentence -> sentence.startsWith("The design does not specify the power source"));
     }
 
     @Test

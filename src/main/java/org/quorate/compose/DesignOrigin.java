@@ -4,9 +4,9 @@ import org.quorate.model.Cluster;
 import org.quorate.model.Topology;
 
 /// Tells a design that describes a deployed cluster from a plan. Edits must not invent or move values that such a cluster uses.
-public final class Deployment {
+public final class DesignOrigin {
 
-    private Deployment() {
+    private DesignOrigin() {
     }
 
     /// Whether the configuration was read from the files or the output of a cluster.
