@@ -31,28 +31,27 @@ setup() {
 build() {
     rm -f built; if [[ -n ${1-} ]]; then cp "$1" before.xml; else pcs cluster cib before.xml; fi
     cp before.xml new.xml
-    new() { pcs -f new.xml "$@"; }
 
     # Properties and defaults
-    new property set stonith-timeout=60s
+    pcs -f new.xml property set stonith-timeout=60s
 
     # Fence devices
-    new stonith create fence-node1 fence_ipmilan pcmk_host_list=node1 ip=10.8.0.1 username=admin password="$SECRET_BMC"
-    new resource op remove fence-node1 monitor
-    new stonith create fence-node2 fence_ipmilan pcmk_host_list=node2 ip=10.8.0.2 username=admin password="$SECRET_BMC"
-    new resource op remove fence-node2 monitor
+    pcs -f new.xml stonith create fence-node1 fence_ipmilan pcmk_host_list=node1 ip=10.8.0.1 username=admin password="$SECRET_BMC"
+    pcs -f new.xml resource op remove fence-node1 monitor
+    pcs -f new.xml stonith create fence-node2 fence_ipmilan pcmk_host_list=node2 ip=10.8.0.2 username=admin password="$SECRET_BMC"
+    pcs -f new.xml resource op remove fence-node2 monitor
 
     # Guest node VMs
-    new resource create --no-default-ops vm1 ocf:heartbeat:VirtualDomain config=/etc/libvirt/qemu/vm1.xml
-    new resource op remove vm1 monitor
-    new cluster node add-guest guest1 vm1 remote-addr=guest1
+    pcs -f new.xml resource create --no-default-ops vm1 ocf:heartbeat:VirtualDomain config=/etc/libvirt/qemu/vm1.xml
+    pcs -f new.xml resource op remove vm1 monitor
+    pcs -f new.xml cluster node add-guest guest1 vm1 remote-addr=guest1
 
     # Resources
-    new resource create --no-default-ops web ocf:heartbeat:Dummy
-    new resource op remove web monitor
+    pcs -f new.xml resource create --no-default-ops web ocf:heartbeat:Dummy
+    pcs -f new.xml resource op remove web monitor
 
     # Constraints
-    new constraint location add loc-web-guest1 web guest1 INFINITY
+    pcs -f new.xml constraint location add loc-web-guest1 web guest1 INFINITY
 
     crm_verify -VV -x new.xml || echo "Read these warnings before the push."
     declare -f build | cksum >built; echo "new.xml is ready; the cluster is unchanged."

@@ -88,7 +88,7 @@ record BuildText(List<Part> parts, Optional<ChangeScriptGuards> change, Optional
     }
 
     private void helpers(ScriptText text, String indentation) {
-        text.line(indentation + "new() { %spcs -f new.xml \"$@\"; }".formatted(change.isPresent() ? "logged " : ""));
+        change.ifPresent(_ -> text.line(indentation + "new() { logged pcs -f new.xml \"$@\"; }"));
         helper(Step.Insert.class, "new_xml", "--modify --allow-create").ifPresent(line -> text.line(indentation + line));
         helper(Step.Replace.class, "replace_xml", "--replace").ifPresent(line -> text.line(indentation + line));
         helper(Step.Drop.class, "drop_xml", "--delete").ifPresent(line -> text.line(indentation + line));

@@ -37,7 +37,7 @@ final class PlainScript {
         this.info = info;
         this.options = options;
         this.refusals = refusals;
-        spelling = Spelling.plain(plan.secrets(), version);
+        spelling = Spelling.spelledOut(plan.secrets(), version);
     }
 
     ExportResult render(List<String> watchdogNotice) {

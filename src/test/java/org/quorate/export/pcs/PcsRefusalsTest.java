@@ -72,7 +72,8 @@ class PcsRefusalsTest {
         Outcome outcome = build(result.text(), emptyCib());
 
         assertThat(outcome.exit()).as(outcome.said()).isZero();
-        assertThat(result.text().lines().filter(line -> line.contains("new --force"))).hasSize(4).noneMatch(line -> line.contains("web"));
+        assertThat(result.text().lines().filter(line -> line.contains("pcs -f new.xml --force"))).hasSize(4)
+                .noneMatch(line -> line.contains("web"));
         assertThat(Comparison.built(Files.readString(folder.resolve("new.xml")))).isEqualTo(Comparison.exported(design, Map.of()));
     }
 

@@ -16,6 +16,9 @@ import java.util.stream.Stream;
 /// @param version whose words are written
 public record Spelling(String pcs, String insert, String heading, boolean escapes, Secrets secrets, PcsVersion version) {
     private static final int WIDTH = 148;
+    private static final String SPELLED_OUT = "pcs -f new.xml";
+    /// Leaves the arguments after [#SPELLED_OUT] as much room as those after `new`.
+    private static final int SPELLED_OUT_WIDTH = 159;
 
     /// words that begin a part of a command
     private static final Set<String> PARTS =
@@ -24,6 +27,11 @@ public record Spelling(String pcs, String insert, String heading, boolean escape
 
     public static Spelling plain(Secrets secrets, PcsVersion version) {
         return new Spelling("new", "new_xml %s %s", "# %s", true, secrets, version);
+    }
+
+    /// For a script that people read and copy from: each command is a complete call of pcs.
+    public static Spelling spelledOut(Secrets secrets, PcsVersion version) {
+        return new Spelling(SPELLED_OUT, "new_xml %s %s", "# %s", true, secrets, version);
     }
 
     /// For a script in which the variables of secrets hold what stands for them.
@@ -95,16 +103,17 @@ public record Spelling(String pcs, String insert, String heading, boolean escape
         List<String> spelled =
                 version.hasRoleVariables() ? Roles.spelled(words, secrets::word) : words.stream().map(secrets::word).toList();
         String whole = opening + " " + String.join(" ", spelled);
-        if (whole.length() + 4 <= WIDTH) {
+        int width = opening.equals(SPELLED_OUT) ? SPELLED_OUT_WIDTH : WIDTH;
+        if (whole.length() + 4 <= width) {
             return List.of(whole);
         }
         List<String> lines = new ArrayList<>();
         String line = opening;
         boolean opened = false;
         for (List<String> part : parts(words, spelled)) {
-            opened &= line.length() + part.stream().mapToInt(word -> word.length() + 1).sum() <= WIDTH - 6;
+            opened &= line.length() + part.stream().mapToInt(word -> word.length() + 1).sum() <= width - 6;
             for (String word : part) {
-                if (!opened && !line.equals(opening) || line.length() + word.length() > WIDTH - 7) {
+                if (!opened && !line.equals(opening) || line.length() + word.length() > width - 7) {
                     lines.add(line + " \\");
                     line = "   ";
                 }
