@@ -54,6 +54,7 @@ public final class CibExporter implements Exporter {
                 .collect(Collectors.toSet());
         options.select().stream().filter(id -> !written.contains(id) && !machines.contains(id))
                 .forEach(id -> leftOut.add(notWritten(design, id)));
+        leftOut.addAll(OmittedServices.of(design.topology(), options.select(), written));
         return new ExportResult(text, leftOut, origins)
                 .withHeader(WatchdogNotice.unchecked(design.topology(), options).stream().map(XmlText::comment).toList());
     }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.quorate.Designs;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.finding.LeftOut;
@@ -109,6 +110,17 @@ class CibExporterTest {
                 """);
         assertThatThrownBy(() -> export(design(), ExportOptions.DEFAULT.withSection("nonsense"))).isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("nonsense is not a CIB section. Use one of: crm_config, nodes,");
+    }
+
+    @Test
+    void theFragmentOfAGuestNamesTheServicesThatItOmits() {
+        Design design =
+                Designs.cluster().nodes(2).guest("vm", "guest").resource("web").confine("web", "guest").resource("other").design();
+        ElementId vm = Designs.id("vm");
+
+        assertThat(export(design, ExportOptions.DEFAULT.withSelect(List.of(vm))).leftOut())
+                .containsExactly(LeftOut.of(vm, "This export omits the services on guest: web. Select them to include them."));
+        assertThat(export(design, ExportOptions.DEFAULT.withSelect(List.of(vm, Designs.id("web")))).leftOut()).isEmpty();
     }
 
     @Test
