@@ -55,7 +55,8 @@ public final class PredictionCaveats {
         return Stream.of(ofAgents, ReplicaCaveats.gaps(facts, outcome), ofOperators, ofClients, ofPower(facts.topology(), outcome).stream(),
                 PathCaveats.ofLinks(facts, outcome.after()), ofCycles(facts, outcome), ofTargets(facts, outcome), ofZones(facts, outcome),
                 RecoveryCaveats.in(facts, outcome), ofHypervisors(facts, outcome), ColdStartCaveats.gaps(outcome),
-                RemoteConsequences.gaps(facts, outcome), ofStorage(facts, outcome::isDown).stream())
+                RemoteConsequences.gaps(facts, outcome), ofStorage(facts, outcome::isDown).stream(),
+                PathCaveats.ofQnetd(facts, outcome.partitions(), outcome.after()).stream())
                 .flatMap(gaps -> gaps);
     }
 

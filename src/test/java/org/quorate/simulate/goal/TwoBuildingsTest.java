@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Gap;
 import org.quorate.drawing.goals.GoalOverview;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
@@ -17,6 +18,8 @@ import org.quorate.rules.Checker;
 import org.quorate.rules.GoalFixes;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.prevention.GoalAdvice;
+import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.UnclearEventException;
 
 /// A guest in two sites with one rack each, mirrored arrays and a quorum device.
 class TwoBuildingsTest {
@@ -53,6 +56,23 @@ class TwoBuildingsTest {
         assertThat(cell.conditions()).extracting(Assumption::condition)
                 .contains("umpire keeps its power when rack-1 fails", "umpire stays connected when rack-1 fails");
         assertThat(cell(withThirdSite(), RACK).verdict()).contains(GoalVerdict.MET);
+    }
+
+    @Test
+    void aPredictionThatNeedsTheVoteOfAnUncabledQnetdHostSaysSo() throws UnclearEventException {
+        String assumption = "whether umpire is reachable";
+        Design cabled = read("      place: site1\n", "", "host: umpire", "host: 10.0.0.99", "  hosts:\n",
+                "$0    - {name: third, place: rack-2, ports: [{network: ring0, through: sw-4, address: 10.0.0.99}]}\n");
+
+        assertThat(assumed(withThirdSite(), "rack-1")).contains(assumption);
+        assertThat(assumed(withThirdSite(), "host:kelp1")).doesNotContain(assumption);
+        assertThat(assumed(read(), "site1")).doesNotContain(assumption);
+        assertThat(assumed(cabled, "rack-1")).doesNotContain(assumption);
+    }
+
+    private static List<String> assumed(Design design, String failure) throws UnclearEventException {
+        WhatIf whatIf = WhatIf.of(Facts.of(design.topology()));
+        return whatIf.gaps(whatIf.play(whatIf.words().instants(List.of(List.of(failure))))).stream().map(Gap::option).toList();
     }
 
     @Test

@@ -29,9 +29,11 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
 import org.quorate.model.Network;
 import org.quorate.model.Primitive;
+import org.quorate.model.QuorumDevice;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
+import org.quorate.simulate.whatif.membership.PartitionOutcome;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.text.Names;
 
@@ -74,6 +76,27 @@ public final class PathCaveats {
         return subjects.isEmpty() ? Optional.empty()
                 : Optional.of(new Gap("whether paths with missing cabling work", "yes; " + missing,
                         "Some paths are assumed to work: " + missing));
+    }
+
+    /// Returns an assumption if a partition has quorum only with the vote of a qnetd host whose cabling is unknown.
+    public static Optional<Gap> ofQnetd(Facts facts, List<PartitionOutcome> partitions, ClusterCondition condition) {
+        Optional<QuorumDevice> device = facts.topology().quorumDevice();
+        for (PartitionOutcome partition : device.isEmpty() ? List.<PartitionOutcome>of() : partitions) {
+            int own = partition.nodes().stream().mapToInt(node -> facts.votes().nodes().getOrDefault(node, 0)).sum();
+            if (partition.quorate() && own < partition.quorum() && !hasCablesToQnetd(facts, partition, condition.outage(facts))) {
+                String name = device.orElseThrow().name();
+                return Optional.of(new Gap("whether %s is reachable".formatted(name), "yes; otherwise quorum is lost",
+                        "The network path to %s is unknown: assuming that it works. Otherwise, quorum is lost".formatted(name)));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// A route to another network is known as far as a design can describe it.
+    private static boolean hasCablesToQnetd(Facts facts, PartitionOutcome partition, Outage outage) {
+        return partition.nodes().stream().flatMap(name -> facts.nodes().find(name).stream())
+                .flatMap(node -> facts.flows().quorumDevice(node).stream())
+                .flatMap(flow -> facts.routes().of(flow).state(outage).assumptions().stream()).allMatch(each -> each.kind() == Kind.ROUTED);
     }
 
     /// Without the network of the destination, a path uses no port of its node, even if the design lists some.
