@@ -24,6 +24,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
 import org.quorate.model.Topology;
+import org.quorate.model.VirtualMachine;
 import org.quorate.text.Names;
 
 /// What nodes offer and what virtual machines ask for.
@@ -43,6 +44,7 @@ public final class Capacity {
     private final Locations locations;
     private final boolean byUtilization;
     private final Supplier<List<Need>> needs = new Lazy<>(this::needs);
+    private final Supplier<Map<ElementId, Integer>> unmanagedMemory = new Lazy<>(this::unmanagedMemory);
     /// by what the hosts have together, which is the same after most losses
     private final Map<Map<String, Integer>, List<Need>> orders = new ConcurrentHashMap<>();
 
@@ -109,9 +111,24 @@ public final class Capacity {
         return byUtilization ? amounts(vm.utilization()) : memory(vm.machine());
     }
 
-    /// What a node offers; empty: not known.
+    /// What a node offers; empty: not known. VMs outside the cluster's control take memory from their host. Utilization attributes
+    /// already allow for them.
     public Map<String, Integer> offer(Node node) {
-        return byUtilization ? amounts(nodes.utilization(node.name())) : memory(node.machine());
+        if (byUtilization) {
+            return amounts(nodes.utilization(node.name()));
+        }
+        int taken = node.machine().map(unmanagedMemory.get()::get).orElse(0);
+        return topology.find(node.machine(), Machine.class).flatMap(Machine::memory)
+                .map(memory -> Map.of(MEMORY, Math.max(0, memory - taken))).orElse(Map.of());
+    }
+
+    /// By host, in MiB.
+    private Map<ElementId, Integer> unmanagedMemory() {
+        Set<ElementId> managed = vms().flatMap(vm -> vm.machine().stream()).collect(Collectors.toSet());
+        Map<ElementId, Integer> byHost = new LinkedHashMap<>();
+        topology.all(VirtualMachine.class).filter(vm -> !managed.contains(vm.id()))
+                .forEach(vm -> vm.host().ifPresent(host -> byHost.merge(host, vm.memory().orElse(0), Integer::sum)));
+        return byHost;
     }
 
     private Map<String, Integer> memory(Optional<ElementId> machine) {

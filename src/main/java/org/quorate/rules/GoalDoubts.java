@@ -94,8 +94,10 @@ final class GoalDoubts {
         GoalCell cell = simulated.withMisses(proved);
         boolean isPromise = cell.is(GoalVerdict.MET) || cell.is(GoalVerdict.ACCEPTED) || cell.isConditional();
         // Once its counterexamples are accepted, a shortage leaves no doubt.
-        return relevant.stream().filter(doubt -> isPromise && (proved.isEmpty() || !doubt.lacksCapacity())).findFirst()
+        GoalCell doubted = relevant.stream().filter(doubt -> isPromise && (proved.isEmpty() || !doubt.lacksCapacity())).findFirst()
                 .map(doubt -> cell.with(doubt.finding())).orElse(cell);
+        boolean isSettled = !isPromise || isShortageAccepted || doubted.finding().filter(GoalFinding::isOpen).isPresent();
+        return isSettled ? doubted : Overloads.of(facts).doubt(simulated, waivers).map(doubted::with).orElse(doubted);
     }
 
     /// A lack of capacity after the loss of a site, rack or power source does not concern smaller failures.

@@ -41,6 +41,12 @@ public record GoalCell(GoalService service, FailureKind kind, Optional<Requireme
         return new GoalCell(service, kind, requirement, atBestAccepted(), worst, misses, trials, gap, conditions, Optional.of(doubt));
     }
 
+    /// Makes the verdict unknown, without conditions.
+    public GoalCell with(GoalGap doubt) {
+        return new GoalCell(service, kind, requirement, Optional.of(GoalVerdict.UNKNOWN), worst, misses, trials, Optional.of(doubt),
+                List.of());
+    }
+
     /// Adds counterexamples. They replace the results of the same failures.
     public GoalCell withMisses(List<GoalMiss> proved) {
         if (proved.isEmpty()) {

@@ -81,6 +81,10 @@ public final class GoalSearch {
         return whatIf.get();
     }
 
+    SearchContext context() {
+        return context.get();
+    }
+
     /// Returns only the kinds that a goal or an intention needs.
     public GoalMatrix required(Design design, LocalDate today) {
         return matrix(design, today, new Requirements(facts, design).kinds());

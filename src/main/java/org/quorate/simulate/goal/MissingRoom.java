@@ -6,10 +6,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
+import org.quorate.simulate.schedule.Assignment;
 import org.quorate.text.Count;
 import org.quorate.text.MemorySize;
 import org.quorate.text.Names;
@@ -55,10 +59,43 @@ record MissingRoom(Primitive resource, Node node, Map<String, Integer> amounts, 
         return missing;
     }
 
+    /// Returns an entry without amounts for each VM on a node whose VMs take exactly the memory of its host. Utilization attributes
+    /// already allow for the host's own needs.
+    static List<MissingRoom> forHosts(Facts facts, Map<String, String> placement) {
+        Capacity capacity = facts.capacity();
+        List<MissingRoom> missing = new ArrayList<>();
+        for (Node node : capacity.isByUtilization() ? List.<Node>of() : facts.nodes().clusterNodes()) {
+            List<Primitive> vms = capacity.vms().filter(vm -> node.name().equals(placement.get(vm.name()))).toList();
+            if (demand(capacity, vms).equals(capacity.offer(node))) {
+                vms.forEach(vm -> missing.add(new MissingRoom(vm, node, Map.of(), true, 0)));
+            }
+        }
+        return missing;
+    }
+
+    /// Returns the first entry for a VM that is part of a service, or in which the service runs.
+    static Optional<MissingRoom> concerning(Facts facts, Resource service, List<MissingRoom> entries, Map<String, String> placement) {
+        Set<String> names = facts.resources().primitives(service).map(Primitive::name).collect(Collectors.toSet());
+        Set<String> nodes = placement.entrySet().stream().filter(each -> names.contains(Assignment.resource(each.getKey())))
+                .map(Map.Entry::getValue).collect(Collectors.toSet());
+        return entries.stream()
+                .filter(room -> names.contains(room.resource.name()) || room.resource.guestNode().filter(nodes::contains).isPresent())
+                .findFirst();
+    }
+
     static Map<String, Integer> lacking(Capacity capacity, List<Primitive> vms, Node node) {
+        return lacking(demand(capacity, vms), capacity.offer(node));
+    }
+
+    /// Whether some VMs take all of a node's capacity, or more.
+    static boolean fill(Capacity capacity, List<Primitive> vms, Node node) {
+        return !lacking(capacity, vms, node).isEmpty() || demand(capacity, vms).equals(capacity.offer(node));
+    }
+
+    private static Map<String, Integer> demand(Capacity capacity, List<Primitive> vms) {
         Map<String, Integer> demand = new LinkedHashMap<>();
         vms.forEach(vm -> capacity.demand(vm).forEach((name, amount) -> demand.merge(name, amount, Integer::sum)));
-        return lacking(demand, capacity.offer(node));
+        return demand;
     }
 
     private static Map<String, Integer> lacking(Map<String, Integer> demand, Map<String, Integer> left) {

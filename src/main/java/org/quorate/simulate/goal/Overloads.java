@@ -1,18 +1,21 @@
 package org.quorate.simulate.goal;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
 import org.quorate.model.ElementId;
+import org.quorate.model.FailureKind;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.Settings;
@@ -25,31 +28,26 @@ import org.quorate.simulate.whatif.event.UnclearEventException;
 /// without a placement strategy, where a prediction shows them as running. Safe for several threads.
 public final class Overloads {
 
-    /// Checking the chosen nodes takes one more simulation of each failure.
-    private static final int MOST_REPLAYED_VMS = 32;
+    private static final String ADVICE = "Specify utilization and a placement strategy, or add memory.";
+
+    private record Subject(FailureKind kind, boolean duringMaintenance) {
+    }
 
     private final Facts facts;
     private final boolean isPossible;
     private final Map<List<Node>, Set<ElementId>> byRemainingNodes = new ConcurrentHashMap<>();
-    private final Map<List<List<String>>, Map<String, String>> placementsBySteps = new ConcurrentHashMap<>();
+    private final Map<Subject, Lazy<ChosenNodes>> searches = new ConcurrentHashMap<>();
     private final boolean mayChooseFullNode;
-    private final boolean isSmall;
 
     private Overloads(Facts facts) {
         this.facts = facts;
         isPossible = !(facts.capacity().isHeeded() && facts.capacity().isByUtilization()) && facts.capacity().isKnown();
         mayChooseFullNode = isPossible && facts.nodes().clusterNodes().stream().anyMatch(this::isEligibleForTooMuch);
-        isSmall = facts.capacity().vms().count() <= MOST_REPLAYED_VMS;
     }
 
     private boolean isEligibleForTooMuch(Node node) {
         List<Primitive> allowed = facts.capacity().vms().filter(vm -> facts.locations().allows(vm, node)).toList();
-        return !MissingRoom.lacking(facts.capacity(), allowed, node).isEmpty();
-    }
-
-    /// Whether Pacemaker may choose a node that is too full, and that is not checked.
-    boolean assumesEvenSpread() {
-        return mayChooseFullNode && !isSmall;
+        return MissingRoom.fill(facts.capacity(), allowed, node);
     }
 
     public static Overloads of(Facts facts) {
@@ -62,14 +60,80 @@ public final class Overloads {
     public List<GoalMiss> misses(GoalCell cell, List<Settings.Waiver> waivers) {
         List<GoalMiss> misses = new ArrayList<>();
         GoalService service = cell.service();
-        for (GoalTrial trial : isPossible ? cell.trials() : List.<GoalTrial>of()) {
-            GoalTrial missed = corrected(service, trial);
-            if (missed.effect().state() == ServiceEffect.State.OVERLOADED) {
-                Optional<Settings.Waiver> waiver = waivers.stream().filter(each -> trial.failure().isAccepted(service, each)).findFirst();
-                misses.add(new GoalMiss(service, cell.kind(), cell.requirement().orElseThrow(), missed, waiver));
-            }
+        for (GoalTrial trial : overloaded(cell)) {
+            misses.add(new GoalMiss(service, cell.kind(), cell.requirement().orElseThrow(), trial, waiver(service, trial, waivers)));
         }
         return misses;
+    }
+
+    /// Returns why a required cell is not certain although its service has no open counterexample.
+    ///
+    /// @param waivers those that have not expired
+    public Optional<GoalGap> doubt(GoalCell cell, List<Settings.Waiver> waivers) {
+        GoalService service = cell.service();
+        for (ChosenNodes search : searches(cell)) {
+            for (ChosenNodes.Crowding crowding : search.of(service)) {
+                if (waiver(service, crowding.trial(), waivers).isEmpty()) {
+                    return Optional.of(gap(crowding));
+                }
+            }
+        }
+        if (searches(cell).stream().allMatch(ChosenNodes::isComplete) || !mayNeedVm(service.resource())) {
+            return Optional.empty();
+        }
+        return Optional.of(new GoalGap("may not fit",
+                "Pacemaker ignores the sizes of VMs and can overload a node. There are too many cases to check. " + ADVICE));
+    }
+
+    private static GoalGap gap(ChosenNodes.Crowding crowding) {
+        GoalTrial trial = crowding.trial();
+        String cause = trial.failure().events().isEmpty() ? "Without a failure" : "If " + trial.failure().phrase();
+        String result = crowding.lacksRoom() ? "need more than it has" : "leave no memory for the host itself";
+        return new GoalGap("host is full",
+                "%s%s, the VMs on %s %s. %s".formatted(cause, trial.condition(), crowding.node().name(), result, ADVICE));
+    }
+
+    private boolean mayNeedVm(Resource service) {
+        return facts.resources().primitives(service).anyMatch(each -> facts.capacity().vms().anyMatch(each::equals))
+                || facts.locations().allowed(service).stream().anyMatch(node -> node.kind() == Node.Kind.GUEST);
+    }
+
+    private static Optional<Settings.Waiver> waiver(GoalService service, GoalTrial trial, List<Settings.Waiver> waivers) {
+        return waivers.stream().filter(each -> trial.failure().isAccepted(service, each)).findFirst();
+    }
+
+    private List<ChosenNodes> searches(GoalCell cell) {
+        if (!mayChooseFullNode) {
+            return List.of();
+        }
+        ChosenNodes usual = search(new Subject(cell.kind(), false));
+        boolean duringMaintenance = cell.requirement().filter(Requirement::duringMaintenance).isPresent();
+        return duringMaintenance ? List.of(usual, search(new Subject(cell.kind(), true))) : List.of(usual);
+    }
+
+    private ChosenNodes search(Subject subject) {
+        return searches.computeIfAbsent(subject, _ -> new Lazy<>(
+                () -> new ChosenNodes(KindFailures.of(GoalSearch.of(facts).context(), subject.kind(), subject.duringMaintenance())))).get();
+    }
+
+    /// Returns one trial for each failure after which the service of a cell does not fit, unless that failure stops it anyway.
+    private List<GoalTrial> overloaded(GoalCell cell) {
+        GoalService service = cell.service();
+        Map<GoalFailure.Key, GoalTrial> byFailure = new LinkedHashMap<>();
+        for (GoalTrial trial : isPossible ? cell.trials() : List.<GoalTrial>of()) {
+            if (trial.service().equals(service.name()) && isRecovered(trial.effect()) && fitsNowhere(service, events(trial))) {
+                byFailure.put(trial.failure().key(), trial);
+            }
+        }
+        for (ChosenNodes search : searches(cell)) {
+            search.of(service).stream().filter(ChosenNodes.Crowding::isMiss).map(ChosenNodes.Crowding::trial)
+                    .forEach(trial -> byFailure.putIfAbsent(trial.failure().key(), trial));
+        }
+        cell.trials().stream().filter(trial -> trial.effect().isDown()).forEach(trial -> byFailure.remove(trial.failure().key()));
+        return byFailure.values().stream()
+                .map(trial -> new GoalTrial(trial.service(), trial.preparation(), trial.condition(), trial.failure(),
+                        overloaded(trial.effect())))
+                .toList();
     }
 
     /// Shows the overloads in the cells that no goal requires, so that a failure has the same result with and without a goal.
@@ -79,20 +143,16 @@ public final class Overloads {
     }
 
     private GoalCell plain(GoalCell cell) {
-        List<GoalTrial> trials = cell.trials().stream().map(trial -> corrected(cell.service(), trial)).toList();
-        if (trials.equals(cell.trials())) {
+        List<GoalTrial> overloaded = overloaded(cell);
+        if (overloaded.isEmpty()) {
             return cell;
         }
-        List<GoalTrial> sorted = trials.stream().sorted(GoalTrial.BY_IMPACT.reversed()).toList();
+        Set<GoalFailure.Key> replaced = overloaded.stream().map(trial -> trial.failure().key()).collect(Collectors.toSet());
+        Stream<GoalTrial> others = cell.trials().stream().filter(trial -> !replaced.contains(trial.failure().key()));
+        List<GoalTrial> sorted = Stream.concat(overloaded.stream(), others).sorted(GoalTrial.BY_IMPACT.reversed()).toList();
         Optional<GoalTrial> worst = cell.worst().filter(trial -> trial.effect().isDown()).or(() -> Optional.of(sorted.getFirst()));
         return new GoalCell(cell.service(), cell.kind(), Optional.empty(), Optional.empty(), worst, List.of(), sorted, Optional.empty(),
                 List.of());
-    }
-
-    private GoalTrial corrected(GoalService service, GoalTrial trial) {
-        ServiceEffect effect = !trial.service().equals(service.name()) ? trial.effect()
-                : effect(service, events(trial), trial.effect(), () -> placement(trial));
-        return new GoalTrial(trial.service(), trial.preparation(), trial.condition(), trial.failure(), effect);
     }
 
     Optional<MissingRoom> missingRoom(GoalTrial trial) {
@@ -101,18 +161,7 @@ public final class Overloads {
 
     /// Returns what the node lacks on which Pacemaker starts a VM of the service.
     Optional<MissingRoom> onChosenNode(Resource service, Map<String, String> placement) {
-        List<String> nodes = facts.resources().primitives(service).map(each -> placement.getOrDefault(each.name(), "")).toList();
-        for (MissingRoom room : MissingRoom.in(facts, placement)) {
-            boolean isPart = facts.resources().primitives(service).anyMatch(room.resource()::equals);
-            if (isPart || room.resource().guestNode().filter(nodes::contains).isPresent()) {
-                return Optional.of(room);
-            }
-        }
-        return Optional.empty();
-    }
-
-    private Map<String, String> placement(GoalTrial trial) {
-        return placementsBySteps.computeIfAbsent(trial.steps(), _ -> trial.outcome(WhatIf.of(facts)).after().placement());
+        return MissingRoom.concerning(facts, service, MissingRoom.in(facts, placement), placement);
     }
 
     private List<Event> events(GoalTrial trial) {
@@ -129,19 +178,25 @@ public final class Overloads {
     /// Corrects the predicted effect of some events on a service.
     ///
     /// @param placement the node of each resource after the events
-    ServiceEffect effect(GoalService service, List<Event> events, ServiceEffect predicted, Supplier<Map<String, String>> placement) {
-        if (!isPossible || predicted.isDown() || predicted.downtime().isEmpty()) {
-            return predicted;
-        }
-        List<Node> remaining = remainingNodes(events);
-        if (remaining.size() == facts.nodes().clusterNodes().size()) {
-            return predicted;
-        }
-        Set<ElementId> homeless = byRemainingNodes.computeIfAbsent(remaining, this::withoutRoom);
-        boolean checksChoice = homeless.isEmpty() && mayChooseFullNode && isSmall;
-        boolean fits = checksChoice ? onChosenNode(service.resource(), placement.get()).isEmpty() : !needsAny(service.resource(), homeless);
-        return fits ? predicted : new ServiceEffect(ServiceEffect.State.OVERLOADED, Optional.empty(), predicted.instances(), List.of(),
+    ServiceEffect effect(GoalService service, List<Event> events, ServiceEffect predicted, Map<String, String> placement) {
+        boolean isOverloaded = isPossible && isRecovered(predicted)
+                && (fitsNowhere(service, events) || onChosenNode(service.resource(), placement).isPresent());
+        return isOverloaded ? overloaded(predicted) : predicted;
+    }
+
+    private static boolean isRecovered(ServiceEffect effect) {
+        return !effect.isDown() && effect.downtime().isPresent();
+    }
+
+    private static ServiceEffect overloaded(ServiceEffect predicted) {
+        return new ServiceEffect(ServiceEffect.State.OVERLOADED, Optional.empty(), predicted.instances(), List.of(),
                 predicted.mayLoseData(), Optional.empty());
+    }
+
+    private boolean fitsNowhere(GoalService service, List<Event> events) {
+        List<Node> remaining = remainingNodes(events);
+        return remaining.size() < facts.nodes().clusterNodes().size()
+                && needsAny(service.resource(), byRemainingNodes.computeIfAbsent(remaining, this::withoutRoom));
     }
 
     private List<Node> remainingNodes(List<Event> events) {

@@ -69,9 +69,6 @@ public record Premises(Facts facts) {
         Capacity capacity = facts.capacity();
         List<String> names =
                 Stream.concat(nodesWithoutCapacity().stream().map(Node::name), capacity.unsized().stream().map(Primitive::name)).toList();
-        if (names.isEmpty() && Overloads.of(facts).assumesEvenSpread()) {
-            return Optional.of("Assuming that Pacemaker puts each VM on a node with room: without a placement strategy, it ignores sizes.");
-        }
         return names.isEmpty() ? Optional.empty()
                 : Optional.of("Assuming that the VMs fit on the remaining nodes: the %s of %s is unknown."
                         .formatted(capacity.isByUtilization() ? "utilization" : "memory", ChainBuilder.listed(names)));

@@ -130,7 +130,7 @@ public final class StepGoals {
                 }
                 for (Requirement requirement : requirements.of(service, kind)) {
                     ServiceEffect effect = !requirement.mustSurvive() ? predicted
-                            : overloads.effect(service, events, predicted, outcome.after()::placement);
+                            : overloads.effect(service, events, predicted, outcome.after().placement());
                     GoalVerdict verdict = requirement.verdict(effect);
                     boolean isAccepted =
                             verdict == GoalVerdict.NOT_MET && waivers.stream().anyMatch(each -> failure.isAccepted(service, each));

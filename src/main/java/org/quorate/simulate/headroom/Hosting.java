@@ -43,7 +43,7 @@ final class Hosting {
         eligible = hosts.stream().filter(node -> capacity.isByUtilization()
                 || facts.topology().find(node.machine(), Machine.class).flatMap(Machine::cores).orElse(size.cpus()) >= size.cpus())
                 .map(Node::name).collect(Collectors.toSet());
-        hosts.forEach(node -> offers.put(node.name(), usable(node)));
+        hosts.forEach(node -> offers.put(node.name(), capacity.offer(node)));
         vms.forEach(vm -> demands.put(vm.name(), capacity.demand(vm)));
         if (capacity.isByUtilization()) {
             facts.topology().all(Primitive.class).filter(each -> !each.utilization().isEmpty())
@@ -59,12 +59,6 @@ final class Hosting {
         guest.replaceAll((name, amount) -> GuestSize.MEMORY.contains(name) ? size.memory()
                 : GuestSize.CPU.contains(name) ? size.cpus() : amount);
         guest.values().removeIf(amount -> amount <= 0);
-    }
-
-    private Map<String, Integer> usable(Node node) {
-        Map<String, Integer> offer = new LinkedHashMap<>(facts.capacity().offer(node));
-        unmanaged(node).forEach(vm -> offer.replaceAll((_, memory) -> Math.max(0, memory - vm.memory().orElse(0))));
-        return offer;
     }
 
     /// VMs outside the cluster's control take memory from their host. Utilization attributes already allow for them.
