@@ -53,4 +53,13 @@ public final class RemoteWatchdogs {
     public static boolean leavesRunning(Facts facts, Node node, List<String> devices) {
         return WatchdogWait.isWatchdog(devices) && isBlindToCluster(facts, node);
     }
+
+    /// Whether sbd may reset a remote node that loses its connection. Where it sees the cluster, it reads the CIB through that connection.
+    /// Its request to a lost cluster node can hang beyond the next connection, so no watchdog timeout is known to be long enough.
+    ///
+    /// Source: ClusterLabs/sbd pull request 14, src/sbd-pacemaker.c (`mon_timer_notify`), src/sbd-inquisitor.c (`inquisitor_child`)
+    public static boolean mayResetWithoutConnection(Facts facts, Node node) {
+        return node.kind() == Node.Kind.REMOTE && !facts.version().isAtLeast(BLIND_SINCE) && facts.fencing().isEnabled()
+                && facts.fencing().isByWatchdog(node) && facts.sbd().asksPacemaker();
+    }
 }

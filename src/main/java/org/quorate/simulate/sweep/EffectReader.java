@@ -6,15 +6,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Part;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.sweep.ServiceEffect.State;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.impact.ActiveMembers;
+import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.impact.ServiceResult;
 import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.simulate.whatif.placement.Fate;
@@ -28,12 +32,14 @@ public final class EffectReader {
 
     private static final Set<Turn> RESTARTING = Set.of(Turn.MOVED, Turn.RESTARTED, Turn.STARTED);
 
+    private final WhatIf whatIf;
     private final Facts facts;
     private final SchedulingProblem problem;
     private final Set<String> disabled;
     private final Map<String, Integer> usualInstances = new HashMap<>();
 
     public EffectReader(WhatIf whatIf) {
+        this.whatIf = whatIf;
         facts = whatIf.facts();
         problem = whatIf.running().running().problem();
         List<Services.Unit> units = Services.of(facts).units();
@@ -89,12 +95,13 @@ public final class EffectReader {
         Map<String, Long> counts = counts(serving.stream().map(Fate::instance));
         Set<String> twice = TwoWriters.after(facts, outcome);
         DataRisks risks = new DataRisks(facts, outcome);
-        List<Warning> doubts = outcome.warnings().stream().filter(each -> each.danger() == Warning.Danger.CHANCE).toList();
+        List<Doubt> doubts = outcome.warnings().stream().filter(each -> each.danger() == Warning.Danger.CHANCE)
+                .map(each -> new Doubt(each.text(), concerned(each, outcome))).toList();
         Map<String, ServiceEffect> effects = new HashMap<>();
         for (ServiceResult result : results) {
             int usual = usualInstances(result.name());
             Optional<String> doubt = doubts.isEmpty() ? Optional.empty()
-                    : doubts.stream().filter(each -> concerns(each, result.unit(), outcome)).findFirst().map(Warning::text);
+                    : doubts.stream().filter(each -> each.concerns().test(result.unit())).findFirst().map(Doubt::text);
             State state = twice.contains(result.name()) ? State.TWO_WRITERS : state(result);
             ServiceEffect effect = new ServiceEffect(state, result.downtime().filter(_ -> state == State.SERVES),
                     instances(result.unit(), counts), usual > 1 ? restarts(result.unit(), serving, outcome) : List.of(),
@@ -106,10 +113,27 @@ public final class EffectReader {
         return effects;
     }
 
+    private record Doubt(String text, Predicate<Services.Unit> concerns) {
+    }
+
     /// An address that stays up leads clients to the services that ran on its node.
-    private static boolean concerns(Warning doubt, Services.Unit unit, Outcome outcome) {
-        return !(doubt instanceof Warning.AddressKept kept) || outcome.fates().stream()
-                .anyMatch(fate -> fate.from().filter(kept.nodes()::contains).isPresent() && unit.members().contains(fate.resource()));
+    private Predicate<Services.Unit> concerned(Warning doubt, Outcome outcome) {
+        return switch (doubt) {
+            case Warning.AddressKept kept -> unit -> outcome.fates().stream()
+                    .anyMatch(fate -> fate.from().filter(kept.nodes()::contains).isPresent() && unit.members().contains(fate.resource()));
+            case Warning.RemoteMayReset reset -> affectedByLoss(reset.remotes(), outcome);
+            default -> _ -> true;
+        };
+    }
+
+    /// Simulates the loss of nodes after an outcome, which also finds the services in their guest nodes and those that depend on them.
+    private Predicate<Services.Unit> affectedByLoss(List<String> nodes, Outcome outcome) {
+        List<Event> losses = nodes.stream().flatMap(name -> facts.nodes().find(name).stream())
+                .<Event>map(node -> new Event.Fail(Part.of(node.machine().orElse(node.element())))).toList();
+        Set<String> affected = ServiceImpact.of(whatIf, whatIf.next(outcome.after(), losses)).results().stream()
+                .filter(result -> result.state() != ServiceResult.State.UNAFFECTED && result.state() != ServiceResult.State.IDLE)
+                .map(ServiceResult::name).collect(Collectors.toSet());
+        return unit -> affected.contains(unit.name());
     }
 
     private static State state(ServiceResult result) {

@@ -56,7 +56,7 @@ public final class PredictionCaveats {
                 PathCaveats.ofLinks(facts, outcome.after()), ofCycles(facts, outcome), ofTargets(facts, outcome), ofZones(facts, outcome),
                 RecoveryCaveats.in(facts, outcome), ofHypervisors(facts, outcome), ColdStartCaveats.gaps(outcome),
                 RemoteConsequences.gaps(facts, outcome), ofStorage(facts, outcome::isDown).stream(),
-                PathCaveats.ofQnetd(facts, outcome.partitions(), outcome.after()).stream())
+                PathCaveats.ofQnetd(facts, outcome.partitions(), outcome.after()).stream(), RemoteResets.gap(facts, outcome).stream())
                 .flatMap(gaps -> gaps);
     }
 

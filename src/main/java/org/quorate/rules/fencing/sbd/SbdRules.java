@@ -23,6 +23,7 @@ public final class SbdRules {
                 new Fen52SbdRuns(),
                 new Fen60NodesReturnInTime(),
                 new Fen61SbdAsksPacemaker(),
-                new Fen66RemoteNodeIsReset());
+                new Fen66RemoteNodeIsReset(),
+                new Fen67RemoteNodeOutlastsFailover());
     }
 }

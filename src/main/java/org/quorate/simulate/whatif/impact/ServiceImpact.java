@@ -85,7 +85,7 @@ public final class ServiceImpact {
 
     /// Whether no service is down at any time. An unknown impact is not harmless.
     public boolean isHarmless() {
-        return isRecovered() && longest().isEmpty() && !isUnknown();
+        return isRecovered() && longest().isEmpty() && !isUnknown() && possibleReset().isEmpty();
     }
 
     /// Whether a cluster that recovers still gives cause for concern: a warning, a node that is not fenced, or missing data.
@@ -97,6 +97,11 @@ public final class ServiceImpact {
     /// See [Services#neverRunning].
     public Optional<String> neverRunning() {
         return Services.of(facts).neverRunning(baseline.running(), outcome.after());
+    }
+
+    private Optional<String> possibleReset() {
+        return outcome.warnings().stream().filter(Warning.RemoteMayReset.class::isInstance).map(Warning.RemoteMayReset.class::cast)
+                .findFirst().map(warning -> "SBD may reset " + Names.listed(warning.remotes(), NAMED));
     }
 
     private boolean isUnknown() {
@@ -132,6 +137,7 @@ public final class ServiceImpact {
         if (isUnknown()) {
             clauses.add("the impact on resources without a linked volume is unknown");
         }
+        possibleReset().ifPresent(clauses::add);
         if (clauses.isEmpty()) {
             clause(results.stream().filter(each -> each.state() == State.MIGRATED).toList(), "migrates live", "migrate live")
                     .ifPresent(clauses::add);

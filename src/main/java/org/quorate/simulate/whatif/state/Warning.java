@@ -1,6 +1,7 @@
 package org.quorate.simulate.whatif.state;
 
 import java.util.List;
+import org.quorate.analysis.RemoteWatchdogs;
 import org.quorate.simulate.quorum.Reason;
 import org.quorate.simulate.whatif.event.Prose;
 import org.quorate.text.Names;
@@ -78,6 +79,13 @@ public sealed interface Warning {
 
         public NotReset {
             nodes = List.copyOf(nodes);
+        }
+    }
+
+    /// Running remote nodes lose their connections, and sbd may reset them for that.
+    record RemoteMayReset(List<String> remotes) implements Warning {
+        public RemoteMayReset {
+            remotes = List.copyOf(remotes);
         }
     }
 
@@ -200,7 +208,7 @@ public sealed interface Warning {
             case FailuresExpired _ -> Danger.LUCK;
             case NotReconnected _, ConnectionStuck _, DisabledFenced _ -> Danger.DISCONNECTED;
             case StartCircle _ -> Danger.HANG;
-            case UnstableMembership _, Disagreement _, FencingRace _, AddressKept _ -> Danger.CHANCE;
+            case UnstableMembership _, Disagreement _, FencingRace _, AddressKept _, RemoteMayReset _ -> Danger.CHANCE;
             case OnlyOneCanFence _, OneFencesFirst _, RandomRace _ -> Danger.RACE;
         };
     }
@@ -219,6 +227,7 @@ public sealed interface Warning {
             case RandomRace _ -> "random-race";
             case NotReset _ -> "not-reset";
             case AddressKept _ -> "address-kept";
+            case RemoteMayReset _ -> "remote-may-reset";
             case StorageWaits _ -> "storage-waits";
             case LocksAwaitFencing _ -> "locks-await-fencing";
             case StopBlocked _ -> "stop-blocked";
@@ -267,6 +276,10 @@ public sealed interface Warning {
                 case REMOTE_NODE -> "Diskless SBD cannot see the cluster from a remote node, so it does not reset %s. ";
             })
                     .formatted(String.join(", ", nodes)) + "The other nodes assume a reset anyway, so resources may run twice.";
+            case RemoteMayReset(List<String> remotes) ->
+                    ("Before Pacemaker %s, diskless SBD can reset a remote node that loses its connection, and so stop its resources. "
+                            + "This prediction assumes no reset of %s. If the cluster has a later version, specify it in the design.")
+                            .formatted(RemoteWatchdogs.BLIND_SINCE, Names.listed(remotes, Prose.MOST));
             case AddressKept(List<String> nodes, List<String> addresses) ->
                     ("Storage fencing does not stop %s, so %s can be up on two nodes. Add power fencing, "
                             + "or a watchdog script such as fence_scsi_check that reboots the node.")
