@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SimulateWhyTest {
 
@@ -69,5 +71,45 @@ class SimulateWhyTest {
     void otherEnginesAndRollingUpgradesAreRefused() {
         assertThat(simulate("--why", "db", "--rolling").code()).isEqualTo(2);
         assertThat(simulate("--why", "db", "--engine", "crm_simulate").code()).isEqualTo(2);
+    }
+
+    private static String why(String cluster, String... options) {
+        String[] arguments = Stream.concat(Stream.of("simulate", "-", "--why"), Stream.of(options)).toArray(String[]::new);
+        return Answer.typing("node n1\nnode n2\nproperty stonith-enabled=false\n" + cluster, arguments).out().replaceAll("\\s+", " ");
+    }
+
+    /// crm_simulate 2.1.5 stops the member too, and moves the group without the constraint.
+    @ParameterizedTest
+    @ValueSource(strings = {"gb", "b2", "b3"})
+    @Tag("wording")
+    void theColocationThatHoldsAGroupIsNamed(String subject) {
+        String groups = """
+                primitive a ocf:pacemaker:Dummy
+                primitive b1 ocf:pacemaker:Dummy
+                primitive b2 ocf:pacemaker:Dummy
+                primitive b3 ocf:pacemaker:Dummy
+                group gb b1 b2 b3
+                location home a inf: n1
+                colocation apart -5000: gb a
+                """;
+        String failing = subject.equals("b2") ? "b2" : "b3";
+
+        assertThat(why(groups, subject, "--do", "start-fails:" + failing + "@n2"))
+                .contains("the colocation with a (apart, score -5000) excludes n1");
+    }
+
+    @Test
+    @Tag("wording")
+    void theDefaultCloneMaxExplainsSurplusInstances() {
+        String clone = """
+                primitive r1 ocf:pacemaker:remote params server=192.0.2.11
+                primitive app ocf:pacemaker:Dummy
+                clone apps app %s
+                location not-remote apps %s: r1
+                """;
+
+        assertThat(why(clone.formatted("", "-inf"), "apps")).contains("number of nodes (3)", "1 surplus instance", "clone-max=2");
+        assertThat(why(clone.formatted("meta clone-max=2", "-inf"), "apps")).doesNotContain("surplus");
+        assertThat(why(clone.formatted("", "0"), "apps", "--fail", "r1")).startsWith("apps runs on").doesNotContain("surplus");
     }
 }

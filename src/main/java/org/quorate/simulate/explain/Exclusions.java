@@ -77,11 +77,21 @@ final class Exclusions {
         return switch (cause.origin().get()) {
             case LOCATION -> locations(constraints) + Count.form(constraints.size(), " excludes ", " exclude ") + names;
             case OPT_IN -> "no location constraint allows %s (symmetric-cluster=false)".formatted(names);
-            case COLOCATION -> "the colocation with %s excludes %s".formatted(other, names);
-            case DEPENDENT -> "the dependent %s excludes %s".formatted(other, names);
+            case COLOCATION -> "the colocation with %s%s excludes %s".formatted(other, details(constraints, nodes), names);
+            case DEPENDENT -> "the dependent %s%s excludes %s".formatted(other, details(constraints, List.of()), names);
             case INSTANCE_LIMIT -> "other instances occupy " + names;
             default -> cause.origin().get().noun() + " excludes " + names;
         };
+    }
+
+    /// Names the colocation constraints, unless a group implies them. A finite score is given, because few expect it to exclude a node.
+    private static String details(List<String> constraints, List<NodeScore> nodes) {
+        if (constraints.isEmpty()) {
+            return "";
+        }
+        List<Integer> scores = nodes.stream().flatMap(node -> lowest(node).stream()).map(ScoreTerm::score).distinct().toList();
+        String score = scores.size() == 1 && scores.getFirst() > -Score.LIMIT ? ", score " + scores.getFirst() : "";
+        return " (%s%s)".formatted(Names.listed(constraints, NAMED), score);
     }
 
     /// Returns `location constraint a`, `location constraints a and b` or `7 location constraints`.

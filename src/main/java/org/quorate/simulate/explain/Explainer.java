@@ -18,6 +18,7 @@ import org.quorate.model.Element;
 import org.quorate.model.Group;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.model.Score;
 import org.quorate.simulate.Placement;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.explain.Explanation.Answer;
@@ -128,18 +129,29 @@ public final class Explainer {
         if (table.chosen().isEmpty()) {
             Optional<Placed> placed = leaders.stream().flatMap(leader -> place(run, leader).stream()).findFirst();
             String text = cause.map(root -> stopped(subject, resource, root, table)).orElseGet(() -> unplaced(subject, placed, table));
-            return new Explanation(subject, new Answer(List.of(), Ground.STOPPED, text, table), Optional.empty(), cause);
+            Answer stopped = new Answer(List.of(), Ground.STOPPED, text + heldBy(table, primaryAnswer), table);
+            return new Explanation(subject, stopped, Optional.empty(), cause);
         }
         Optional<Resource> outermost = facts.resources().find(resource).map(facts.resources()::outermost);
         boolean isMany = subject.equals(resource) && outermost.filter(each -> each instanceof Clone || each instanceof Bundle).isPresent();
         Answer answer = isMany ? several(run, subject, leaders, table, outermost.filter(Bundle.class::isInstance).isPresent())
                 : new PlacementAnswers(subject, table, isFresh).single(run.scores(leaders).getFirst().tieBreak(), primaryAnswer);
+        String surplus = outermost.filter(_ -> isMany).flatMap(each -> SurplusInstances.of(facts, each, leaders.size(), table))
+                .map(" "::concat).orElse("");
         Optional<Group> group = facts.resources().groupOf(subject).filter(_ -> !isMany && answer.ground() == Ground.COLOCATION)
                 .filter(each -> !each.members().getFirst().equals(subject));
         String text = group.map(each -> "%s runs on %s with its group. %s".formatted(subject, answer.nodes().getFirst(),
-                explain(each.name(), primaryAnswer).placement().text())).orElseGet(() -> answer.text() + stoppedMember(subject));
+                explain(each.name(), primaryAnswer).placement().text())).orElseGet(() -> answer.text() + stoppedMember(subject) + surplus);
         return new Explanation(subject, new Answer(answer.nodes(), answer.ground(), text, table),
                 promotion(promotedIn == placedIn ? run : RecordedRun.of(promotedIn, subject), resource), Optional.empty());
+    }
+
+    /// Explains why the running primary of a stopped resource is not on a node that its colocation excludes; empty if there is none.
+    private static String heldBy(ScoreTable table, Function<ScoreTerm, Optional<Answer>> primaryAnswer) {
+        return table.others().stream().filter(node -> node.availability() == NodeScore.Availability.ONLINE)
+                .flatMap(node -> node.terms().stream())
+                .filter(term -> term.origin() == ScoreOrigin.COLOCATION && term.score() <= -Score.LIMIT).findFirst().flatMap(primaryAnswer)
+                .filter(answer -> !answer.nodes().isEmpty()).map(answer -> " " + answer.text()).orElse("");
     }
 
     /// Finds the instances that decide. For one instance of a clone, that is the one on the node that users see.
