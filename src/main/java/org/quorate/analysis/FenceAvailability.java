@@ -257,6 +257,9 @@ public final class FenceAvailability {
         if (!fencing.isEnabled()) {
             return new Outlook(false, Optional.empty(), List.of(), Optional.empty(), List.of(Attempt.none(FenceFailure.of(Kind.FENCING_DISABLED))));
         }
+        if (!fencing.isKnown() && fencing.assumesWatchdog(node)) {
+            return new Outlook(true, Optional.empty(), List.of(Fencing.WATCHDOG), Optional.empty(), List.of());
+        }
         if (!fencing.isKnown()) {
             return new Outlook(true, Optional.empty(), List.of(), executors.stream().filter(other -> !other.equals(node)).findFirst(), List.of());
         }

@@ -161,6 +161,11 @@ public final class Fencing {
         return isByWatchdog() && waitsForWatchdog(node);
     }
 
+    /// Whether the watchdog is the only fencing of a node that the input shows. Predictions then invent no device.
+    boolean assumesWatchdog(Node node) {
+        return devices.isEmpty() && isByWatchdog(node);
+    }
+
     /// Whether Pacemaker assumes a node fenced after the watchdog timeout. It does so even if sbd has disks.
     boolean waitsForWatchdog(Node node) {
         return node.kind() != Node.Kind.GUEST && sbd.waits() && isWatched(node.name())

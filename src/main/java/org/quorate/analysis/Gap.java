@@ -27,13 +27,17 @@ public record Gap(String option, String taken, String text) {
     static List<Gap> of(Facts facts) {
         List<Gap> gaps = new ArrayList<>();
         if (!facts.fencing().isKnown() && facts.fencing().isEnabled()) {
-            gaps.add(new Gap(FENCE_DEVICES, "working", "The fence devices are unknown: assuming that fencing works"));
+            boolean isByWatchdog = facts.nodes().all().stream().anyMatch(facts.fencing()::assumesWatchdog);
+            gaps.add(new Gap(FENCE_DEVICES, "working", isByWatchdog ? "The input shows no fence device: assuming that the watchdog fences"
+                    : "The fence devices are unknown: assuming that fencing works"));
         }
         List<String> parts = facts.topology().cluster().unknown().stream().filter(ClusterPart::steers)
                 .filter(part -> part != ClusterPart.FENCE_DEVICES).map(ClusterPart::words).toList();
         if (!parts.isEmpty()) {
-            gaps.add(new Gap("what else the cluster has of " + String.join(", ", parts), "nothing",
-                    "The input may not show all %s: assuming that there are no others".formatted(Names.listed(parts))));
+            String text = parts.equals(List.of(ClusterPart.OPERATIONS.words()))
+                    ? "Only the CIB shows the operations that pcs adds to each resource: assuming default timeouts for them"
+                    : "The input may not show all %s: assuming that there are no others".formatted(Names.listed(parts));
+            gaps.add(new Gap("what else the cluster has of " + String.join(", ", parts), "nothing", text));
         }
         if (facts.origins().lacksNodeList(facts.topology())) {
             gaps.add(new Gap("which nodes the cluster has", "none; the CIB names them",

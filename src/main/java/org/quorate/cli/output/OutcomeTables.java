@@ -125,8 +125,8 @@ record OutcomeTables(WhatIf whatIf, Outcome outcome, ServiceImpact impact, TextO
         if (!fencing.possible()) {
             return "NOT FENCED";
         }
-        String devices =
-                fencing.isReset() ? "own watchdog" : fencing.devices().isEmpty() ? "unknown device" : String.join(" + ", fencing.devices());
+        String devices = fencing.isReset() ? "own watchdog"
+                : fencing.devices().isEmpty() ? "an assumed device" : String.join(" + ", fencing.devices());
         return fencing.level().map(level -> "level %d (%s)".formatted(level, devices)).orElse(devices);
     }
 
