@@ -9,6 +9,7 @@ import org.quorate.analysis.NetworkPath.End;
 import org.quorate.analysis.PathAssumption.Kind;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.Host;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
@@ -102,6 +103,9 @@ final class PathBuilder {
         parts.add(Part.of(own.network()));
         if (position(own).isEmpty()) {
             assume(Kind.NO_SWITCH, end.endpoint().name());
+        } else if (!virtualPorts(end).isEmpty()) {
+            topology.find(end.endpoint().host(), Host.class).filter(host -> PortSwitches.lacksPort(host, own.network()))
+                    .ifPresent(host -> assume(Kind.NO_PORT, host.name()));
         }
         topology.find(own.through(), Switch.class).filter(device -> !device.carries(own.network()))
                 .ifPresent(device -> blocking.add(Part.of(device.id())));

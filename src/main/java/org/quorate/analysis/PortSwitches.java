@@ -60,6 +60,11 @@ public final class PortSwitches {
         return List.copyOf(of(facts).carriers.getOrDefault(network, List.of()));
     }
 
+    /// Whether a host has ports, but none on a network. A VM's port on that network then leaves the host by an unknown cable.
+    public static boolean lacksPort(Host host, ElementId network) {
+        return !host.ports().isEmpty() && host.ports().stream().noneMatch(port -> port.network().equals(network));
+    }
+
     private static PortSwitches of(Facts facts) {
         return facts.keep(PortSwitches.class, () -> new PortSwitches(facts.topology()));
     }

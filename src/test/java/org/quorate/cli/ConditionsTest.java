@@ -31,7 +31,8 @@ class ConditionsTest {
     @CsvSource({"qnetd-without-place, site, qnetd, place", "sbd-disk-on-no-array, site, fence-sbd, volume",
             "array-without-place, site, arr, place", "mount-on-no-array, site, fs, volume", "array-linked-to-nothing, site, arr, volume",
             "switch-without-networks, network, n1/port1, switch", "network-without-subnet, network, lan, subnet",
-            "array-without-ports, network, arr, ports", "link-without-port, network, n3, ports"})
+            "array-without-ports, network, arr, ports", "link-without-port, network, n3, ports",
+            "vm-link-without-host-port, network, h2, ports"})
     void aMissingFactIsACondition(String name, String kind, String object, String fact) {
         JsonNode goal = goal(CheckAnswer.to(file(name)), kind);
 

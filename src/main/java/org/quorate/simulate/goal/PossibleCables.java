@@ -31,6 +31,7 @@ import org.quorate.model.Site;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
+import org.quorate.model.VirtualMachine;
 
 /// Lists the [PossibleDependency]s on switches: the cables, ports and networks that a design leaves out.
 final class PossibleCables {
@@ -50,6 +51,7 @@ final class PossibleCables {
         PossibleCables found = new PossibleCables(facts);
         if (!found.switches.isEmpty()) {
             found.topology.all(Host.class).forEach(found::addHost);
+            facts.asWritten().all(VirtualMachine.class).forEach(found::addVirtualPorts);
             found.topology.all(SharedStorage.class).forEach(found::addStorage);
             found.topology.all(Pdu.class).forEach(found::addPdu);
             facts.nodes().clusterNodes().stream().filter(found::hasPorts).forEach(found::addLinks);
@@ -85,6 +87,18 @@ final class PossibleCables {
         Part bmc = Part.controller(host.id());
         for (ManagementController controller : host.controller().stream().toList()) {
             addAppliance(bmc, "the BMC of " + host.name(), controller.port(), controller.address(), List.of(bmc));
+        }
+    }
+
+    /// A VM's port on a network where its host has none can share any port of the host.
+    private void addVirtualPorts(VirtualMachine vm) {
+        Optional<Host> host = topology.find(vm.host(), Host.class);
+        for (int number = 1; host.isPresent() && number <= vm.ports().size(); number++) {
+            Port port = vm.ports().get(number - 1);
+            if (port.through().isEmpty() && PortSwitches.lacksPort(host.get(), port.network())) {
+                all.add(new PossibleDependency(MissingFact.PORTS, Part.of(host.get().id()), "port %d of %s".formatted(number, vm.name()),
+                        carrying(List.of()), List.of(Part.port(vm.id(), number))));
+            }
         }
     }
 

@@ -76,20 +76,21 @@ class PathsAgainstPacketsTest {
     @Test
     @Tag("realcluster")
     void aSample() throws Exception {
-        compare(5);
+        // In 52, a VM has a port on a network where its host has none.
+        compare(0, 1, 2, 3, 52);
     }
 
     @Test
     @Tag("full")
     void twoHundredTopologies() throws Exception {
-        compare(200);
+        compare(IntStream.range(0, 200).toArray());
     }
 
-    private void compare(int topologies) throws Exception {
+    private void compare(int... seeds) throws Exception {
         Map<Route.Status, Integer> counts = new EnumMap<>(Route.Status.class);
         Map<String, Long> errorsOfBrokenModels = new TreeMap<>();
         List<String> disagreements = new ArrayList<>();
-        for (int seed = 0; seed < topologies; seed++) {
+        for (int seed : seeds) {
             String design = RandomCabling.design(seed);
             Facts facts = read(design);
             Measurement measured = measure(facts, new Random(seed));
@@ -104,7 +105,7 @@ class PathsAgainstPacketsTest {
                 errorsOfBrokenModels.merge(broken.getKey(), blind.stream().filter(Verdict::disagrees).count(), Long::sum);
             }
         }
-        System.out.printf("%d topologies: %s; errors of broken models: %s%n", topologies, counts, errorsOfBrokenModels);
+        System.out.printf("%d topologies: %s; errors of broken models: %s%n", seeds.length, counts, errorsOfBrokenModels);
         assertThat(disagreements).isEmpty();
         assertThat(errorsOfBrokenModels).doesNotContainValue(0L);
         int assumed = counts.getOrDefault(Route.Status.ASSUMED, 0);
