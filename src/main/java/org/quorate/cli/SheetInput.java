@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -16,6 +17,7 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.source.RunningCluster;
 import org.quorate.model.Design;
 import org.quorate.platform.FileNames;
+import org.quorate.spreadsheet.ClusterColumn;
 import org.quorate.spreadsheet.ColumnMapping;
 import org.quorate.spreadsheet.RoleChoice;
 import org.quorate.spreadsheet.Sheet;
@@ -37,8 +39,9 @@ final class SheetInput {
             description = "Import this sheet of a workbook (default: all sheets that list hosts, VMs, pairs or switches). Can be repeated.")
     private List<String> sheets = new ArrayList<>();
 
-    @Option(names = "--column", paramLabel = "HEADER=COLUMN",
-            description = "Map a header of a spreadsheet, such as Asset=name, RAM=memory-mib or Notes=ignore. Can be repeated.")
+    @Option(names = "--column", paramLabel = "HEADER=COLUMN", completionCandidates = ColumnIds.class,
+            description = {"Map a header of a spreadsheet, such as Asset=name. Can be repeated.",
+                    "Columns: ${COMPLETION-CANDIDATES}. Further links and power supplies continue the numbers and letters."})
     private List<String> columns = new ArrayList<>();
 
     @Option(names = "--role", paramLabel = "VALUE=ROLE",
@@ -47,6 +50,17 @@ final class SheetInput {
 
     @Option(names = "--exclude", paramLabel = "NAME", description = "Skip the spreadsheet's row with this name. Can be repeated.")
     private List<String> excluded = new ArrayList<>();
+
+    @Option(names = "--cluster", paramLabel = "NAME", description = "Skip the rows and hosts that a spreadsheet assigns to other clusters.")
+    private Optional<String> cluster = Optional.empty();
+
+    static final class ColumnIds implements Iterable<String> {
+
+        @Override
+        public Iterator<String> iterator() {
+            return Target.choices(2).stream().map(Target::id).iterator();
+        }
+    }
 
     private record Assignment(String key, String value) {
 
@@ -65,7 +79,7 @@ final class SheetInput {
 
     /// The spreadsheet, if the input is a file that contains one, or if an option for spreadsheets is given.
     Optional<Spreadsheet> read(List<String> inputs, InputStream standard) throws Refusal, IOException, UnusableFileException {
-        boolean hasOptions = !Stream.of(sheets, columns, roles, excluded).allMatch(List::isEmpty);
+        boolean hasOptions = !Stream.of(sheets, columns, roles, excluded).allMatch(List::isEmpty) || cluster.isPresent();
         for (String input : inputs) {
             if (hasOptions || !RunningCluster.is(input) && Spreadsheet.isSheet(Path.of(input))) {
                 if (inputs.size() > 1) {
@@ -103,7 +117,7 @@ final class SheetInput {
         chooseSheets(file, tables);
         mapRoles(file, tables);
         excludeRows(file, tables);
-        SheetImport merged = SheetImport.of(design, Facts.of(design.topology()), tables);
+        SheetImport merged = SheetImport.of(design, Facts.of(design.topology()), ofCluster(file, tables));
         List<FileProblem> problems = new ArrayList<>(ignored(tables, verbose));
         problems.addAll(merged.problems());
         boolean isMapped = tables.stream().filter(TableChoices::included).allMatch(table -> table.mapping().problems().isEmpty());
@@ -184,6 +198,14 @@ final class SheetInput {
         }
     }
 
+    private List<TableChoices> ofCluster(Spreadsheet file, List<TableChoices> tables) throws Refusal {
+        if (cluster.isPresent() && !ClusterColumn.occursIn(tables, cluster.get())) {
+            throw new Refusal("No row of %s has the cluster %s. Correct --cluster, or map the column with --column HEADER=cluster."
+                    .formatted(file.file(), cluster.get()));
+        }
+        return cluster.map(name -> ClusterColumn.only(tables, name)).orElse(tables);
+    }
+
     private static Refusal unknown(String noun, String name, Stream<String> known) {
         return new Refusal("The %s %s does not exist. Use one of: %s.".formatted(noun, name, String.join(", ", known.toList())));
     }
@@ -207,7 +229,7 @@ final class SheetInput {
             if (table.included() && table.mapping().hasNames() && !positions.isEmpty()) {
                 Sheet sheet = table.sheet();
                 notes.add(new FileProblem(Severity.WARNING, sheet.header().number(), 0,
-                        "Ignored columns: %s. To import one, use --column HEADER=COLUMN."
+                        "Ignored columns: %s. To import one, use --column HEADER=COLUMN; --help lists the columns."
                                 .formatted(listed(positions.stream().map(sheet::title).toList(), verbose)),
                         sheet.source().place()));
             }

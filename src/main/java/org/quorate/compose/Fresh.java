@@ -1,5 +1,6 @@
 package org.quorate.compose;
 
+import java.text.Normalizer;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Locale;
@@ -102,7 +103,8 @@ public final class Fresh {
 
     /// The natural id of a new element, numbered where it is taken.
     public ElementId id(Class<? extends Element> kind, String name) {
-        ElementId id = NaturalId.free(ids::contains, kind, name);
+        String withoutAccents = Normalizer.normalize(name, Normalizer.Form.NFD).replaceAll("\\p{M}", "").replace("ß", "ss");
+        ElementId id = NaturalId.free(ids::contains, kind, withoutAccents);
         ids.add(id);
         return id;
     }

@@ -1,5 +1,6 @@
 package org.quorate.spreadsheet;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -35,6 +36,7 @@ final class CellReader {
     private final ColumnMapping mapping;
     private final SheetProblems problems;
     private final RackNames racks;
+    private final CellLists lists;
     private final List<Line> rows;
     private final boolean isExport;
     private final Map<Integer, MemoryColumn> sizes = new HashMap<>();
@@ -46,6 +48,7 @@ final class CellReader {
         this.rows = rows;
         this.problems = problems;
         isExport = Origin.of(mapping.sheet()) != Origin.OTHER;
+        lists = new CellLists(mapping.sheet(), topology);
         racks = new RackNames(mapping, topology);
         mapping.positions(MachineField.MEMORY).forEach(at -> sizes.put(at, new MemoryColumn(mapping, at, rows, onlyVms, problems)));
     }
@@ -53,32 +56,87 @@ final class CellReader {
     /// The values of a row, except its name and role.
     Map<MachineColumn, SourcedValue> values(Line line) {
         Map<MachineColumn, SourcedValue> values = new LinkedHashMap<>();
+        // The PDUs of a row decide whether its lists of outlets and feeds fit.
+        List<Integer> afterPdus = new ArrayList<>();
         for (int at = 0; at < line.cells().size(); at++) {
             Target target = mapping.targets().get(at);
-            if (target.column().isEmpty() || target.is(MachineField.NAME) || target.is(MachineField.ROLE) || !isReadable(line, at)
-                    || !line.hasValue(at)) {
-                continue;
-            }
-            MachineColumn column = target.column().get();
-            SourcedValue cell = new SourcedValue(isAmount(target) ? line.amount(at) : line.cell(at), line, at, problems);
-            MachineColumn outlet = new MachineColumn(MachineField.OUTLET, column.index());
-            Matcher port = WITH_PORT.matcher(cell.text());
-            Matcher location = LOCATION.matcher(cell.text());
-            if (mayHoldPassword(target, cell.text())) {
-                problems.add(Severity.ERROR, line, at, "This cell may contain a password. Keep only the user name or the address in it.");
-            } else if (target.is(MachineField.PDU) && hasOwnPort(cell) && port.matches()
-                    && !mapping.targets().contains(Target.of(outlet))) {
-                values.put(column, cell.withText(port.group(1)));
-                values.put(outlet, cell.withText(port.group(2)));
-            } else if (target.is(MachineField.SITE) && location.matches() && mapping.position(MachineField.RACK) < 0) {
-                Optional<String> site = Optional.ofNullable(location.group(1));
-                site.ifPresent(name -> values.put(column, cell.withText(name)));
-                values.put(MachineColumn.of(MachineField.RACK), cell.withText((site.orElse("") + " " + location.group(2)).strip()));
+            if (target.column().filter(column -> column.field().isPerSupply()).isPresent() && !target.is(MachineField.PDU)) {
+                afterPdus.add(at);
             } else {
-                text(cell, column.field()).ifPresent(text -> values.putIfAbsent(column, cell.withText(text)));
+                readCell(line, at, values);
             }
         }
+        afterPdus.forEach(at -> readCell(line, at, values));
+        values.forEach((column, value) -> lists.reportAmbiguous(value, column.field()));
         return values;
+    }
+
+    private void readCell(Line line, int at, Map<MachineColumn, SourcedValue> values) {
+        Target target = mapping.targets().get(at);
+        if (target.column().isEmpty() || target.is(MachineField.NAME) || target.is(MachineField.ROLE) || !isReadable(line, at)
+                || !line.hasValue(at)) {
+            return;
+        }
+        MachineColumn column = target.column().get();
+        SourcedValue cell = new SourcedValue(isAmount(target) ? line.amount(at) : line.cell(at), line, at, problems);
+        List<String> list = lists.values(cell, column.field());
+        if (mayHoldPassword(target, cell.text())) {
+            problems.add(Severity.ERROR, line, at, "This cell may contain a password. Keep only the user name or the address in it.");
+        } else if (list.size() == 1) {
+            readValue(cell, column, values);
+        } else if (SupplyLists.fits(mapping, cell, column.field(), list, values)) {
+            for (int supply = 0; supply < list.size(); supply++) {
+                if (!TableWords.BUNDLED.isUnknown(list.get(supply))) {
+                    readValue(cell.withText(list.get(supply)), new MachineColumn(column.field(), supply), values);
+                }
+            }
+        }
+    }
+
+    private void readValue(SourcedValue cell, MachineColumn column, Map<MachineColumn, SourcedValue> values) {
+        MachineColumn outlet = new MachineColumn(MachineField.OUTLET, column.index());
+        Matcher port = WITH_PORT.matcher(cell.text());
+        Matcher location = LOCATION.matcher(cell.text());
+        if (column.field() == MachineField.PDU && hasOwnPort(cell) && port.matches() && !mapping.targets().contains(Target.of(outlet))) {
+            values.put(column, cell.withText(port.group(1)));
+            values.put(outlet, cell.withText(port.group(2)));
+        } else if (column.field() == MachineField.SITE && location.matches() && mapping.position(MachineField.RACK) < 0) {
+            Optional<String> site = Optional.ofNullable(location.group(1));
+            site.ifPresent(name -> values.put(column, cell.withText(name)));
+            values.put(MachineColumn.of(MachineField.RACK), cell.withText((site.orElse("") + " " + location.group(2)).strip()));
+        } else {
+            text(cell, column.field()).ifPresent(text -> values.putIfAbsent(column, cell.withText(text)));
+        }
+    }
+
+    /// Reports the doubts about the name of a row; false if the cell does not give one name.
+    boolean isOneName(Line line, int at) {
+        if (!isReadable(line, at)) {
+            return false;
+        }
+        SourcedValue name = new SourcedValue(line.cell(at), line, at, problems);
+        if (lists.values(name, MachineField.NAME).size() > 1) {
+            name.refuse(Severity.WARNING, "The cell lists several names, so the row is not imported. Give each its own row.");
+            return false;
+        }
+        lists.reportAmbiguous(name, MachineField.NAME);
+        return true;
+    }
+
+    /// An empty cell or a dash needs no message.
+    private void reportPlaceholder(Line line, int at, Target target) {
+        String text = line.cell(at);
+        boolean isRole = target.is(MachineField.ROLE) && TableWords.BUNDLED.role(text).isPresent();
+        if (isRole || !Word.UNKNOWN.matches(text) && !text.matches("\\?+")) {
+            return;
+        }
+        if (target.isName()) {
+            problems.note(Severity.WARNING, line, at, "looks like a placeholder, but is imported as a name.");
+        } else if (Word.ABSENT.matches(text)) {
+            problems.cell(Severity.INFO, line, at, "This word is read as an empty cell.");
+        } else {
+            problems.cell(Severity.WARNING, line, at, "The cell has a placeholder. Enter the value when it is known.");
+        }
     }
 
     /// Reports the doubts about a cell; false if it gives no value.
@@ -94,6 +152,7 @@ final class CellReader {
             return true;
         }
         Target target = mapping.targets().get(at);
+        reportPlaceholder(line, at, target);
         if (mayHoldPassword(target, line.cell(at))) {
             return true;
         }
@@ -126,6 +185,8 @@ final class CellReader {
             case ADDRESS, BMC_ADDRESS, PDU_ADDRESS -> address(cell, field);
             case RUNS_ON -> namesHost(text) ? Optional.of(TableWords.withoutRemark(text)) : skipped(cell, "The cell names no host.");
             case WATCHDOG, PDU -> isAnswer(text) ? skipped(cell, "The cell names no device.") : Optional.of(text);
+            case FEED -> isAnswer(text) && text.length() > 1 || Word.SEVERAL.matches(text)
+                    ? skipped(cell, "The cell names no feed. Enter the names, such as A+B.") : Optional.of(text);
             case SWITCH, BMC_SWITCH -> Optional.of(withoutPort(cell));
             default -> Optional.of(text);
         };

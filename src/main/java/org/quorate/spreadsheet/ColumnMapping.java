@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.quorate.compose.hosts.CellValues;
 import org.quorate.compose.hosts.MachineField;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
@@ -50,7 +51,24 @@ public record ColumnMapping(Sheet sheet, List<Target> targets) {
     }
 
     boolean hasPairs() {
-        return targets.contains(Target.PARTNER) || targets.contains(Target.PAIR);
+        return targets.contains(Target.PARTNER) || pairPosition() >= 0;
+    }
+
+    /// Of the labels of pairs; -1 if there are none. In a table with one row per pair, the name of its cluster can be the label.
+    int pairPosition() {
+        int cluster = targets.indexOf(Target.CLUSTER);
+        if (targets.contains(Target.PAIR) || cluster < 0 || SheetSelection.hasMachineColumn(this)) {
+            return targets.indexOf(Target.PAIR);
+        }
+        boolean hasRowPerPair = hasNames() && TableWords.Word.PAIR_MEMBERS.matches(sheet.title(namePosition()))
+                || targets.contains(Target.PARTNER) && hasOwnValues(cluster);
+        return hasRowPerPair ? cluster : -1;
+    }
+
+    /// A value that several rows share is not the name of one pair.
+    boolean hasOwnValues(int at) {
+        List<String> values = sheet.rows().stream().filter(row -> row.hasValue(at)).map(row -> CellValues.nameKey(row.cell(at))).toList();
+        return values.stream().distinct().count() == values.size();
     }
 
     private IntStream all() {
@@ -117,7 +135,7 @@ public record ColumnMapping(Sheet sheet, List<Target> targets) {
         for (int at = 0; at < targets.size(); at++) {
             Target target = targets.get(at);
             boolean isOfMachines = target.is(MachineField.ROLE)
-                    || List.of(Target.KIND, Target.SOCKETS, Target.PARTNER, Target.PAIR).contains(target);
+                    || List.of(Target.KIND, Target.SOCKETS, Target.PARTNER, Target.PAIR, Target.CLUSTER).contains(target);
             String skipped = "The column %s was skipped. ".formatted(sheet.title(at));
             if (listsSwitches() && isOfMachines) {
                 problems.add(Severity.WARNING, sheet.header(), at, skipped + "It does not apply to a switch.");

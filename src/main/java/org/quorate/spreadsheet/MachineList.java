@@ -57,6 +57,18 @@ final class MachineList {
         excluded.add(name, 0);
     }
 
+    /// Adds a machine that is named only as the partner of another.
+    void addPartner(SourcedValue name) {
+        if (contains(name.text()) || !excluded.rows(name.text()).isEmpty() || !Addresses.isHost(name.text())
+                || !CellReader.namesHost(name.text())) {
+            return;
+        }
+        provideNew(name, new Decision(MachineKind.HOST, Evidence.NONE));
+        if (design.topology().all(Host.class).findAny().isPresent()) {
+            name.problems().note(Severity.INFO, name.line(), name.at(), "is not in the design yet, and is added as a host.");
+        }
+    }
+
     /// Whether each name matches one machine, and not the same one.
     boolean areTwo(String one, String other) {
         List<String> first = names(one);

@@ -28,7 +28,7 @@ final class PairRows {
     void read(ColumnMapping mapping, List<Line> lines, CellReader cells, SheetProblems problems) {
         int nameAt = mapping.namePosition();
         int partnerAt = mapping.targets().indexOf(Target.PARTNER);
-        int pairAt = mapping.targets().indexOf(Target.PAIR);
+        int pairAt = mapping.pairPosition();
         Sheet sheet = mapping.sheet();
         if (nameAt >= 0 && partnerAt >= 0 && Word.PREFERRED.occursIn(sheet.title(nameAt))) {
             problems.add(Severity.INFO, sheet.header(), nameAt,
@@ -65,6 +65,11 @@ final class PairRows {
 
     private static boolean hasValue(Line line, int at, CellReader cells) {
         return at >= 0 && cells.isReadable(line, at) && line.hasValue(at) && !Word.NO.matches(line.cell(at));
+    }
+
+    /// Without a table of machines, both names of a pair are machines.
+    void addPartners(MachineList machines) {
+        pairs.forEach(pair -> machines.addPartner(pair.other()));
     }
 
     /// Only nodes form pairs, so a member without a stated role becomes a node like its partner.

@@ -46,7 +46,7 @@ final class RangeRows {
 
     /// Whether the names of a pair share one cell.
     private boolean listsMembers() {
-        return mapping.targets().contains(Target.PAIR) && Word.PAIR_MEMBERS.matches(mapping.sheet().title(nameAt));
+        return Word.PAIR_MEMBERS.matches(mapping.sheet().title(nameAt)) && mapping.pairPosition() >= 0;
     }
 
     private List<Line> rows(Line line, int room) {

@@ -46,7 +46,21 @@ final class RelationColumns {
             mapPartners();
             mapSwitchesOfHosts();
         }
+        if (switchAt < 0) {
+            mapCluster();
+        }
         return new ColumnMapping(sheet, targets);
+    }
+
+    /// An inventory program means a cluster of hypervisors. A column of answers or roles tells only whether a row is a member.
+    private void mapCluster() {
+        int at = first(Word.CLUSTER);
+        if (at < 0 || Origin.of(sheet) != Origin.OTHER || targets.get(at).isUsed() && !targets.get(at).equals(Target.PAIR)) {
+            return;
+        }
+        if (values(at).anyMatch(text -> !Word.YES.matches(text) && !Word.NO.matches(text) && TableWords.BUNDLED.role(text).isEmpty())) {
+            targets.set(at, Target.CLUSTER);
+        }
     }
 
     /// -1 if the table does not list switches.
@@ -105,7 +119,7 @@ final class RelationColumns {
         int other = Math.max(first(Word.PAIR_SECOND), first(Word.PARTNER));
         if (one >= 0 && other >= 0 && hasNames(one) && hasNames(other) && (!machines.hasNames() || hasTitle(Word.PAIRS))) {
             mapOnly(one, other, Target.PARTNER);
-            if (label >= 0 && hasOwnValues(label)) {
+            if (label >= 0 && machines.hasOwnValues(label)) {
                 targets.set(label, Target.PAIR);
             }
             return true;
@@ -116,11 +130,6 @@ final class RelationColumns {
             return true;
         }
         return false;
-    }
-
-    /// A value that several rows share is not the name of one pair.
-    private boolean hasOwnValues(int at) {
-        return values(at).map(CellValues::nameKey).distinct().count() == values(at).count();
     }
 
     private void mapOnly(int nameAt, int otherAt, Target other) {

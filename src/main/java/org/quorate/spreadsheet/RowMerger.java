@@ -100,7 +100,8 @@ final class RowMerger {
             Map<MachineColumn, SourcedValue> merged) {
         boolean hasColumnsPerCable = mapping.targets().stream().flatMap(target -> target.column().stream())
                 .anyMatch(column -> cable.test(column.field()) && column.index() > 0);
-        if (hasColumnsPerCable) {
+        boolean hasList = values.keySet().stream().anyMatch(column -> cable.test(column.field()) && column.index() > 0);
+        if (hasColumnsPerCable || hasList) {
             return values;
         }
         for (int index = 0; index < MachineColumn.MOST; index++) {

@@ -81,7 +81,7 @@ final class SheetRows {
         List<Line> lines = selected();
         boolean onlyVms = lines.stream().allMatch(line -> kind(line).kind() == MachineKind.VM);
         CellReader cells = new CellReader(mapping, lines, onlyVms, topology, problems);
-        lines.stream().filter(line -> cells.isReadable(line, nameAt(line))).forEach(line -> add(line, cells));
+        lines.stream().filter(line -> cells.isOneName(line, nameAt(line))).forEach(line -> add(line, cells));
         RowMerger merger = new RowMerger(mapping, List.copyOf(listed.values()));
         listed.forEach((machine, rows) -> merger.merged(rows).forEach(machine::put));
         if (!unknownRoles.isEmpty()) {

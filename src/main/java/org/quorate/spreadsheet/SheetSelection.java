@@ -41,9 +41,10 @@ public final class SheetSelection {
         return !sheet.source().hidden() && !isOld && (mapping.listsSwitches() || listsOnlyPairs(mapping));
     }
 
-    private static boolean listsOnlyPairs(ColumnMapping mapping) {
+    static boolean listsOnlyPairs(ColumnMapping mapping) {
         return mapping.hasNames() && mapping.hasPairs() && mapping.targets().stream()
-                .allMatch(target -> target.isName() || List.of(Target.IGNORE, Target.PARTNER, Target.PAIR).contains(target));
+                .allMatch(target -> target.isName()
+                        || List.of(Target.IGNORE, Target.PARTNER, Target.PAIR, Target.CLUSTER).contains(target));
     }
 
     private static boolean listsMachines(ColumnMapping mapping) {
@@ -79,7 +80,7 @@ public final class SheetSelection {
     }
 
     private static long knownColumns(ColumnMapping mapping) {
-        return mapping.targets().stream().filter(Target::isUsed).count();
+        return mapping.targets().stream().filter(target -> target.isUsed() && !target.equals(Target.CLUSTER)).count();
     }
 
     /// The name of a table's sheet, with its first row if the sheet has several tables.

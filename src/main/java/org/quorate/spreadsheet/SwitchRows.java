@@ -49,7 +49,7 @@ final class SwitchRows {
                 IntStream.range(0, mapping.targets().size()).filter(at -> mapping.targets().get(at).equals(Target.UPLINK)).boxed().toList();
         for (Line line : lines) {
             SourcedValue name = new SourcedValue(line.cell(nameAt), line, nameAt, problems);
-            if (!cells.isReadable(line, nameAt) || !attempt(name, () -> writer.add(name.text()))) {
+            if (!cells.isOneName(line, nameAt) || !attempt(name, () -> writer.add(name.text()))) {
                 continue;
             }
             place(name.text(), cells.values(line));
@@ -125,7 +125,7 @@ final class SwitchRows {
         List<String> words = writer.isSwitch(text) ? List.of(text) : List.of(BETWEEN_WORDS.split(text));
         List<String> known = words.stream().filter(writer::isSwitch).toList();
         if (!known.isEmpty()) {
-            known.forEach(uplink -> writer.addUplink(row.device(), uplink));
+            known.forEach(uplink -> addUplink(row, uplink));
             if (known.size() < words.size()) {
                 note(Severity.INFO, cell, "Only the names of switches are read from this cell.");
             }
@@ -134,6 +134,16 @@ final class SwitchRows {
             note(Severity.WARNING, cell, "An uplink of this switch has no row of its own, and is added. Check the spelling.");
         } else if (!text.isEmpty()) {
             note(Severity.WARNING, cell, "An entry of this cell names no switch, and was skipped. Give each uplink a row of its own.");
+        }
+    }
+
+    private void addUplink(Uplinks row, String uplink) {
+        writer.addUplink(row.device(), uplink);
+        List<String> sites = writer.unlinkedSites(row.device(), uplink);
+        if (!sites.isEmpty()) {
+            note(Severity.WARNING, row.cell(), "This uplink connects the sites %s and %s, but an import creates no site link. "
+                    .formatted(sites.getFirst(), sites.getLast())
+                    + "To check its failure and latency, draw a cable from site to site, or add it to siteLinks in the design.");
         }
     }
 

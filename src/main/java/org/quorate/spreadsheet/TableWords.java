@@ -39,6 +39,12 @@ final class TableWords {
         BMC,
         /// A cell without a value.
         UNKNOWN,
+        /// Such a cell, if no value is to be expected.
+        ABSENT,
+        /// Written in place of the names of two feeds.
+        SEVERAL,
+        /// The header of the name of a row's cluster.
+        CLUSTER,
         YES,
         NO,
         /// Written in place of an address or a host, such as DHCP.

@@ -44,9 +44,14 @@ final class TablesImport {
 
     SheetImport into(Design design, Facts facts) {
         MachineList machines = machines(design, facts);
-        PairRows pairs = pairs(design);
+        PairRows pairs = new PairRows();
+        ClusterColumn clusters = new ClusterColumn();
+        readRelations(design, pairs, clusters);
+        if (ofMachines.values().stream().map(TableChoices::mapping).allMatch(SheetSelection::listsOnlyPairs)) {
+            pairs.addPartners(machines);
+        }
         pairs.implyRoles(machines);
-        Design merged = pairs.write(withSwitches(machines.write()));
+        Design merged = clusters.write(pairs.write(withSwitches(machines.write())));
         List<SheetImport.Row> rows = read.entrySet().stream().flatMap(table -> table.getValue().rows(table.getKey()).stream()).toList();
         return new SheetImport(design, merged, allProblems(), rows);
     }
@@ -70,16 +75,16 @@ final class TablesImport {
         return switches.design();
     }
 
-    private PairRows pairs(Design design) {
-        PairRows pairs = new PairRows();
+    private void readRelations(Design design, PairRows pairs, ClusterColumn clusters) {
         ofMachines.forEach((at, table) -> {
-            if (table.mapping().hasPairs()) {
+            ColumnMapping mapping = table.mapping();
+            if (mapping.hasPairs() || mapping.targets().contains(Target.CLUSTER)) {
                 List<Line> lines = importedLines(at, table);
-                pairs.read(table.mapping(), lines, new CellReader(table.mapping(), lines, false, design.topology(), problemsOf(at)),
-                        problemsOf(at));
+                CellReader cells = new CellReader(mapping, lines, false, design.topology(), problemsOf(at));
+                pairs.read(mapping, lines, cells, problemsOf(at));
+                clusters.read(mapping, lines, cells, problemsOf(at));
             }
         });
-        return pairs;
     }
 
     /// A machine can have several rows, of which only the first is listed.

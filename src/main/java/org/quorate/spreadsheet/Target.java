@@ -25,6 +25,8 @@ public record Target(String id, String title, Optional<MachineColumn> column, Op
     static final Target PARTNER = new Target("partner", "Failover partner", Optional.empty(), Optional.empty());
     /// A label that the two nodes of a pair share.
     static final Target PAIR = new Target("pair", "Failover pair", Optional.empty(), Optional.empty());
+    /// The cluster to which a row belongs.
+    static final Target CLUSTER = new Target("cluster", "Cluster name", Optional.empty(), Optional.empty());
     /// Makes its table a table of switches.
     static final Target SWITCH_NAME = new Target("switch-name", "Name of a switch", Optional.empty(), Optional.empty());
     /// Several columns can have this meaning.
@@ -56,7 +58,7 @@ public record Target(String id, String title, Optional<MachineColumn> column, Op
             }
         }
         choices.remove(of(MachineField.FENCING));
-        choices.addAll(List.of(PARTNER, PAIR, SWITCH_NAME, UPLINK));
+        choices.addAll(List.of(CLUSTER, PARTNER, PAIR, SWITCH_NAME, UPLINK));
         return List.copyOf(choices);
     }
 

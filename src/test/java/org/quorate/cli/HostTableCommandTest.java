@@ -156,6 +156,21 @@ class HostTableCommandTest {
         assertThat(host("d").memory()).contains(512);
     }
 
+    @Test
+    void anOptionChoosesOneOfSeveralClusters() throws IOException, UnusableFileException {
+        String table = "Cluster,Primary,Standby\nerp,a1,a2\ngis,b1,b2";
+
+        assertThat(imported(table, "--cluster", "web").err()).contains("has the cluster web");
+        assertThat(imported(table, "--cluster", "gis").code()).isZero();
+        assertThat(read().topology().all(ClusterNode.class)).extracting(ClusterNode::name).containsExactly("b1", "b2");
+        assertThat(read().topology().cluster().name()).isEqualTo("gis");
+    }
+
+    @Test
+    void theHelpListsTheColumns() {
+        assertThat(Answer.to("import", "--help").out()).contains("runs-on", "feed-b", "switch-name");
+    }
+
     private static List<Object> hardware(Design design) {
         Topology topology = design.topology();
         return Stream.<Stream<?>>of(topology.all(Rack.class),

@@ -129,7 +129,7 @@ class RelationsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Service;Node A;Node B~Orders DB;n1;n2~Web;n3;n4", "Node A;Node B;Cluster~n1;n2;Orders DB~n3;n4;Web",
+    @ValueSource(strings = {"Service;Node A;Node B~Orders DB;n1;n2~Web;n3;n4", "Node A;Node B;HA group~n1;n2;Orders DB~n3;n4;Web",
             "Pair;Members~Orders DB;n1/n2~Web;n3/n4"})
     void aLabelNamesItsPair(String table) throws Exception {
         SheetImport result = imported(HOSTS, "Pairs~" + table);

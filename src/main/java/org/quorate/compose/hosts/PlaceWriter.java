@@ -2,10 +2,13 @@ package org.quorate.compose.hosts;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.model.Components;
@@ -26,6 +29,9 @@ import org.quorate.model.Value;
 final class PlaceWriter {
 
     private static final PowerSupply UNKNOWN = new PowerSupply(Optional.empty(), Optional.empty());
+    /// `Feed C` or `2`; `north-b`; `B1` or `B side`.
+    private static final List<Pattern> FEED_LETTERS = List.of(Pattern.compile("(?i)(?:(?:power )?feed[ _-]?(?!s))?([a-z1-8])"),
+            Pattern.compile("(?i).*[ _-]([ab])"), Pattern.compile("(?i)(?:feed[ _-]?)?([ab])(?:\\d+|[ _-].*)"));
 
     private final Inventory inventory;
     /// The PDUs of hosts whose rack or PDU was written.
@@ -78,10 +84,22 @@ final class PlaceWriter {
     /// A power supply without a PDU is connected to the feed directly.
     void feed(MachineRow row, int supply, Optional<String> name) {
         Optional<ElementId> feed = name.map(each -> inventory.provide(PowerFeed.class, each,
-                id -> new PowerFeed(id, each, Optional.empty(), Optional.of(Character.toString('A' + supply)), Optional.empty(), false))
+                id -> new PowerFeed(id, each, Optional.empty(), Optional.of(letter(each, supply)), Optional.empty(), false))
                 .id());
         row.pdu(supply).ifPresentOrElse(pdu -> inventory.put(pdu.withFeed(feed)),
                 () -> changeSupply(row, supply, each -> new PowerSupply(feed, each.outlet())));
+    }
+
+    /// The letter that the name of a feed has, or else that of the power supply.
+    private static String letter(String feed, int supply) {
+        for (Pattern pattern : FEED_LETTERS) {
+            Matcher name = pattern.matcher(feed);
+            if (name.matches()) {
+                char sign = Character.toUpperCase(name.group(1).charAt(0));
+                return Character.toString(Character.isDigit(sign) ? 'A' + sign - '1' : sign);
+            }
+        }
+        return Character.toString('A' + supply);
     }
 
     /// Fence devices that had the PDU's old address get the new one.

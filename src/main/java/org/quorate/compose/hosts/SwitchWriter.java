@@ -11,6 +11,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Rack;
 import org.quorate.model.Site;
+import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.VirtualMachine;
 
@@ -71,6 +72,18 @@ public final class SwitchWriter {
         List<ElementId> uplinks = Stream.concat(device.uplinks().stream(), Stream.of(other)).distinct().toList();
         inventory.put(new Switch(device.id(), device.name(), device.place(), device.networks(), device.supplies(), uplinks));
         linked.add(device.id());
+    }
+
+    /// The names of the sites of two switches, if they differ and have no site link; otherwise empty.
+    public List<String> unlinkedSites(String one, String other) {
+        List<Site> sites = Stream.of(one, other).flatMap(name -> site(provide(name)).stream()).distinct().toList();
+        List<ElementId> ids = sites.stream().map(Site::id).toList();
+        boolean isLinked = inventory.all(SiteLink.class).anyMatch(link -> ids.contains(link.from()) && ids.contains(link.to()));
+        return sites.size() < 2 || isLinked ? List.of() : sites.stream().map(Site::name).sorted().toList();
+    }
+
+    private Optional<Site> site(Switch device) {
+        return inventory.find(inventory.find(device.place(), Rack.class).flatMap(Rack::site).or(device::place), Site.class);
     }
 
     public Design design() {
