@@ -26,7 +26,8 @@ class CheckLayoutTest {
 
         assertThat(lines.getFirst()).isEqualTo("Check failed: 11 errors, 2 warnings");
         assertThat(lines.get(2)).startsWith(REVIEW + "/cib.xml:7: error QUO-22: ");
-        assertThat(lines).anyMatch(line -> line.startsWith(REVIEW + "/cib.xml: warning QUO-19: ")).contains("  Related:");
+        assertThat(lines).anyMatch(line -> line.startsWith(REVIEW + "/cib.xml: warning QUO-19: "))
+                .contains("  Related to the next finding:");
         assertThat(lines.getLast()).isEqualTo("11 errors, 2 warnings. Apply 7 automatic fixes: quorate fix " + REVIEW + " -o shop.yaml");
         assertThat(lines).filteredOn(line -> !line.startsWith(REVIEW)).allMatch(line -> line.length() <= 100);
         assertThat(check("check", HEALTHY)).containsExactly(

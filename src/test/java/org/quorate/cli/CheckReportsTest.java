@@ -69,7 +69,8 @@ class CheckReportsTest {
         Answer json = Answer.to("check", "samples/review-me", "--format", "json");
 
         assertThat(Answer.to("check", "samples/review-me").out())
-                .contains("  Fix: %s.\n  Related:\nsamples/review-me/cib.xml:14: error FEN-03: ".formatted(json.field("FEN-09", "fix")));
+                .contains("  Fix: %s.\n  Related to the next 2 findings:\nsamples/review-me/cib.xml:14: error FEN-03: "
+                        .formatted(json.field("FEN-09", "fix")));
     }
 
     @Test

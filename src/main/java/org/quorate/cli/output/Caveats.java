@@ -17,6 +17,7 @@ import org.quorate.rules.Rules;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.state.Warning;
 
 /// What every prediction says of itself.
 ///
@@ -86,6 +87,13 @@ public record Caveats(Optional<String> refusal, List<Finding> doubts, List<Gap> 
 
     static void warn(TextOutput out, String sentences) {
         out.line(Style.WARNING, "Warning: " + sentences);
+    }
+
+    static void warn(TextOutput out, String prefix, Outcome outcome) {
+        for (List<Warning> similar : out.folded(outcome.warnings(), each -> List.of(each.getClass(), each.danger()))) {
+            String others = similar.size() == 1 ? "" : " Use --verbose to list %d similar warnings.".formatted(similar.size() - 1);
+            warn(out, prefix + similar.getFirst().text() + others);
+        }
     }
 
     static void assume(TextOutput out, String sentences) {

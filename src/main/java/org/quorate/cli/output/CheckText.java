@@ -139,6 +139,9 @@ public final class CheckText {
             out.line("If the input shows the whole cluster (--assume rest=none), these findings also apply:");
         }
         new FindingsText(whole, out).print();
+        if (!whole.causes().isEmpty()) {
+            out.line(Style.DIM, "Only check, fix, simulate and sweep accept --assume.");
+        }
     }
 
     private void printSummary(Checked design, Optional<String> fixCommand) {

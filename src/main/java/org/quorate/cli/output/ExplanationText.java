@@ -9,6 +9,7 @@ import org.quorate.simulate.explain.Explanation.Answer;
 import org.quorate.simulate.explain.ScoreCell;
 import org.quorate.simulate.explain.ScoreRow;
 import org.quorate.simulate.explain.ScoreTable;
+import org.quorate.simulate.schedule.ScoreOrigin;
 import org.quorate.simulate.schedule.ScoreSource;
 import org.quorate.simulate.whatif.ScenarioRun;
 import org.quorate.text.Names;
@@ -27,6 +28,9 @@ public record ExplanationText(Caveats caveats, TextOutput out) {
         explanation.promotion().ifPresent(answer -> out.line(answer.nodes().isEmpty() ? Style.BAD : Style.BOLD, answer.text()));
         run.checks().forEach(check -> check.actual()
                 .ifPresent(actual -> Caveats.warn(out, "The scenario expects that %s, but %s.".formatted(check.expected(), actual))));
+        for (int i = 0; i < run.outcomes().size(); i++) {
+            Caveats.warn(out, run.outcomes().size() == 1 ? "" : "Step %d: ".formatted(i + 1), run.outcomes().get(i));
+        }
         caveats.printWarnings(out);
         table("NODE", placement.table());
         explanation.promotion().ifPresent(answer -> table("PROMOTION ON", answer.table()));
@@ -34,10 +38,20 @@ public record ExplanationText(Caveats caveats, TextOutput out) {
         if (placement.table().rows().stream().anyMatch(ScoreRow::chosen)) {
             remarks.add("* marks the chosen nodes.");
         }
-        remarks.add(run.outcomes().getLast().events().isEmpty() ? "Scores are those of the running cluster."
+        remarks.add(run.outcomes().getLast().events().isEmpty() ? "Scores are predicted for the stable state."
                 : "Scores are those that decide the placement after the events.");
+        if (placement.table().rows().stream().anyMatch(ExplanationText::hasLocationOfGroup)) {
+            remarks.add("The location score of a group counts only for its first member.");
+        }
         explanation.promotion().ifPresent(_ -> remarks.add("The agent sets its promotion scores at run time; these are estimates."));
         caveats.printFooter(out, remarks);
+    }
+
+    /// A later member of a group has a colocation without a constraint, and the group's location constraints add 0.
+    private static boolean hasLocationOfGroup(ScoreRow row) {
+        return row.cell(ScoreSource.LOCATION).terms().stream().anyMatch(term -> term.constraint().isPresent() && term.score() == 0)
+                && row.cell(ScoreSource.COLOCATION).terms().stream()
+                        .anyMatch(term -> term.origin() == ScoreOrigin.COLOCATION && term.constraint().isEmpty());
     }
 
     /// `--verbose` lists each node with the terms of its score.

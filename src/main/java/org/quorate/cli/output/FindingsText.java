@@ -69,14 +69,14 @@ final class FindingsText {
             related.remove(effects);
             print(worst, true);
             printOthers(effects);
-            out.field(INDENT, "Caused by:");
+            out.field(INDENT, "Caused by the next finding:");
         }
         print(cause.finding(), true);
         printFix(cause.finding());
         printReplay(cause.finding());
         printOthers(corrected);
         if (!related.isEmpty()) {
-            out.field(INDENT, "Related:");
+            out.field(INDENT, "Related to the next " + (related.size() == 1 ? "finding:" : related.size() + " findings:"));
         }
         for (List<Finding> similar : related) {
             // the reasons of a missed goal name its other services and failures

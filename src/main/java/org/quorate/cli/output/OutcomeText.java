@@ -23,7 +23,6 @@ import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.membership.PartitionOutcome;
 import org.quorate.simulate.whatif.outage.Death;
 import org.quorate.simulate.whatif.reach.MissingMonitor;
-import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 import org.quorate.text.Ranges;
@@ -153,10 +152,7 @@ public final class OutcomeText {
             Caveats.warn(out, prefix + (unfenced.size() > NAMED ? Ranges.of(unfenced) : Names.listed(unfenced))
                     + " cannot be fenced. Recovery is blocked until an administrator confirms the fencing.");
         }
-        for (List<Warning> similar : out.folded(outcome.warnings(), each -> List.of(each.getClass(), each.danger()))) {
-            String others = similar.size() == 1 ? "" : " Use --verbose to list %d similar warnings.".formatted(similar.size() - 1);
-            Caveats.warn(out, prefix + similar.getFirst().text() + others);
-        }
+        Caveats.warn(out, prefix, outcome);
     }
 
     private void quorum(Outcome outcome, String verb) {

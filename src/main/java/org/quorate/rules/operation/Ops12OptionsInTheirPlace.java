@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Misplaced;
 import org.quorate.model.Resource;
+import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
@@ -19,6 +20,12 @@ final class Ops12OptionsInTheirPlace implements Rule {
     @Override
     public String id() {
         return "OPS-12";
+    }
+
+    /// Predictions ignore a misplaced option, as Pacemaker does.
+    @Override
+    public Coverage coverage() {
+        return Coverage.WARNINGS;
     }
 
     @Override

@@ -10,7 +10,7 @@ public record FreshStart(SchedulingProblem problem, Startup startup) {
 
     public static FreshStart of(Facts facts) {
         FreshStart planned = unblocked(facts);
-        Map<String, Reason> blocked = StartupFencing.blocked(facts, planned.problem());
+        Map<String, Reason> blocked = StartupFencing.blocked(facts, planned);
         return blocked.isEmpty() ? planned : facts.keep(FreshStart.class, () -> {
             SchedulingProblem problem = ProblemReading.fresh(SchedulingProblem.cib(facts, blocked), facts.agents());
             return new FreshStart(problem, Startup.of(problem));

@@ -6,7 +6,7 @@ public enum Reason {
     TARGET_ROLE("the target-role is Stopped"),
     REFUSED("the agent refuses to start while fencing is disabled"),
     UNNOTIFIED("the agent requires clone notifications (notify=true)"),
-    UNNAMED("the agent starts only on nodes that are listed in its parameters"),
+    UNNAMED("the agent fails on an eligible node that its parameters do not list, which stops all instances"),
     MISCONFIGURED("the agent rejects its parameters"),
     NO_FENCING_DEVICE("fencing is enabled, but no fence device is configured"),
     STARTUP_FENCING("the start is blocked by startup fencing: no device can fence a node that is only in the CIB"),

@@ -57,7 +57,7 @@ public record StartProbes(Map<String, Integer> byNode) {
                         .anyMatch(item -> isProbed(item, node)));
     }
 
-    private static boolean areDisabled(SchedulingProblem problem) {
+    static boolean areDisabled(SchedulingProblem problem) {
         return problem.options.value("enable-startup-probes").filter(CibBoolean::isFalse).isPresent();
     }
 
@@ -66,7 +66,7 @@ public record StartProbes(Map<String, Integer> byNode) {
                 && (problem.options.fencing() || node.kind() == Node.Kind.GUEST);
     }
 
-    private static boolean runsProbes(Startup start, SchedulerNode node) {
+    static boolean runsProbes(Startup start, SchedulerNode node) {
         if (!node.isRemote()) {
             return node.usable();
         }

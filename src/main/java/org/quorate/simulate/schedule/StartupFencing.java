@@ -1,9 +1,12 @@
 package org.quorate.simulate.schedule;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Fencing;
+import org.quorate.analysis.Node;
 import org.quorate.model.ClusterNode;
 
 /// Finds the fencing that a cold start needs and that no device can do. The scheduler plans it anyway, and the starts wait for it.
@@ -20,7 +23,9 @@ public final class StartupFencing {
     }
 
     /// Returns the primitives that never start, by name. One node without unfencing blocks all nodes, because starts wait for its probes.
-    static Map<String, Reason> blocked(Facts facts, SchedulingProblem problem) {
+    static Map<String, Reason> blocked(Facts facts, FreshStart planned) {
+        SchedulingProblem problem = planned.problem();
+        List<SchedulerNode> remotes = problem.options.unfencing() ? remotesWithoutUnfencing(facts, planned) : List.of();
         boolean fencingFails = facts.strays().stream().anyMatch(node -> failsFor(facts, node));
         boolean unfencingFails =
                 problem.options.unfencing() && facts.nodes().clusterNodes().stream().anyMatch(node -> lacksDevice(facts, node.name()));
@@ -29,12 +34,28 @@ public final class StartupFencing {
             if (item.isPrimitive() && item.requires == Item.Requires.FENCING) {
                 if (fencingFails) {
                     blocked.put(problem.configured(item.id), Reason.STARTUP_FENCING);
-                } else if (unfencingFails && !"fencing".equals(item.meta.get("requires"))) {
+                } else if (!"fencing".equals(item.meta.get("requires"))
+                        && (unfencingFails || remotes.stream().anyMatch(remote -> StartProbes.isProbed(item, remote)))) {
                     blocked.put(problem.configured(item.id), Reason.UNFENCING);
                 }
             }
         }
         return blocked;
+    }
+
+    /// Any device that can execute "on" unfences a node, even a BMC. A reservation agent must execute it on the target, which a remote
+    /// node cannot do. Pacemaker 2.1.5 also accepts the watchdog timeout, so nodes with a watchdog are left out.
+    ///
+    /// Source: daemons/fenced/fenced_commands.c (`localhost_is_eligible`), fenced_remote.c (`request_peer_fencing`)
+    private static List<SchedulerNode> remotesWithoutUnfencing(Facts facts, FreshStart planned) {
+        Fencing fencing = facts.fencing();
+        if (!fencing.isEnabled() || !fencing.isKnown() || fencing.devices().isEmpty() || StartProbes.areDisabled(planned.problem())) {
+            return List.of();
+        }
+        return facts.nodes().of(Node.Kind.REMOTE).filter(node -> !fencing.isByWatchdog(node))
+                .filter(node -> fencing.covering(node.name()).allMatch(device -> device.behaviour().is(AgentTrait.RESERVATION)))
+                .flatMap(node -> planned.problem().node(node.name()).stream())
+                .filter(node -> StartProbes.runsProbes(planned.startup(), node)).toList();
     }
 
     /// A cluster without any fence device has a reason of its own. No node registers a device that is banned everywhere.

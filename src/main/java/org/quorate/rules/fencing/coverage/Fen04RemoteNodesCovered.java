@@ -52,6 +52,11 @@ final class Fen04RemoteNodesCovered implements Rule {
     private static Problem problem(Facts facts, Node node) {
         Problem problem = Problem.of("Remote node " + node.name() + " has no enabled fence device.", node.element())
                 .because("If the node fails, it cannot be fenced and its resources cannot be recovered.");
+        boolean usesUnfencing = facts.fencing().devices().stream()
+                .anyMatch(device -> device.primitive().meta("provides").filter("unfencing"::equals).isPresent());
+        if (usesUnfencing) {
+            problem = problem.because("The node cannot be unfenced either, so resources that require unfencing wait for it.");
+        }
         if (node.machine().isEmpty() && facts.topology().all(Host.class).anyMatch(host -> host.name().equals(node.name()))) {
             problem = problem.because("The node is not assigned to the host with the same name: its connection resource lacks machine: "
                     + node.name() + ".");

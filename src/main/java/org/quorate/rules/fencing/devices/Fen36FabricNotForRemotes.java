@@ -23,10 +23,15 @@ final class Fen36FabricNotForRemotes implements Rule {
                 facts.fencing().devices().stream().filter(device -> device.behaviour().is(AgentTrait.RESERVATION)).toList();
         return facts.nodes().of(Node.Kind.REMOTE).flatMap(remote -> reserving.stream()
                 .filter(device -> device.reach(remote.name()) == FenceDevice.Reach.YES)
-                .map(device -> FenceRemedy.offerRemoval(Problem.of(device.name() + " targets remote node " + remote.name()
-                        + ", which cannot unfence itself.",
-                        device.primitive().id(), remote.element()).atValue(remote.name())
-                        .because("Unfencing must run on the target, and remote nodes cannot execute fence agents."), facts, device,
-                                remote.name())));
+                .map(device -> problem(facts, device, remote)));
+    }
+
+    /// Without another device, the node cannot be unfenced after the removal either.
+    private static Problem problem(Facts facts, FenceDevice device, Node remote) {
+        Problem problem = Problem.of(device.name() + " targets remote node " + remote.name() + ", which cannot unfence itself.",
+                device.primitive().id(), remote.element()).atValue(remote.name())
+                .because("Unfencing must run on the target, and remote nodes cannot execute fence agents.");
+        boolean hasOtherDevice = facts.fencing().covering(remote.name()).anyMatch(other -> !other.behaviour().is(AgentTrait.RESERVATION));
+        return hasOtherDevice ? FenceRemedy.offerRemoval(problem, facts, device, remote.name()) : problem;
     }
 }

@@ -27,6 +27,7 @@ import org.quorate.text.Names;
 public final class ServiceImpact {
 
     private static final int NAMED = 3;
+    private static final String OPEN_RACE = "a fence race may stop all services";
 
     private final Baseline baseline;
     private final Facts facts;
@@ -138,6 +139,12 @@ public final class ServiceImpact {
             clauses.add("the impact on resources without a linked volume is unknown");
         }
         possibleReset().ifPresent(clauses::add);
+        if (hasOpenRace() && isRecovered()) {
+            clauses.add(OPEN_RACE);
+        }
+        if (clauses.isEmpty()) {
+            outcome.warnings().stream().flatMap(warning -> risk(warning).stream()).distinct().forEach(clauses::add);
+        }
         if (clauses.isEmpty()) {
             clause(results.stream().filter(each -> each.state() == State.MIGRATED).toList(), "migrates live", "migrate live")
                     .ifPresent(clauses::add);
@@ -147,9 +154,24 @@ public final class ServiceImpact {
         return Names.listed(clauses);
     }
 
+    private boolean hasOpenRace() {
+        return outcome.warnings().stream().anyMatch(Warning.FencingRace.class::isInstance);
+    }
+
+    /// Returns the clause for a warning that contradicts "no service is interrupted".
+    private static Optional<String> risk(Warning warning) {
+        return switch (warning) {
+            case Warning.RandomRace _ -> Optional.of("the impact depends on a fence race");
+            case Warning.NobodyCanFence _ -> Optional.of("resources may run twice");
+            case Warning.StopBlocked blocked -> Optional.of(Names.listed(blocked.instances(), NAMED)
+                    + Count.form(blocked.instances().size(), " is", " are") + " blocked until a cleanup");
+            default -> Optional.empty();
+        };
+    }
+
     /// Returns the state in the end, without a full stop. It leaves out interruptions that are over by then.
     public String endState() {
-        return !isRecovered() ? Names.listed(lasting())
+        return !isRecovered() ? Names.listed(lasting()) : hasOpenRace() ? OPEN_RACE
                 : isUnknown() ? "the state of resources without a linked volume is unknown" : "no service stays stopped";
     }
 

@@ -12,8 +12,13 @@ class Fen36FabricNotForRemotesTest {
 
     @Test
     void aRemoteNodeIsNamed() {
-        RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1").fence("s", "fence_scsi", "node1", "r1"))
-                .finds(on("s", "r1")).about("s", "r1").everyFixRemoves();
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1").fence("s", "fence_scsi", "node1", "r1")
+                .fence("f", "fence_ipmilan", "r1")).finds(on("s", "r1")).about("s", "r1").everyFixRemoves();
+    }
+
+    @Test
+    void theRemovalIsNoFixWithoutAnotherDevice() {
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1").fence("s", "fence_scsi", "node1", "r1")).offersNothing();
     }
 
     @Test
