@@ -91,7 +91,7 @@ class ReasonsTest {
                 new Warning.Disagreement(new org.quorate.simulate.quorum.Reason(Key.DISAGREEMENT, List.of("node1"))),
                 new Warning.FencingDisabled(NODES), new Warning.NobodyCanFence(), new Warning.OnlyOneCanFence(NODES),
                 new Warning.OneFencesFirst(NODES), new Warning.FencingRace(NODES), new Warning.RandomRace(NODES),
-                new Warning.NotReset(NODES, Warning.NotReset.Cause.SLOW_QUORUM_DEVICE),
+                new Warning.NotReset(NODES, Warning.NotReset.Cause.SLOW_QUORUM_DEVICE), new Warning.RemoteMayReset(NODES),
                 new Warning.Pretended(NODES, true), new Warning.StorageWaits(NODES),
                 new Warning.LocksAwaitFencing(NODES, NODES), new Warning.FailuresExpired(NODES),
                 new Warning.StopBlocked(NODES, false), new Warning.NotReconnected(NODES), new Warning.DisabledFenced(NODES),
@@ -100,7 +100,8 @@ class ReasonsTest {
 
         assertThat(all).extracting(Object::getClass).as("all warnings").isEqualTo(List.of(Warning.class.getPermittedSubclasses()));
         assertThat(all).extracting(Warning::word).containsExactly("unstable-membership", "members-disagree", "fencing-disabled",
-                "nobody-can-fence", "only-one-can-fence", "one-fences-first", "fencing-race", "random-race", "not-reset", "pretended",
+                "nobody-can-fence", "only-one-can-fence", "one-fences-first", "fencing-race", "random-race", "not-reset",
+                "remote-may-reset", "pretended",
                 "storage-waits", "locks-await-fencing", "failures-expired", "stop-blocked", "not-reconnected", "disabled-fenced",
                 "connection-stuck", "no-failover", "start-circle", "address-kept");
     }
