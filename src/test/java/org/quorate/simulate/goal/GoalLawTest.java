@@ -37,6 +37,7 @@ import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.impact.ServiceResult;
 import org.quorate.simulate.whatif.impact.Services;
+import org.quorate.simulate.whatif.state.Warning;
 
 /// Compares the verdicts with plain simulations of every failure at every resting place.
 class GoalLawTest {
@@ -86,16 +87,20 @@ class GoalLawTest {
         compare(family.create(seed), FailureKind.SINGLE, false);
     }
 
+    /// In cabling 30, a VM of the cluster serves the SBD disk.
     @ParameterizedTest
-    @CsvSource({"ROOM, 0", "SHOP, 1", "RACKS, 1", "FLEET, 0"})
+    @CsvSource({"ROOM, 0", "SHOP, 1", "RACKS, 1", "FLEET, 0", "CABLING, 30"})
     void holdForReturnsAndColdStarts(Family family, int seed) throws IOException, UnusableFileException {
         Topology topology = family.create(seed);
         compare(topology, FailureKind.RESTARTS, false);
 
-        // With all nodes, a cold start ends like the first start.
+        // With all nodes, a cold start ends like the first start, unless the start needs something that the cluster itself provides.
         WhatIf whatIf = WhatIf.of(Facts.of(topology));
         Outcome start = whatIf.next(whatIf.running(), List.of(new Event.ColdStart(Optional.empty())));
-        assertThat(down(whatIf, start)).isSubsetOf(down(whatIf, whatIf.next(whatIf.running(), List.of())));
+        boolean hasCircle = start.warnings().stream().anyMatch(Warning.StartCircle.class::isInstance);
+        if (!hasCircle) {
+            assertThat(down(whatIf, start)).isSubsetOf(down(whatIf, whatIf.next(whatIf.running(), List.of())));
+        }
     }
 
     private static List<String> down(WhatIf whatIf, Outcome outcome) {
