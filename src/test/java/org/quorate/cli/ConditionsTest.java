@@ -42,6 +42,14 @@ class ConditionsTest {
     }
 
     @Test
+    void aHostWithoutAStoragePortMakesTheNetworkGoalConditional() throws IOException {
+        String design = text("complete").replace("        - {network: san, through: \"sw-a{n}\"}\n", "")
+                .replace("        - {network: san, through: \"sw-b{n}\"}\n", "") + "goals: [{survive: [network]}]\n";
+
+        assertThat(goal(CheckAnswer.typing(design), "network").path("missing").asText()).startsWith("Met if the storage path of n");
+    }
+
+    @Test
     void onlyTheKindThatTheFactCanChangeIsConditional() {
         CheckAnswer answer = CheckAnswer.to(file(QNETD));
 

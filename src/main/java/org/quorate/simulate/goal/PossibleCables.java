@@ -3,6 +3,7 @@ package org.quorate.simulate.goal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -56,6 +57,7 @@ final class PossibleCables {
             found.topology.all(Pdu.class).forEach(found::addPdu);
             facts.nodes().clusterNodes().stream().filter(found::hasPorts).forEach(found::addLinks);
             found.topology.all(Primitive.class).forEach(found::addClients);
+            found.addStoragePaths();
             found.addRemoteAddresses();
             found.addUplinks();
             UncabledQnetd.in(facts).ifPresent(found::addQnetd);
@@ -197,6 +199,38 @@ final class PossibleCables {
                 }
             }
         }
+    }
+
+    /// A node without a port on the storage network of its volumes can reach them through a single switch. That can be worse than the
+    /// loss of the node, because a mount hangs.
+    private void addStoragePaths() {
+        List<ElementId> storageNetworks = networks(topology, Network.Purpose.STORAGE::equals);
+        Set<PossibleDependency> paths = new LinkedHashSet<>();
+        for (Node first : storageNetworks.isEmpty() ? List.<Node>of() : facts.nodes().clusterNodes().stream().limit(1).toList()) {
+            for (Primitive resource : topology.all(Primitive.class).toList()) {
+                for (Flow flow : facts.flows().of(resource, first)) {
+                    if (flow.purpose() == Flow.Purpose.STORAGE) {
+                        paths.addAll(storagePaths(flow.destinations(), storageNetworks, facts.flows().places(resource)));
+                    }
+                }
+            }
+        }
+        all.addAll(paths);
+    }
+
+    private List<PossibleDependency> storagePaths(List<Endpoint> copies, List<ElementId> storageNetworks, List<Node> users) {
+        List<ElementId> networks = copies.stream().flatMap(PossibleCables::networksOf).distinct().toList();
+        if (networks.isEmpty() || !storageNetworks.containsAll(networks)) {
+            return List.of();
+        }
+        List<Part> arrays = copies.stream().flatMap(copy -> copy.needs().stream().limit(1)).toList();
+        List<PossibleDependency> paths = new ArrayList<>();
+        for (Node node : users) {
+            boolean isUncabled = node.kind() != Node.Kind.GUEST && networksOf(facts.endpoints().of(node)).noneMatch(networks::contains);
+            node.machine().filter(_ -> isUncabled).ifPresent(machine -> paths.add(new PossibleDependency(MissingFact.PORTS,
+                    Part.of(machine), "the storage path of " + node.name(), carrying(networks), arrays)));
+        }
+        return paths;
     }
 
     private void addUnknownNetwork(Part resource, String subject) {
