@@ -101,7 +101,9 @@ final class RemotesAndGuests implements Template {
         List<String> databases = IntStream.rangeClosed(1, guests).mapToObj(RemotesAndGuests::service)
                 .filter(name -> name.startsWith("db-")).toList();
         List<String> backups = IntStream.rangeClosed(1, remotes).mapToObj(i -> "backup-" + i).toList();
-        draft.goal(Draft.WITHIN_SITE, DOWNTIME);
+        // The remote nodes of a lost rack are fenced one after another, in about 11 s each.
+        int remotesPerRack = Math.ceilDiv(remotes, 3);
+        draft.goal(Draft.WITHIN_SITE, DOWNTIME.map(usual -> usual + 12 * Math.max(0, remotesPerRack - 5)));
         draft.goal(databases, Draft.WITHIN_SITE, Optional.empty());
         draft.goal(backups, List.of(FailureKind.CRASH, FailureKind.HOST, FailureKind.NETWORK), DOWNTIME);
         draft.acceptRisk(Optional.empty(), "san-1", "All VM disks are on one array. A mirror would need a second array.");

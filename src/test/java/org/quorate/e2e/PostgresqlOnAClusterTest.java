@@ -30,10 +30,10 @@ class PostgresqlOnAClusterTest {
 
     private static final String SPECIFICATION = """
             {"cluster_name": "postgres", "shim_fence": ["fence_ipmilan"], "token": 10000,
-             "networks": [{"cidr": "198.51.100.0/24", "nic": "eth0"}],
-             "nodes": [{"name": "pg1", "addrs": ["198.51.100.11"], "bmc": "203.0.113.11"},
-                       {"name": "pg2", "addrs": ["198.51.100.12"], "bmc": "203.0.113.12"},
-                       {"name": "pg3", "addrs": ["198.51.100.13"], "bmc": "203.0.113.13"}]}
+             "networks": [{"cidr": "10.77.1.0/24", "nic": "eth0"}],
+             "nodes": [{"name": "pg1", "addrs": ["10.77.1.11"], "bmc": "10.77.9.11"},
+                       {"name": "pg2", "addrs": ["10.77.1.12"], "bmc": "10.77.9.12"},
+                       {"name": "pg3", "addrs": ["10.77.1.13"], "bmc": "10.77.9.13"}]}
             """;
     private static final String DATA = "/var/lib/postgresql/paf";
     private static final Pattern INSTANCE = Pattern.compile("<resource id=\"pgsqld\"[^>]* role=\"(\\w+)\"[^>]*>\\s*<node name=\"(\\w+)\"");
@@ -41,7 +41,8 @@ class PostgresqlOnAClusterTest {
     /// A fenced node stays off, as in a prediction.
     private final Design design = Workloads.load("postgresql-paf", text -> text
             .replaceAll("pgdata=.*pghost=\\S+", "pgdata=" + DATA + " pghost=/tmp")
-            .replace("192.0.2.", "198.51.100.").replace("stonith-enabled=true", "stonith-enabled=true stonith-action=off"));
+            .replace("192.0.2.", "10.77.1.").replace("203.0.113.", "10.77.9.")
+            .replace("stonith-enabled=true", "stonith-enabled=true stonith-action=off"));
     private final Play play = Play.on(design);
     private RealCluster cluster;
 
@@ -116,13 +117,13 @@ class PostgresqlOnAClusterTest {
         postgres("pg1", """
                 initdb --auth=trust --locale=C --wal-segsize=1
                 printf '%s\\n' "listen_addresses='*'" "unix_socket_directories='/tmp'" wal_keep_size=32 >> $PGDATA/postgresql.conf
-                echo 'host replication postgres 198.51.100.0/24 trust' >> $PGDATA/pg_hba.conf
+                echo 'host replication postgres 10.77.1.0/24 trust' >> $PGDATA/pg_hba.conf
                 pg_ctl -l /tmp/postgresql.log start
                 """);
         List.of("pg2", "pg3").forEach(node -> postgres(node, "pg_basebackup -h pg1 -c fast -D $PGDATA; touch $PGDATA/standby.signal"));
         postgres("pg1", "pg_ctl stop");
         List.of("pg1", "pg2", "pg3").forEach(node -> postgres(node, """
-                echo "primary_conninfo='host=198.51.100.100 application_name=%s'" >> $PGDATA/postgresql.conf
+                echo "primary_conninfo='host=10.77.1.100 application_name=%s'" >> $PGDATA/postgresql.conf
                 sed -i '1i host replication postgres samehost reject' $PGDATA/pg_hba.conf
                 """.formatted(node)));
     }

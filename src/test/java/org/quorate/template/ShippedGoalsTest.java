@@ -9,6 +9,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,9 +34,13 @@ public class ShippedGoalsTest {
 
     /// Only the time limit of an intention may stay unknown, and only for lack of a database's own recovery time.
     public static GoalMatrix assertGoalsHold(Design design) {
+        return assertGoalsHold(design, ShippedGoalsTest::lacksOnlyDatabaseTime);
+    }
+
+    private static GoalMatrix assertGoalsHold(Design design, Predicate<GoalCell> mayBeUnknown) {
         GoalMatrix matrix = GoalSearch.of(Facts.of(design.topology())).required(design, LocalDate.MAX);
         assertThat(matrix.required().stream()
-                .filter(cell -> cell.is(GoalVerdict.NOT_MET) || (cell.is(GoalVerdict.UNKNOWN) && !lacksOnlyDatabaseTime(cell)))
+                .filter(cell -> cell.is(GoalVerdict.NOT_MET) || (cell.is(GoalVerdict.UNKNOWN) && !mayBeUnknown.test(cell)))
                 .map(ShippedGoalsTest::describe)).as(design.info().title()).isEmpty();
         assertThat(matrix.scenarios()).allMatch(scenario -> scenario.verdict() == GoalVerdict.MET);
         assertThat(design.goals()).isNotEmpty();
@@ -74,6 +79,11 @@ public class ShippedGoalsTest {
         assertThat(matrix.cell("shop1", FailureKind.RACK).orElseThrow().verdict()).contains(GoalVerdict.UNKNOWN);
     }
 
+    @Test
+    void theTimeLimitAllowsForTheRemoteNodesOfARack() {
+        assertGoalsHold(new RemotesAndGuests().create(Map.of("remotes", 21, "guests", 1)));
+    }
+
     /// Returns every combination of the least, default and largest values.
     static Stream<Arguments> sizes() {
         return Templates.all().stream().flatMap(template -> {
@@ -96,6 +106,9 @@ public class ShippedGoalsTest {
     @ParameterizedTest
     @MethodSource("sizes")
     void aTemplateMeetsItsGoalsAtEachSize(String template, Map<String, Integer> size) {
-        assertGoalsHold(Templates.named(template).orElseThrow().create(size));
+        // With 100 guest nodes, the search can reach its limit, as docs/templates.md states.
+        boolean isLargest = size.getOrDefault("guests", 0) == 100;
+        assertGoalsHold(Templates.named(template).orElseThrow().create(size),
+                cell -> lacksOnlyDatabaseTime(cell) || (isLargest && cell.isCutShort()));
     }
 }
