@@ -1,6 +1,7 @@
 package org.quorate.fencing;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -45,7 +46,11 @@ final class FencingLaws {
 
     /// @param isExempt tells the warnings that do not follow from a value that Quorate chose
     List<String> newWarnings(List<OfferedChange> changes, BiPredicate<OfferedChange, Finding> isExempt) {
-        Set<String> known = warnings(design).map(Finding::rule).collect(Collectors.toSet());
+        Set<String> known = warnings(design).map(Finding::rule).collect(Collectors.toCollection(HashSet::new));
+        // Nodes that cannot be fenced after a failure are reported only once the cluster keeps its quorum in it.
+        if (known.contains("DOM-01")) {
+            known.add("DOM-02");
+        }
         return changes.stream().flatMap(change -> warnings(change.edit().apply(design))
                 .filter(finding -> !known.contains(finding.rule()) && !isExempt.test(change, finding))
                 .map(finding -> "%s (%s): %s %s".formatted(change.source(), change.label(), finding.rule(), finding.message()))).toList();
