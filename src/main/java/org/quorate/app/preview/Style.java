@@ -11,7 +11,7 @@ public enum Style {
                     + "the cluster."),
     GUARDED_FROM_CIB("Whole design as a CIB",
             "Like the script for the whole design, but it contains one CIB instead of a pcs command for each object."),
-    PLAIN("Plain commands", "Plain pcs commands for a new, empty cluster, without a plan. 'new' runs pcs on a copy of the CIB."),
+    PLAIN("Plain commands", "Plain pcs commands for a new, empty cluster, without a plan. They work on a copy of the CIB."),
     CHANGES_SINCE_IMPORT("Changes since import",
             "A change script: only your changes since the import. The cluster must still be as it was imported."),
     CHANGES("Changes since last save",
