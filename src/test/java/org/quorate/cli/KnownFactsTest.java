@@ -48,12 +48,12 @@ class KnownFactsTest {
     }
 
     @Test
-    void aSmallerServiceIsOnlyInDoubt() throws IOException {
+    void aSmallerServiceMissesItsGoalWhereALargerOneFillsTheHost() throws IOException {
         String text = design("too-little-memory").replace("{name: erp1, cores: 4, memory: 49152}", "{name: erp1, cores: 4, memory: 65000}")
                 .replace("{name: erp2, cores: 4, memory: 49152}", "{name: erp2, cores: 4, memory: 1024}")
                 .replace("machine: erp2}", "machine: erp2, meta: {priority: 1}}");
 
-        assertThat(GoalCases.verdicts(CheckAnswer.typing(text))).containsExactly("vm-erp1 host not-met", "vm-erp2 host unknown");
+        assertThat(GoalCases.verdicts(CheckAnswer.typing(text))).containsExactly("vm-erp1 host not-met", "vm-erp2 host not-met");
     }
 
     @Test
