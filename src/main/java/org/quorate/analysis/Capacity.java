@@ -1,5 +1,6 @@
 package org.quorate.analysis;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -15,6 +16,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
 import org.quorate.model.Numbers;
@@ -44,7 +46,7 @@ public final class Capacity {
     private final Locations locations;
     private final boolean byUtilization;
     private final Supplier<List<Need>> needs = new Lazy<>(this::needs);
-    private final Supplier<Map<ElementId, Integer>> unmanagedMemory = new Lazy<>(this::unmanagedMemory);
+    private final Supplier<Map<ElementId, List<VirtualMachine>>> unmanagedByHost = new Lazy<>(this::unmanagedByHost);
     /// by what the hosts have together, which is the same after most losses
     private final Map<Map<String, Integer>, List<Need>> orders = new ConcurrentHashMap<>();
 
@@ -117,18 +119,24 @@ public final class Capacity {
         if (byUtilization) {
             return amounts(nodes.utilization(node.name()));
         }
-        int taken = node.machine().map(unmanagedMemory.get()::get).orElse(0);
+        int taken = unmanagedOn(node).stream().flatMap(vm -> vm.memory().stream()).mapToInt(Integer::intValue).sum();
         return topology.find(node.machine(), Machine.class).flatMap(Machine::memory)
                 .map(memory -> Map.of(MEMORY, Math.max(0, memory - taken))).orElse(Map.of());
     }
 
-    /// By host, in MiB.
-    private Map<ElementId, Integer> unmanagedMemory() {
+    private List<VirtualMachine> unmanagedOn(Node node) {
+        return node.machine().map(unmanagedByHost.get()::get).orElse(List.of());
+    }
+
+    private Map<ElementId, List<VirtualMachine>> unmanagedByHost() {
         Set<ElementId> managed = vms().flatMap(vm -> vm.machine().stream()).collect(Collectors.toSet());
-        Map<ElementId, Integer> byHost = new LinkedHashMap<>();
-        topology.all(VirtualMachine.class).filter(vm -> !managed.contains(vm.id()))
-                .forEach(vm -> vm.host().ifPresent(host -> byHost.merge(host, vm.memory().orElse(0), Integer::sum)));
-        return byHost;
+        return topology.all(VirtualMachine.class).filter(vm -> !managed.contains(vm.id()) && vm.host().isPresent())
+                .collect(Collectors.groupingBy(vm -> vm.host().orElseThrow()));
+    }
+
+    /// Returns the VMs outside the cluster's control that make the [#offer] of a node an upper limit, because their size is unknown.
+    public List<VirtualMachine> unsizedOn(Node node) {
+        return byUtilization ? List.of() : unmanagedOn(node).stream().filter(vm -> vm.memory().isEmpty()).toList();
     }
 
     private Map<String, Integer> memory(Optional<ElementId> machine) {
@@ -146,10 +154,19 @@ public final class Capacity {
         return vms().filter(vm -> demand(vm).isEmpty()).toList();
     }
 
+    /// Returns the [#unsized] resources, and the VMs of unknown size that compete with the cluster's own for a host.
+    public List<Element> allUnsized() {
+        List<Element> unsized = new ArrayList<>(unsized());
+        if (vms().findAny().isPresent()) {
+            nodes.clusterNodes().forEach(node -> unsized.addAll(unsizedOn(node)));
+        }
+        return unsized;
+    }
+
     /// Names the virtual machines whose demand is not known; empty: there is none.
     public Optional<String> unsizedText() {
-        return Optional.of(unsized()).filter(vms -> !vms.isEmpty())
-                .map(vms -> "The size of %s is unknown.".formatted(Names.listed(vms.stream().map(Primitive::name).toList(), 3)));
+        return Optional.of(allUnsized()).filter(vms -> !vms.isEmpty())
+                .map(vms -> "The size of %s is unknown.".formatted(Names.listed(vms.stream().map(Element::name).toList(), 3)));
     }
 
     /// The virtual machines and services that find no place on these nodes when each takes the first node with room, those of high

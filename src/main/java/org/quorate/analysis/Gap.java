@@ -31,10 +31,11 @@ public record Gap(String option, String taken, String text) {
             gaps.add(new Gap(FENCE_DEVICES, "working", isByWatchdog ? "The input shows no fence device: assuming that the watchdog fences"
                     : "The fence devices are unknown: assuming that fencing works"));
         }
-        List<String> parts = facts.topology().cluster().unknown().stream().filter(ClusterPart::steers)
-                .filter(part -> part != ClusterPart.FENCE_DEVICES).map(ClusterPart::words).toList();
-        if (!parts.isEmpty()) {
-            String text = parts.equals(List.of(ClusterPart.OPERATIONS.words()))
+        List<ClusterPart> unknown = facts.topology().cluster().unknown().stream().filter(ClusterPart::steers)
+                .filter(part -> part != ClusterPart.FENCE_DEVICES).toList();
+        if (!unknown.isEmpty()) {
+            List<String> parts = unknown.stream().map(ClusterPart::words).toList();
+            String text = unknown.equals(List.of(ClusterPart.OPERATIONS))
                     ? "Only the CIB shows the operations that pcs adds to each resource: assuming default timeouts for them"
                     : "The input may not show all %s: assuming that there are no others".formatted(Names.listed(parts));
             gaps.add(new Gap("what else the cluster has of " + String.join(", ", parts), "nothing", text));

@@ -101,9 +101,7 @@ final class RemotesAndGuests implements Template {
         List<String> databases = IntStream.rangeClosed(1, guests).mapToObj(RemotesAndGuests::service)
                 .filter(name -> name.startsWith("db-")).toList();
         List<String> backups = IntStream.rangeClosed(1, remotes).mapToObj(i -> "backup-" + i).toList();
-        // The remote nodes of a lost rack are fenced one after another, in about 11 s each.
-        int remotesPerRack = Math.ceilDiv(remotes, 3);
-        draft.goal(Draft.WITHIN_SITE, DOWNTIME.map(usual -> usual + 12 * Math.max(0, remotesPerRack - 5)));
+        draft.goal(Draft.WITHIN_SITE, DOWNTIME.map(usual -> usual + furtherFencingSeconds(remotes)));
         draft.goal(databases, Draft.WITHIN_SITE, Optional.empty());
         draft.goal(backups, List.of(FailureKind.CRASH, FailureKind.HOST, FailureKind.NETWORK), DOWNTIME);
         draft.acceptRisk(Optional.empty(), "san-1", "All VM disks are on one array. A mirror would need a second array.");
@@ -111,6 +109,14 @@ final class RemotesAndGuests implements Template {
             draft.acceptRisk(Optional.of("backup-" + i), "host:remote" + i,
                     "This backup runs only on remote%d. No other service depends on it.".formatted(i));
         }
+    }
+
+    /// The remote nodes of a lost rack are fenced one after another.
+    private static int furtherFencingSeconds(int remotes) {
+        int racks = 3;
+        int fencedWithinUsualLimit = 5;
+        int secondsEach = 12;
+        return secondsEach * Math.max(0, Math.ceilDiv(remotes, racks) - fencedWithinUsualLimit);
     }
 
     private static void scenarios(Draft draft, List<String> remotes) {

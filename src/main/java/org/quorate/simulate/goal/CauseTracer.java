@@ -74,10 +74,10 @@ final class CauseTracer {
 
     private CauseChain overloaded(Resource service) {
         Overloads overloads = Overloads.of(facts);
-        Optional<MissingRoom> onAll = overloads.missingRoom(trial);
-        Optional<MissingRoom> onChosen =
+        Optional<MissingCapacity> onAll = overloads.missingCapacity(trial);
+        Optional<MissingCapacity> onChosen =
                 onAll.isPresent() ? Optional.empty() : overloads.onChosenNode(service, outcome.after().placement());
-        Optional<MissingRoom> room = onAll.or(() -> onChosen);
+        Optional<MissingCapacity> room = onAll.or(() -> onChosen);
         chain.add(service, trial.effect().state().text(1));
         room.ifPresent(each -> chain.add(each.node().name(), each.text(), Optional.of(each.node().element())));
         String amount = room.map(each -> " (%s %s)".formatted(each.node().name(), each.text())).orElse("");

@@ -19,19 +19,19 @@ import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.text.Names;
 
-/// Checks whether the nodes that Pacemaker chooses after the failures of one kind have room for their VMs. That depends on names and
+/// Checks whether the VMs fit on the nodes that Pacemaker chooses after the failures of one kind. That depends on names and
 /// sizes, which the search for goals ignores. So this one shares no simulation, and uses no [Shortcuts].
 final class ChosenNodes {
 
     /// A trial after which a service runs on a node that is too full.
     ///
     /// @param trial       has the predicted effect
-    /// @param lacksRoom   false: the VMs fit exactly, and leave the host no memory
-    record Crowding(GoalTrial trial, Node node, boolean lacksRoom) {
+    /// @param isOverload  false: the VMs fit exactly, and leave the host no memory
+    record Crowding(GoalTrial trial, Node node, boolean isOverload) {
 
         /// A service that only shares the node can suffer too, but that is not certain.
         boolean isMiss() {
-            return lacksRoom && trial.effect().downtime().isPresent();
+            return isOverload && trial.effect().downtime().isPresent();
         }
     }
 
@@ -52,7 +52,7 @@ final class ChosenNodes {
         context = failures.context();
         whatIf = context.whatIf();
         facts = whatIf.facts();
-        isComplete = new EvenSpread(context).leavesRoom(failures) || search();
+        isComplete = new EvenSpread(context).hasEnoughCapacity(failures) || search();
     }
 
     List<Crowding> of(GoalService service) {
@@ -108,7 +108,7 @@ final class ChosenNodes {
         long affordable = remainingWork / context.simulationWork();
         List<GoalFailure> some = chosen.limit(affordable + 1).toList();
         remainingWork -= Math.min(affordable, some.size()) * context.simulationWork();
-        List<List<Crowding>> results = LongWork.mapInParallel("checking the room for VMs", some, failure -> crowdings(state, failure));
+        List<List<Crowding>> results = LongWork.mapInParallel("checking the capacity for VMs", some, failure -> crowdings(state, failure));
         for (Crowding crowding : results.stream().flatMap(List::stream).toList()) {
             found.computeIfAbsent(crowding.trial().service(), _ -> new LinkedHashMap<>())
                     .putIfAbsent(new Case(crowding.trial().failure().key(), crowding.isMiss()), crowding);
@@ -119,9 +119,9 @@ final class ChosenNodes {
     private List<Crowding> crowdings(StableState state, GoalFailure failure) {
         Outcome outcome = whatIf.next(state.condition(), failure.events());
         Map<String, String> placement = outcome.after().placement();
-        List<MissingRoom> tight = new ArrayList<>(MissingRoom.in(facts, placement));
+        List<MissingCapacity> tight = new ArrayList<>(MissingCapacity.in(facts, placement));
         if (state.steps().stream().noneMatch(Event.Move.class::isInstance)) {
-            tight.addAll(MissingRoom.forHosts(facts, placement));
+            tight.addAll(MissingCapacity.forHosts(facts, placement));
         }
         if (tight.isEmpty()) {
             return List.of();
@@ -133,7 +133,7 @@ final class ChosenNodes {
         List<Crowding> crowdings = new ArrayList<>();
         for (GoalService service : context.effects().services()) {
             ServiceEffect effect = effects.getOrDefault(service.name(), ServiceEffect.of(ServiceEffect.State.SERVES, service.instances()));
-            Optional<MissingRoom> room = MissingRoom.concerning(facts, service.resource(), tight, placement);
+            Optional<MissingCapacity> room = MissingCapacity.concerning(facts, service.resource(), tight, placement);
             if (room.isPresent() && !effect.isDown()) {
                 GoalTrial trial = new GoalTrial(service.name(), words, condition, failure, effect);
                 crowdings.add(new Crowding(trial, room.get().node(), !room.get().amounts().isEmpty()));
@@ -143,6 +143,6 @@ final class ChosenNodes {
     }
 
     private Set<Node> overloaded(Map<String, String> placement) {
-        return MissingRoom.in(facts, placement).stream().map(MissingRoom::node).collect(Collectors.toSet());
+        return MissingCapacity.in(facts, placement).stream().map(MissingCapacity::node).collect(Collectors.toSet());
     }
 }

@@ -13,7 +13,7 @@ import org.quorate.model.Bundle;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Primitive;
 
-/// Proves without a simulation that no node gets more VMs than it has room for, where Pacemaker spreads them by number.
+/// Proves without a simulation that no node gets more VMs than fit on it, where Pacemaker spreads them by number.
 ///
 /// With the default placement strategy, Pacemaker assigns resources in the order of the configuration, remote and guest connections
 /// first. Among nodes with equal scores it chooses the one with the fewest resources so far. A node that takes a VM therefore has at most
@@ -42,8 +42,8 @@ final class EvenSpread {
         return context.loads().canTake(node.name(), vm.name());
     }
 
-    /// Whether each node has room after any failure of a kind, also if one VM has moved before. False: that is not proved.
-    boolean leavesRoom(KindFailures failures) {
+    /// Whether each node has enough capacity after any failure of a kind, also if one VM has moved before. False: that is not proved.
+    boolean hasEnoughCapacity(KindFailures failures) {
         if (failures.duringMaintenance() || !isByNumber()) {
             return false;
         }

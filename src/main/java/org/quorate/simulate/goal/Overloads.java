@@ -47,7 +47,7 @@ public final class Overloads {
 
     private boolean isEligibleForTooMuch(Node node) {
         List<Primitive> allowed = facts.capacity().vms().filter(vm -> facts.locations().allows(vm, node)).toList();
-        return MissingRoom.fill(facts.capacity(), allowed, node);
+        return MissingCapacity.fill(facts.capacity(), allowed, node);
     }
 
     public static Overloads of(Facts facts) {
@@ -88,7 +88,7 @@ public final class Overloads {
     private static GoalGap gap(ChosenNodes.Crowding crowding) {
         GoalTrial trial = crowding.trial();
         String cause = trial.failure().events().isEmpty() ? "Without a failure" : "If " + trial.failure().phrase();
-        String result = crowding.lacksRoom() ? "need more than it has" : "leave no memory for the host itself";
+        String result = crowding.isOverload() ? "need more than it has" : "leave no memory for the host itself";
         return new GoalGap("host is full",
                 "%s%s, the VMs on %s %s. %s".formatted(cause, trial.condition(), crowding.node().name(), result, ADVICE));
     }
@@ -155,13 +155,13 @@ public final class Overloads {
                 List.of());
     }
 
-    Optional<MissingRoom> missingRoom(GoalTrial trial) {
-        return MissingRoom.on(facts, remainingNodes(events(trial)));
+    Optional<MissingCapacity> missingCapacity(GoalTrial trial) {
+        return MissingCapacity.on(facts, remainingNodes(events(trial)));
     }
 
     /// Returns what the node lacks on which Pacemaker starts a VM of the service.
-    Optional<MissingRoom> onChosenNode(Resource service, Map<String, String> placement) {
-        return MissingRoom.concerning(facts, service, MissingRoom.in(facts, placement), placement);
+    Optional<MissingCapacity> onChosenNode(Resource service, Map<String, String> placement) {
+        return MissingCapacity.concerning(facts, service, MissingCapacity.in(facts, placement), placement);
     }
 
     private List<Event> events(GoalTrial trial) {

@@ -10,9 +10,9 @@ import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
+import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
-import org.quorate.model.Primitive;
 import org.quorate.model.SharedStorage;
 import org.quorate.simulate.whatif.reach.PathCaveats;
 
@@ -68,7 +68,7 @@ public record Premises(Facts facts) {
     private Optional<String> capacity() {
         Capacity capacity = facts.capacity();
         List<String> names =
-                Stream.concat(nodesWithoutCapacity().stream().map(Node::name), capacity.unsized().stream().map(Primitive::name)).toList();
+                Stream.concat(nodesWithoutCapacity().stream().map(Node::name), capacity.allUnsized().stream().map(Element::name)).toList();
         return names.isEmpty() ? Optional.empty()
                 : Optional.of("Assuming that the VMs fit on the remaining nodes: the %s of %s is unknown."
                         .formatted(capacity.isByUtilization() ? "utilization" : "memory", ChainBuilder.listed(names)));

@@ -17,7 +17,6 @@ import org.quorate.model.Constraint;
 import org.quorate.model.Element;
 import org.quorate.model.Machine;
 import org.quorate.model.Primitive;
-import org.quorate.model.VirtualMachine;
 import org.quorate.simulate.Placement;
 
 /// Derives from [Capacity] which cluster nodes take new guests, what they offer, and what each resource needs.
@@ -61,13 +60,6 @@ final class Hosting {
         guest.values().removeIf(amount -> amount <= 0);
     }
 
-    /// VMs outside the cluster's control take memory from their host. Utilization attributes already allow for them.
-    private Stream<VirtualMachine> unmanaged(Node node) {
-        return facts.capacity().isByUtilization() || node.machine().isEmpty() ? Stream.empty()
-                : facts.topology().all(VirtualMachine.class).filter(vm -> vm.host().equals(node.machine()))
-                        .filter(vm -> facts.capacity().vms().noneMatch(resource -> resource.machine().equals(Optional.of(vm.id()))));
-    }
-
     List<Primitive> vms() {
         return vms;
     }
@@ -97,7 +89,7 @@ final class Hosting {
 
     List<String> unsizedGuests() {
         return Stream.<Element>concat(vms.stream().filter(vm -> facts.capacity().demand(vm).isEmpty()),
-                hosts.stream().flatMap(this::unmanaged).filter(vm -> vm.memory().isEmpty())).map(Element::name).toList();
+                hosts.stream().flatMap(node -> facts.capacity().unsizedOn(node).stream())).map(Element::name).toList();
     }
 
     List<String> unsizedNodes() {

@@ -29,7 +29,7 @@ final class SpareCapacity {
 
     SpareCapacity(Facts facts, List<Resource> services) {
         Capacity capacity = facts.capacity();
-        known = capacity.isKnown() && capacity.unsized().isEmpty();
+        known = capacity.isKnown() && capacity.allUnsized().isEmpty();
         facts.nodes().clusterNodes().stream().filter(node -> !facts.nodes().isStandby(node.name())).forEach(node -> offers.put(node.name(), capacity.offer(node)));
         Map<String, String> owners = new HashMap<>();
         services.forEach(service -> facts.resources().primitives(service).forEach(each -> owners.put(each.name(), service.name())));

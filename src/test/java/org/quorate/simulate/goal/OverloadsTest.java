@@ -97,7 +97,7 @@ class OverloadsTest {
     }
 
     @Test
-    void manyVmsWithEnoughRoomNeedNoSearch() {
+    void manyVmsWithEnoughCapacityNeedNoSearch() {
         assertThat(cells(text(alike(10, 64), alike(40, 4)))).allMatch(cell -> cell.is(GoalVerdict.MET));
     }
 
@@ -128,6 +128,14 @@ class OverloadsTest {
         assertThat(cells(text).getFirst().verdict()).contains(GoalVerdict.NOT_MET);
     }
 
+    @Test
+    void aVmOutsideTheClusterWithoutASizeIsAStatedAssumption() {
+        String text = text(alike(3, 96), List.of(90)).replace("\ncluster:", "\n    - {name: other, host: n2}\ncluster:");
+
+        assertThat(new Premises(Facts.of(read(text).topology())).all())
+                .contains("Assuming that the VMs fit on the remaining nodes: the memory of other is unknown.");
+    }
+
     @ParameterizedTest
     @CsvSource({"3, 7, false", "5, 9, false", "3, 8, true", "5, 11, true"})
     void noNodeGetsMoreVmsThanTheBound(int hosts, int vms, boolean areGuestNodes) {
@@ -137,7 +145,7 @@ class OverloadsTest {
         SearchContext context = GoalSearch.of(facts).context();
         EvenSpread spread = new EvenSpread(context);
         KindFailures failures = KindFailures.of(context, NODES, false);
-        assertThat(spread.leavesRoom(failures)).isTrue();
+        assertThat(spread.hasEnoughCapacity(failures)).isTrue();
 
         List<StableState> states = new ArrayList<>(List.of(context.places().start()));
         context.places().moves().forEach(move -> context.places().reach(move).ifPresent(arrival -> states.add(arrival.state())));

@@ -11,6 +11,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.StorageUse;
+import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Host;
@@ -44,8 +45,8 @@ record UnstatedFacts(Facts facts) {
         for (Node node : new Premises(facts).nodesWithoutCapacity()) {
             (isByUtilization ? Optional.of(node.element()) : node.machine()).ifPresent(objects::add);
         }
-        for (Primitive vm : facts.capacity().unsized()) {
-            (isByUtilization ? Optional.of(vm.id()) : vm.machine()).ifPresent(objects::add);
+        for (Element vm : facts.capacity().allUnsized()) {
+            (vm instanceof Primitive resource && !isByUtilization ? resource.machine() : Optional.of(vm.id())).ifPresent(objects::add);
         }
         return objects.stream().map(id -> question(MissingFact.CAPACITY, Part.of(id))).toList();
     }

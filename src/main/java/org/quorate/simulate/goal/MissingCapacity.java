@@ -23,9 +23,9 @@ import org.quorate.text.Names;
 /// @param node    the eligible node that lacks the least
 /// @param amounts by utilization attribute
 /// @param others  the number of further resources that fit nowhere
-record MissingRoom(Primitive resource, Node node, Map<String, Integer> amounts, boolean isMemory, int others) {
+record MissingCapacity(Primitive resource, Node node, Map<String, Integer> amounts, boolean isMemory, int others) {
 
-    static Optional<MissingRoom> on(Facts facts, List<Node> nodes) {
+    static Optional<MissingCapacity> on(Facts facts, List<Node> nodes) {
         Capacity capacity = facts.capacity();
         List<Primitive> homeless = capacity.homeless(nodes, facts.locations()::allows).stream()
                 .filter(each -> nodes.stream().anyMatch(node -> facts.locations().allows(each, node))).toList();
@@ -34,10 +34,10 @@ record MissingRoom(Primitive resource, Node node, Map<String, Integer> amounts, 
         }
         Primitive resource = homeless.getFirst();
         Map<String, Integer> demand = capacity.demand(resource);
-        List<MissingRoom> choices = new ArrayList<>();
+        List<MissingCapacity> choices = new ArrayList<>();
         capacity.left(nodes, facts.locations()::allows).forEach((node, left) -> {
             if (facts.locations().allows(resource, node)) {
-                choices.add(new MissingRoom(resource, node, lacking(demand, left), !capacity.isByUtilization(), homeless.size() - 1));
+                choices.add(new MissingCapacity(resource, node, lacking(demand, left), !capacity.isByUtilization(), homeless.size() - 1));
             }
         });
         return choices.stream().min(Comparator.comparingDouble(each -> each.shareOf(demand)));
@@ -46,14 +46,14 @@ record MissingRoom(Primitive resource, Node node, Map<String, Integer> amounts, 
     /// Returns one entry for each VM that a placement puts on a node whose VMs need more than it has.
     ///
     /// @param placement the node of each running resource
-    static List<MissingRoom> in(Facts facts, Map<String, String> placement) {
+    static List<MissingCapacity> in(Facts facts, Map<String, String> placement) {
         Capacity capacity = facts.capacity();
-        List<MissingRoom> missing = new ArrayList<>();
+        List<MissingCapacity> missing = new ArrayList<>();
         for (Node node : facts.nodes().clusterNodes()) {
             List<Primitive> vms = capacity.vms().filter(vm -> node.name().equals(placement.get(vm.name()))).toList();
             Map<String, Integer> amounts = lacking(capacity, vms, node);
             if (!amounts.isEmpty()) {
-                vms.forEach(vm -> missing.add(new MissingRoom(vm, node, amounts, !capacity.isByUtilization(), 0)));
+                vms.forEach(vm -> missing.add(new MissingCapacity(vm, node, amounts, !capacity.isByUtilization(), 0)));
             }
         }
         return missing;
@@ -61,20 +61,21 @@ record MissingRoom(Primitive resource, Node node, Map<String, Integer> amounts, 
 
     /// Returns an entry without amounts for each VM on a node whose VMs take exactly the memory of its host. Utilization attributes
     /// already allow for the host's own needs.
-    static List<MissingRoom> forHosts(Facts facts, Map<String, String> placement) {
+    static List<MissingCapacity> forHosts(Facts facts, Map<String, String> placement) {
         Capacity capacity = facts.capacity();
-        List<MissingRoom> missing = new ArrayList<>();
+        List<MissingCapacity> missing = new ArrayList<>();
         for (Node node : capacity.isByUtilization() ? List.<Node>of() : facts.nodes().clusterNodes()) {
             List<Primitive> vms = capacity.vms().filter(vm -> node.name().equals(placement.get(vm.name()))).toList();
             if (demand(capacity, vms).equals(capacity.offer(node))) {
-                vms.forEach(vm -> missing.add(new MissingRoom(vm, node, Map.of(), true, 0)));
+                vms.forEach(vm -> missing.add(new MissingCapacity(vm, node, Map.of(), true, 0)));
             }
         }
         return missing;
     }
 
     /// Returns the first entry for a VM that is part of a service, or in which the service runs.
-    static Optional<MissingRoom> concerning(Facts facts, Resource service, List<MissingRoom> entries, Map<String, String> placement) {
+    static Optional<MissingCapacity> concerning(Facts facts, Resource service, List<MissingCapacity> entries,
+            Map<String, String> placement) {
         Set<String> names = facts.resources().primitives(service).map(Primitive::name).collect(Collectors.toSet());
         Set<String> nodes = placement.entrySet().stream().filter(each -> names.contains(Assignment.resource(each.getKey())))
                 .map(Map.Entry::getValue).collect(Collectors.toSet());
