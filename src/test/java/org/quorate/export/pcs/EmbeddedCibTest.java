@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,9 +64,14 @@ class EmbeddedCibTest {
         assertThat(folder.resolve("cib.xml")).content().contains("value=\"unfencing\"");
     }
 
+    /// pcs refuses the faulty sample, but does not check an embedded CIB.
+    static Stream<String> acceptedByPcs() throws IOException {
+        return DesignsToExport.names().filter(name -> !name.equals(DesignsToExport.FAULTY));
+    }
+
     @Tag("full")
     @ParameterizedTest
-    @MethodSource(DesignsToExport.ALL)
+    @MethodSource("acceptedByPcs")
     void alwaysHas(String name) throws IOException, UnusableFileException {
         assertSamePlan(DesignsToExport.named(name));
     }
