@@ -37,11 +37,17 @@ import org.quorate.simulate.Status;
 @Tag("corpus")
 class FixCorpusTest {
 
+    private static final String WAITS = "The remote node is lost, and after REM-33 its connection waits. No time passes in crm_simulate.";
+    private static final String RESTARTS =
+            "REM-33 changes a migrating connection. The old status demands a restart for that, and the transition is invalid.";
+
     /// The CIBs in which a resource stops, each with the reason.
     private static final Map<String, String> EXCEPTIONS = Map.of("bug-5025-4.xml",
             "The resource has failed, and the cluster has no quorum. Pacemaker clears the failure, because the resource's agent changed.",
             "promoted-score-startup.xml", "OPS-17 removes promotion scores, which the agent writes. crm_simulate runs no agents.",
-            "promoted-pseudo.xml", "After OPS-01 ends a standby, DRBD moves to a node where only its agent would set a promotion score.");
+            "promoted-pseudo.xml", "After OPS-01 ends a standby, DRBD moves to a node where only its agent would set a promotion score.",
+            "on_fail_demote4.xml", WAITS, "remote-fence-unclean.xml", WAITS, "remote-unclean2.xml", WAITS,
+            "migration-behind-migrating-remote.xml", RESTARTS, "remote-partial-migrate2.xml", RESTARTS);
 
     /// A larger CIB takes seconds.
     private static final long LARGEST_IN_SAMPLE = 30_000;
