@@ -27,7 +27,7 @@ class FullResultsTest {
     @BeforeEach
     void createRepository() throws IOException {
         script(".ci/full", Files.readString(Path.of(".ci/full")).replaceFirst("(?sm)^parts=\".*?\"\n", PARTS));
-        for (String file : List.of(".ci/full-results.bash", "packaging/release")) {
+        for (String file : List.of(".ci/full-results.bash", "packaging/release", "packaging/find-jdk.bash")) {
             script(file, Files.readString(Path.of(file)));
         }
         script(".ci/tools.bash",
