@@ -77,6 +77,15 @@ class EmbeddedCibTest {
     }
 
     @Test
+    void namesWhatPcsWouldRefuse() throws IOException, UnusableFileException {
+        ExportResult result = new PcsExporter().export(DesignsToExport.named(DesignsToExport.FAULTY), FROM_CIB);
+
+        String refusal = "pcs would refuse db: the guest node db has the name of a resource; rename one of them.";
+        assertThat(result.warnings()).contains(refusal);
+        assertThat(result.text()).contains(refusal);
+    }
+
+    @Test
     void fillsInSecretsAndKeepsTextAsText() throws IOException {
         Design design = unfenced().resource("web").param("web", "fake", "$(touch hacked)'\"\\ x=QUORATE-SECRET(bmc);\u202e").design();
         ScriptRun script = script(design, FROM_CIB);

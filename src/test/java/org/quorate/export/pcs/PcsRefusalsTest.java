@@ -112,6 +112,9 @@ class PcsRefusalsTest {
                                 .meta("all", "promotable", "true")),
                 arguments("vm1: remote-port is 70000", "'70000' is not a valid remote-port value",
                         unfenced().guest("vm1", "guest1").meta("vm1", "remote-port", "70000")),
+                arguments("vm1: the guest node vm1 has the name of a resource", "'vm1' already exists", unfenced().guest("vm1", "vm1")),
+                arguments("vm1: the guest node web has the name of a resource", "'web' already exists",
+                        unfenced().guest("vm1", "web").resource("web", DUMMY).operation("web", "monitor", "10s")),
                 arguments("the cluster properties: stonith-timeout is 500ms", "'500ms' is not a valid stonith-timeout value",
                         unfenced().property("stonith-timeout", "500ms")));
     }

@@ -24,6 +24,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
 import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
 import org.quorate.model.Topology;
 
 /// Predicts from the agent catalogue which commands of a plan pcs refuses. The script forces none of them. pcs does not check what the
@@ -79,7 +80,10 @@ public final class PcsRefusals {
         Set<ElementId> created = commands.stream().flatMap(step -> step.from().stream()).collect(Collectors.toSet());
         PcsRefusals found = new PcsRefusals();
         found.add("the cluster properties", properties(commands));
-        topology.all(Primitive.class).filter(primitive -> created.contains(primitive.id())).forEach(found::check);
+        Set<String> resourceNames = topology.all(Resource.class).filter(resource -> created.contains(resource.id())).map(Resource::name)
+                .collect(Collectors.toSet());
+        topology.all(Primitive.class).filter(primitive -> created.contains(primitive.id()))
+                .forEach(primitive -> found.check(primitive, resourceNames));
         Resources resources = Facts.of(topology).resources();
         topology.all(Clone.class).filter(clone -> created.contains(clone.id())).forEach(clone -> found.add(clone.name(),
                 resources.primitives(clone).flatMap(primitive -> cloneOptions(clone, primitive.agent()))));
@@ -90,7 +94,7 @@ public final class PcsRefusals {
         problems.distinct().forEach(problem -> refusals.add(subject + ": " + problem));
     }
 
-    private void check(Primitive primitive) {
+    private void check(Primitive primitive, Set<String> resourceNames) {
         AgentCatalogue.bundled().find(primitive.agent()).ifPresent(agent -> {
             add(primitive.name(), missingParameters(primitive, agent));
             add(primitive.name(), duplicateValues(primitive, agent));
@@ -100,6 +104,8 @@ public final class PcsRefusals {
         }
         add(primitive.name(), primitive.operations().stream().flatMap(PcsRefusals::operationOptions));
         if (primitive.guestNode().isPresent()) {
+            add(primitive.name(), primitive.guestNode().filter(resourceNames::contains)
+                    .map("the guest node %s has the name of a resource; rename one of them."::formatted).stream());
             add(primitive.name(), primitive.meta("remote-port").stream().flatMap(value -> PORT.problem("remote-port", value)));
             add(primitive.name(),
                     primitive.meta("remote-connect-timeout").stream().flatMap(value -> TIME.problem("remote-connect-timeout", value)));
