@@ -6,8 +6,8 @@ topology:
   networks: [{name: ring0, purpose: cluster, subnet: 198.51.100.0/24}]
   hosts:
     - name: pine1..pine2
-      controller: {address: "203.0.113.{n+10}"}
-      ports: [{network: ring0, address: "198.51.100.{n+10}"}]
+      controller: {address: "203.0.113.{n+20}"}
+      ports: [{network: ring0, address: "198.51.100.{n+20}"}]
 
 cluster:
   name: libvirt
@@ -19,11 +19,11 @@ cluster:
   resources:
     - primitive: fence-pine1
       agent: stonith:fence_ipmilan
-      parameters: {ip: 203.0.113.11, lanplus: 1, username: fencing, password: {secret: bmc-password}, pcmk_host_list: pine1,
+      parameters: {ip: 203.0.113.21, lanplus: 1, username: fencing, password: {secret: bmc-password}, pcmk_host_list: pine1,
         pcmk_delay_base: 30s}
     - primitive: fence-pine2
       agent: stonith:fence_ipmilan
-      parameters: {ip: 203.0.113.12, lanplus: 1, username: fencing, password: {secret: bmc-password}, pcmk_host_list: pine2}
+      parameters: {ip: 203.0.113.22, lanplus: 1, username: fencing, password: {secret: bmc-password}, pcmk_host_list: pine2}
     - primitive: vm1
       agent: ocf:heartbeat:VirtualDomain
       parameters: {config: /etc/pacemaker/fir1.xml, hypervisor: "qemu:///system"}

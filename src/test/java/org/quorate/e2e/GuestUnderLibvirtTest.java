@@ -176,8 +176,8 @@ class GuestUnderLibvirtTest {
         return """
                 {"mode": "bare", "pcsd": "nodes", "shim_fence": ["fence_ipmilan"], "libvirt": true, "hosts": {"fir1": "198.51.100.31"},
                  "shared": [{"folder": "%s", "at": "/srv/images"}, {"folder": "%s", "at": "/srv/disks", "writable": true}],
-                 "nodes": [{"name": "pine1", "addr": "198.51.100.11", "bmc": "203.0.113.11"},
-                           {"name": "pine2", "addr": "198.51.100.12", "bmc": "203.0.113.12"}],
+                 "nodes": [{"name": "pine1", "addr": "198.51.100.21", "bmc": "203.0.113.21"},
+                           {"name": "pine2", "addr": "198.51.100.22", "bmc": "203.0.113.22"}],
                  "others": [{"name": "workstation", "addr": "198.51.100.1"}]}
                 """.formatted(images, disks);
     }
