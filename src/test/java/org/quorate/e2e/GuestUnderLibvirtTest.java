@@ -144,7 +144,7 @@ class GuestUnderLibvirtTest {
 
     /// Returns the command that the host script has printed below a failed item.
     private static String correction(String report, String item) {
-        String pattern = "(?s).*\nfailed [^\n]*" + item + "[^\n]*\n  run: ([^\n]*).*";
+        String pattern = "(?s).*\nfailed [^\n]*" + item + "[^\n]*(?:\n  to do: [^\n]*)?\n  run: ([^\n]*).*";
         assertThat(report).matches(pattern);
         return report.replaceFirst(pattern, "$1");
     }
