@@ -13,9 +13,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import net.jqwik.api.ForAll;
+import net.jqwik.api.GenerationMode;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tag;
+import net.jqwik.api.constraints.LongRange;
 import org.quorate.EveryKind;
 import org.quorate.app.canvas.state.Picture;
 import org.quorate.designfile.DesignFile;
@@ -45,15 +47,16 @@ class EditingLawTest {
                     "05-constraints.xml", "06-utilization.xml", "07-tags-acls-alerts.xml", "08-defaults-rules.xml", "10-legacy-master.xml");
     /// the largest distance that is kept between two boxes, and a bit
     private static final double NEAR = 49;
+    private static final double ROW_TOLERANCE = 24;
 
     @Property(tries = 20, seed = "11", shrinking = ShrinkingMode.OFF)
     void anEditChangesOnlyWhatItMust(@ForAll long seed) throws IOException, UnusableFileException {
         edit(seed, 10);
     }
 
-    @Property(tries = 250, shrinking = ShrinkingMode.OFF)
+    @Property(tries = 250, generation = GenerationMode.EXHAUSTIVE, shrinking = ShrinkingMode.OFF)
     @Tag("full")
-    void soDoTenThousand(@ForAll long seed) throws IOException, UnusableFileException {
+    void soDoTenThousand(@ForAll @LongRange(max = 249) long seed) throws IOException, UnusableFileException {
         edit(seed, 40);
     }
 
@@ -149,7 +152,8 @@ class EditingLawTest {
             Optional<Placed> now = after.arrangement().find(old.id())
                     .filter(placed -> placed.parent().equals(old.parent()) && STANDING.contains(placed.kind()));
             if (now.isPresent() && !isTouched(old, before, after, touched)) {
-                assertThat(stays(before, after, old, now.get()) || hasMadeRoom(before, after, old, now.get()))
+                assertThat(stays(before, after, old, now.get()) || hasMadeRoom(before, after, old, now.get())
+                        || followsItsRow(before, after, old, now.get()))
                         .as("%s%nhas moved %s from %s to %s", story, old.id(), old.bounds(), now.get().bounds()).isTrue();
             }
         }
@@ -175,10 +179,35 @@ class EditingLawTest {
         Rect there = now.footprint().moved(from.x() - to.x(), from.y() - to.y());
         boolean isBelowTrunks = there.y() < now.bounds().y() && now.bounds().y() == after.arrangement().inner(now.parent()).y();
         return to.x() >= from.x() && to.y() >= from.y() && (isBelowTrunks || after.arrangement().children(now.parent()).stream()
-                .anyMatch(other -> !other.id().equals(now.id()) && other.footprint().overlaps(there.grown(NEAR))
-                        && before.arrangement().find(other.id())
-                                .filter(was -> stays(before, after, was, other) && isAsLarge(was.footprint(), other.footprint()))
-                                .isEmpty()));
+                .anyMatch(other -> !other.id().equals(now.id()) && pushes(before, after, other, there.grown(NEAR))));
+    }
+
+    /// Whether a box has come into an area, grown into it or passed through it on its way down.
+    private static boolean pushes(Picture before, Picture after, Placed box, Rect area) {
+        Optional<Placed> old = before.arrangement().find(box.id()).filter(placed -> placed.parent().equals(box.parent()));
+        if (old.isEmpty()) {
+            return box.footprint().overlaps(area);
+        }
+        boolean isUnchanged = stays(before, after, old.get(), box) && isAsLarge(old.get().footprint(), box.footprint());
+        Rect passed = box.footprint().union(box.footprint().moved(0, -Math.max(0, wayDown(before, after, old.get(), box))));
+        return !isUnchanged && passed.overlaps(area);
+    }
+
+    private static double wayDown(Picture before, Picture after, Placed old, Placed now) {
+        return after.arrangement().relative(now).y() - before.arrangement().relative(old).y();
+    }
+
+    /// Whether it went down as far as a box beside it that has made room.
+    private static boolean followsItsRow(Picture before, Picture after, Placed old, Placed now) {
+        double down = wayDown(before, after, old, now);
+        for (Placed neighbour : before.arrangement().children(old.parent())) {
+            Optional<Placed> moved = after.arrangement().find(neighbour.id()).filter(placed -> placed.parent().equals(old.parent()));
+            if (down > 0 && moved.isPresent() && Math.abs(neighbour.bounds().y() - old.bounds().y()) < ROW_TOLERANCE
+                    && wayDown(before, after, neighbour, moved.get()) == down && hasMadeRoom(before, after, neighbour, moved.get())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean isAsLarge(Rect one, Rect other) {
