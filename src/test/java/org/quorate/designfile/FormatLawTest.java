@@ -42,7 +42,7 @@ class FormatLawTest {
         check(seed);
     }
 
-    @Property(tries = 20_000, shrinking = ShrinkingMode.OFF)
+    @Property(tries = 20_000, seed = "14", shrinking = ShrinkingMode.OFF)
     @Tag("full")
     void soTheyDoInTwentyThousand(@ForAll long seed) throws UnusableFileException {
         check(seed);

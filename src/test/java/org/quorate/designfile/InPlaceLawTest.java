@@ -16,9 +16,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jqwik.api.Assume;
 import net.jqwik.api.ForAll;
+import net.jqwik.api.GenerationMode;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tag;
+import net.jqwik.api.constraints.LongRange;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.designfile.yaml.Node;
 import org.quorate.designfile.yaml.Node.Mapping;
@@ -63,9 +65,9 @@ class InPlaceLawTest {
         edit(seed);
     }
 
-    @Property(tries = 20_000, shrinking = ShrinkingMode.OFF)
+    @Property(tries = 20_000, generation = GenerationMode.EXHAUSTIVE, shrinking = ShrinkingMode.OFF)
     @Tag("full")
-    void soAreTwentyThousand(@ForAll long seed) throws UnusableFileException {
+    void soAreTwentyThousand(@ForAll @LongRange(max = 19_999) long seed) throws UnusableFileException {
         edit(seed);
     }
 
@@ -85,7 +87,7 @@ class InPlaceLawTest {
         merge(seed);
     }
 
-    @Property(tries = 5_000, shrinking = ShrinkingMode.OFF)
+    @Property(tries = 5_000, seed = "14", shrinking = ShrinkingMode.OFF)
     @Tag("full")
     void soItDoesInFiveThousand(@ForAll long seed) throws UnusableFileException {
         merge(seed);

@@ -91,6 +91,21 @@ class InPlaceTest {
     }
 
     @Test
+    void itemsInBracketsKeepTheirCommentsInAnotherOrder() throws UnusableFileException {
+        String text = """
+                quorate: 1
+                topology:
+                  sites: [
+                    {name: berlin},
+                    {name: bonn}  # leased
+                    ]
+                """;
+        Design reordered = DesignText.parse("next.yaml", "{quorate: 1, topology: {sites: [{name: bonn}, {name: berlin}]}}").design();
+
+        assertThat(after(text, _ -> reordered)).containsSubsequence("bonn", "berlin").containsPattern("bonn.*# leased");
+    }
+
+    @Test
     void theHeadingOfASectionStays() throws UnusableFileException {
         String text = """
                 quorate: 1

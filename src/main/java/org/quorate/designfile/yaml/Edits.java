@@ -30,6 +30,10 @@ final class Edits {
         return all.contains(new Edit(at, at, text));
     }
 
+    boolean removes(int at) {
+        return all.stream().anyMatch(edit -> edit.start() <= at && at < edit.end());
+    }
+
     void remove(int start, int end) {
         replace(start, end, "");
     }

@@ -88,6 +88,15 @@ record FlowEdits(String text, TextMap map, String lineBreak, Edits edits) {
                 .allMatch(remark -> members.stream().anyMatch(member -> member.start() < remark.at() && remark.at() < member.end()));
     }
 
+    /// Whether the removal of a member has taken comments that would be missing at its new position.
+    ///
+    /// @param isCopied whether its text is inserted unchanged, with the comments inside it
+    boolean losesRemarks(Member member, boolean isCopied) {
+        return map.remarks(map.startOf(map.firstLine(member)), map.endOf(map.line(member.end()))).stream()
+                .filter(remark -> !isCopied || remark.at() < member.start() || remark.at() >= member.end())
+                .anyMatch(remark -> edits.removes(remark.at()));
+    }
+
     /// @param mayBreak whether it gets a line of its own where the line is full
     boolean insert(Group group, int after, Set<Integer> gone, String what, boolean mayBreak) {
         List<Member> members = group.members();

@@ -362,8 +362,9 @@ public final class InPlace {
     private boolean move(Group group, int after, Set<Integer> gone, int from, Node old, Node next, Address address) {
         Member member = group.members().get(from);
         if (group.isFlow()) {
-            String moved = old.equals(next) ? text.substring(member.start(), member.end()) : YamlPrinter.flow(next);
-            return flow.insert(group, after, gone, moved, false);
+            boolean isCopied = old.equals(next);
+            String moved = isCopied ? text.substring(member.start(), member.end()) : YamlPrinter.flow(next);
+            return !flow.losesRemarks(member, isCopied) && flow.insert(group, after, gone, moved, false);
         }
         int start = map.startOf(map.firstLine(member));
         int end = map.endOf(map.lastLine(member));
