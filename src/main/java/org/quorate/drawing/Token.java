@@ -66,6 +66,8 @@ public enum Token implements Ink {
     STORAGE(0x7A4419, 0xE0A37A, 0xFFB68A),
     POWER_A(0xB04600, 0xFFA657, 0xFFB347),
     POWER_B(0x566B00, 0xBFD35A, 0xDDEB6B),
+    /// text on a PDU that is filled with the colour of its feed
+    POWER_INK(0xFFFFFF, 0x202A35, 0x141414),
     FENCING(0x46566B, 0xA3B2C7, 0xC9D6E8),
     ORDER(0x1F2328, 0xE6EDF3, 0xFFFFFF),
     COLOC(0x1A7F37, 0x56D364, 0x6BFF8A),

@@ -372,6 +372,17 @@ class StandingsTest {
                 .contains("…remote1", "…pdu-a1").hasSize(13).doesNotHaveDuplicates();
     }
 
+    @ParameterizedTest
+    @EnumSource(Palette.class)
+    void theNameOfAFailedPduIsReadableWhenZoomedOut(Palette palette) throws UnclearEventException {
+        double zoom = (PduLook.LOWEST_NAMED + 1) / box("pdu:pdu-a1").bounds().height();
+        List<Shape> shapes = drawn(at(play("pdu:pdu-a1"), 0), "pdu:pdu-a1", zoom).shapes();
+        Rgb ground = palette.color(shapes.getFirst().ink());
+
+        assertThat(shapes).filteredOn(Shape.Text.class::isInstance).isNotEmpty()
+                .allSatisfy(text -> assertThat(Contrast.of(palette.color(text.ink()), ground)).isGreaterThanOrEqualTo(4.5));
+    }
+
     @Test
     void aDeadVoteIsNotTheBrightestInHighContrast() throws UnclearEventException {
         assertThat(drawn(at(play("rack-a"), 0), "host:node1", 1).shapes()).filteredOn(Shape.Fill.class::isInstance)
