@@ -46,7 +46,7 @@ final class MachineLook implements Look {
         }
         if (square) {
             pen.fill(0, 0, pen.width(), pen.height(), color(role));
-            pen.icon(2, 2, pen.width() - 4, sign(placed.box()), Token.HOST);
+            pen.icon(2, 2, pen.width() - 4, sign(placed.box()), Token.ON_FILL);
             return;
         }
         pen.ground(role == MachineRole.OUTSIDE ? Token.HOVER : Token.VM, border(placed));

@@ -77,9 +77,9 @@ final class PduLook implements Look {
             pen.fill(0, 0, pen.width(), pen.height(), feed.isEmpty() ? Token.MUTED : color);
             if (pen.height() >= LOWEST_NAMED) {
                 double baseline = pen.height() / 2 + 3;
-                double end = pen.whole(4, baseline, pdu.name(), NameSizes.NAME, Token.POWER_INK, pen.right() - 3);
+                double end = pen.whole(4, baseline, pdu.name(), NameSizes.NAME, Token.ON_FILL, pen.right() - 3);
                 String letter = feed.isEmpty() ? "" : Directory.letter(feed);
-                pen.textEnd(pen.right() - 5, baseline, letter, NameSizes.NAME, Token.POWER_INK, end + 4);
+                pen.textEnd(pen.right() - 5, baseline, letter, NameSizes.NAME, Token.ON_FILL, end + 4);
             }
             return;
         }

@@ -53,7 +53,7 @@ final class ServiceLook implements Look {
         boolean crowned = crowns.isOn(placed, pen.view());
         if (pen.width() <= Pixels.SQUARE + 1) {
             pen.fill(0, 0, pen.width(), pen.height(), crowned ? Token.MEMBER : Token.SVC);
-            pen.icon(2, 2, pen.width() - 4, crowned ? Icon.PROMOTED : icon, Token.HOST);
+            pen.icon(2, 2, pen.width() - 4, crowned ? Icon.PROMOTED : icon, Token.ON_FILL);
             return;
         }
         boolean framed = !inMachine || pen.view().level() == Level.OVERVIEW;

@@ -21,6 +21,8 @@ public enum Token implements Ink {
     INK(0x1F2328, 0xE6EDF3, 0xFFFFFF),
     MUTED(0x57606A, 0xA0ABB8, 0xE0E0E0),
     FAINT(0x6E7781, 0x8793A1, 0xE0E0E0),
+    /// the text or icon of a small box that is filled with one colour; it turns grey when the box fails
+    ON_FILL(0xFFFFFF, 0x202A35, 0x141414),
     ACCENT(0x0969DA, 0x58A6FF, 0xFFD60A),
     ACCENT_INK(0xFFFFFF, 0x06121F, 0x000000),
     ACCENT_SOFT(0xDDF4FF, 0x12304F, 0x332B00),
@@ -66,8 +68,6 @@ public enum Token implements Ink {
     STORAGE(0x7A4419, 0xE0A37A, 0xFFB68A),
     POWER_A(0xB04600, 0xFFA657, 0xFFB347),
     POWER_B(0x566B00, 0xBFD35A, 0xDDEB6B),
-    /// text on a PDU that is filled with the colour of its feed
-    POWER_INK(0xFFFFFF, 0x202A35, 0x141414),
     FENCING(0x46566B, 0xA3B2C7, 0xC9D6E8),
     ORDER(0x1F2328, 0xE6EDF3, 0xFFFFFF),
     COLOC(0x1A7F37, 0x56D364, 0x6BFF8A),

@@ -383,6 +383,20 @@ class StandingsTest {
                 .allSatisfy(text -> assertThat(Contrast.of(palette.color(text.ink()), ground)).isGreaterThanOrEqualTo(4.5));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"vm:guest2", "backup-2"})
+    void theIconOfAFailedSquareIsGrey(String name) {
+        View view = View.at(Level.SQUARES.least());
+        double side = Pixels.SQUARE * view.unit();
+        Placed card = box(name);
+        Placed square = new Placed(card.box(), new Rect(0, 0, side, side), card.parent(), card.compact());
+        Standings failed = new Standings(Map.of(card.id(), new Standing(Standing.State.DEAD, "failed")), Map.of(), List.of(), Set.of());
+        Drawing drawing = new Drawing(new Scene(design, facts, arrangement, List.of()), FONTS, new Prospect(failed, Optional.empty()));
+
+        assertThat(drawing.group(square, view).shapes()).filteredOn(Shape.Glyph.class::isInstance).extracting(Shape::ink)
+                .containsExactly(Token.FAILED_INK);
+    }
+
     @Test
     void aDeadVoteIsNotTheBrightestInHighContrast() throws UnclearEventException {
         assertThat(drawn(at(play("rack-a"), 0), "host:node1", 1).shapes()).filteredOn(Shape.Fill.class::isInstance)
