@@ -76,6 +76,7 @@ final class RandomInput {
     private final CanvasView canvas;
     private final Region views;
     private final Robot robot;
+    private final Thread fxThread = Thread.currentThread();
     private final Deque<String> latest = new ArrayDeque<>();
     private int acts;
     private int inDialog;
@@ -97,8 +98,6 @@ final class RandomInput {
 
     private synchronized void tell(String act) {
         acts++;
-        if (Boolean.getBoolean("told"))
-            System.out.println("DEBUG " + acts + " " + act);
         latest.add(act);
         if (latest.size() > TOLD) {
             latest.removeFirst();
@@ -387,14 +386,14 @@ final class RandomInput {
         return all.isEmpty() ? Optional.empty() : Optional.of(all.get(random.nextInt(all.size())));
     }
 
-    private static void on(Runnable action) {
+    private void on(Runnable action) {
         on(() -> {
             action.run();
             return true;
         });
     }
 
-    private static <T> T on(Callable<T> question) {
+    private <T> T on(Callable<T> question) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         Platform.runLater(() -> {
             try {
@@ -405,8 +404,11 @@ final class RandomInput {
         });
         try {
             return answer.get(1, TimeUnit.MINUTES);
-        } catch (InterruptedException | ExecutionException | TimeoutException failed) {
-            throw new IllegalStateException("the window does not answer", failed);
+        } catch (TimeoutException hung) {
+            hung.setStackTrace(fxThread.getStackTrace());
+            throw new IllegalStateException("The window hangs " + story(), hung);
+        } catch (InterruptedException | ExecutionException failed) {
+            throw new IllegalStateException("The input failed " + story(), failed);
         }
     }
 }

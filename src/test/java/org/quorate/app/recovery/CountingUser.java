@@ -25,6 +25,8 @@ final class CountingUser {
 
     private static final Duration EACH = Duration.millis(40);
     private static final int SAVES_EACH = 9;
+    /// Every second phase has no save, so that only the recovery file holds its edits.
+    private static final int EDITS_PER_PHASE = 45;
 
     private CountingUser() {
     }
@@ -60,7 +62,8 @@ final class CountingUser {
         session.commit(
                 Edit.of("Count to " + next, design -> design.withInfo(Components.with(design.info(), "title", Integer.toString(next)))));
         System.out.println("edited " + next);
-        if (next % SAVES_EACH == 0) {
+        boolean isSavingPhase = next / EDITS_PER_PHASE % 2 == 0;
+        if (isSavingPhase && next % SAVES_EACH == 0) {
             ((ButtonBase) save).fire();
             System.out.println(session.isUnsaved() ? "not saved " + next : "saved " + next);
         }

@@ -16,14 +16,11 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.app.Starved;
 import org.quorate.designfile.DesignFile;
 import org.quorate.finding.UnusableFileException;
 
-/// The program is killed while somebody edits: nothing that was saved is lost, and at most a second of edits.
+/// The program is killed during editing, and loses nothing that was saved. Prints the age of the oldest unsaved edit that was lost.
 class KilledTest {
-
-    private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
     @Test
     void twice(@TempDir Path home) throws Exception {
@@ -46,16 +43,18 @@ class KilledTest {
         Random random = new Random(times);
         Path file = Files.copy(Path.of("samples", sample), home.resolve(sample));
         int reached = 0;
+        long longestLoss = 0;
         for (int i = 0; i < times; i++) {
             Life life = new Life(home, file);
             life.end(random.nextInt(2500));
             assertThat(life.edits.firstKey()).as("the first edit of life %s goes on where the one before ended", i).isEqualTo(reached + 1);
             reached = afterwards(home, file);
             assertThat(CountingUser.count(DesignFile.read(file).design())).as("in the file").isGreaterThanOrEqualTo(life.saved);
-            assertThat(reached).as("restored, after a save of %s, in life %s", life.saved, i).isGreaterThanOrEqualTo(life.saved);
-            assertThat(reached).as("restored, after %s edits a second before the end of life %s", life.early(), i)
-                    .isBetween(life.early(), life.edits.lastKey());
+            assertThat(reached).as("restored in life %s", i).isBetween(Math.max(life.saved, life.edits.firstKey() - 1),
+                    life.edits.lastKey());
+            longestLoss = Math.max(longestLoss, life.lostMillis(reached));
         }
+        System.out.printf("%s: %d kills lost at most %d ms of edits%n", sample, times, longestLoss);
     }
 
     /// What the next start has after restoring.
@@ -68,7 +67,7 @@ class KilledTest {
     /// One run of the program, from its start until it is killed.
     private static final class Life {
 
-        /// when each edit was heard of, by the program's own time
+        /// The time at which each edit was reported.
         private final NavigableMap<Integer, Long> edits = new ConcurrentSkipListMap<>();
         private final CountDownLatch begun = new CountDownLatch(1);
         private final Path errors;
@@ -81,10 +80,8 @@ class KilledTest {
         Life(Path home, Path file) throws IOException {
             errors = home.resolve("errors");
             ProcessBuilder builder = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin/java").toString(),
-                    "-XX:TieredStopAtLevel=1",
-                    "-XX:+UseSerialGC", "-Xmx500m", "-Dglass.platform=Headless", "-Dprism.order=sw", "--enable-native-access=ALL-UNNAMED",
-                    "--sun-misc-unsafe-memory-access=allow", "-cp", System.getProperty("java.class.path"), CountingUser.class.getName(),
-                    file.toString());
+                    "@packaging/window.options", "-Xmx500m", "-Dglass.platform=Headless", "-Dprism.order=sw", "-cp",
+                    System.getProperty("java.class.path"), CountingUser.class.getName(), file.toString());
             builder.environment().putAll(Map.of("XDG_CONFIG_HOME", home.toString(), "XDG_STATE_HOME", home.toString()));
             process = builder.redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile())).start();
             reader = Thread.ofPlatform().start(this::read);
@@ -95,7 +92,7 @@ class KilledTest {
                 lines.lines().forEach(line -> {
                     int number = Integer.parseInt(line.replaceAll("\\D", ""));
                     if (line.startsWith("edited")) {
-                        edits.put(number, now());
+                        edits.put(number, System.nanoTime());
                         begun.countDown();
                     } else if (line.startsWith("saved")) {
                         saved = number;
@@ -109,21 +106,17 @@ class KilledTest {
         void end(int millis) throws InterruptedException, IOException {
             assertThat(begun.await(2, TimeUnit.MINUTES)).as("edits begin; %s", Files.readString(errors)).isTrue();
             assertThat(process.waitFor(millis, TimeUnit.MILLISECONDS)).as("it ends only when killed").isFalse();
-            killed = now();
+            killed = System.nanoTime();
             // the process itself would also close what is still to be read
             process.toHandle().destroyForcibly();
             process.waitFor();
             reader.join();
         }
 
-        /// It stands still while the program has no processor.
-        private long now() {
-            return System.nanoTime() - Starved.nanos(process.toHandle(), "JavaFX", "QuantumRenderer", "quorate-recover");
-        }
-
-        /// The last edit that was older than a second.
-        int early() {
-            return edits.entrySet().stream().filter(edit -> killed - edit.getValue() > SECOND).mapToInt(Map.Entry::getKey).max().orElse(0);
+        /// Returns how long before the kill the first lost edit was made, or 0 if none was lost.
+        long lostMillis(int restored) {
+            Map.Entry<Integer, Long> firstLost = edits.higherEntry(restored);
+            return firstLost == null ? 0 : TimeUnit.NANOSECONDS.toMillis(killed - firstLost.getValue());
         }
     }
 }

@@ -47,6 +47,17 @@ class SideFilesTest {
     }
 
     @Test
+    void continuousEditingDoesNotPostponeTheRecoveryFile(TestWindow window) throws Exception {
+        window.open(TestWindow.threeNodes());
+        Edit lengthenTitle = Edit.of("Lengthen the title",
+                design -> design.withInfo(Components.with(design.info(), "title", design.info().title() + "x")));
+        Frames.until(() -> {
+            window.session().commit(lengthenTitle);
+            return isKept(window, lengthenTitle.label());
+        });
+    }
+
+    @Test
     void whatACrashLeftIsRestoredAndNoUndoLosesIt(TestWindow window) throws Exception {
         Path file = window.open(TestWindow.threeNodes());
         window.commit(Edit.put("Add saved", Host.named(ElementId.of("saved"), "saved")));
