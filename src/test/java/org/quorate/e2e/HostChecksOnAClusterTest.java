@@ -31,15 +31,6 @@ class HostChecksOnAClusterTest {
              "nodes": [{"name": "pine1", "addrs": ["10.89.0.11"]}, {"name": "pine2", "addrs": ["10.89.0.12"]}],
              "remotes": [{"name": "elm1", "addr": "10.89.0.31"}], "others": [{"name": "qnetd1", "addr": "10.89.0.5"}]}
             """;
-    /// Pacemaker finds a script only by its name, and only if hacluster may signal it.
-    private static final String SBD = """
-            #!/bin/sh
-            case $1 in
-                query-watchdog) [ ! -c /dev/watchdog ] || printf '[1] /dev/watchdog\\nIdentity: none\\nDriver: none\\n' ;;
-                watch) [ ! -e /etc/sbd-fails ] || exit 1; exec setpriv --reuid hacluster /usr/sbin/sbd idle ;;
-                idle) while :; do sleep 86400; done ;;
-            esac
-            """;
     private static final String ADD_WATCHDOG = "mknod /dev/watchdog c 1 3";
 
     @TempDir
@@ -137,8 +128,8 @@ class HostChecksOnAClusterTest {
     }
 
     private static void installSbd(RealCluster cluster, String host) {
-        cluster.write(host, "/usr/sbin/sbd", SBD);
-        shell(cluster, host, "chmod +x /usr/sbin/sbd; echo SBD_WATCHDOG_TIMEOUT=5 >/etc/default/sbd;"
+        SbdStandIn.install(cluster, host);
+        shell(cluster, host, "echo SBD_WATCHDOG_TIMEOUT=5 >/etc/default/sbd;"
                 + " echo SBD_SYNC_RESOURCE_STARTUP=no >>/etc/default/pacemaker");
     }
 

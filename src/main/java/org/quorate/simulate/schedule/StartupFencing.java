@@ -3,16 +3,23 @@ package org.quorate.simulate.schedule;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Fencing;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.RemoteWatchdogs;
 import org.quorate.model.ClusterNode;
 
 /// Finds the fencing that a cold start needs and that no device can do. The scheduler plans it anyway, and the starts wait for it.
 ///
 /// Source: lib/pengine/unpack.c (`handle_startup_fencing`), lib/pacemaker/pcmk_sched_fencing.c (`pcmk__order_vs_unfence`)
 public final class StartupFencing {
+
+    /// Older versions assume that a remote node is unfenced when its watchdog timeout has expired.
+    private static final String TIMEOUT_NEVER_UNFENCES_SINCE = "2.1.8";
 
     private StartupFencing() {
     }
@@ -43,19 +50,27 @@ public final class StartupFencing {
         return blocked;
     }
 
-    /// Any device that can execute "on" unfences a node, even a BMC. A reservation agent must execute it on the target, which a remote
-    /// node cannot do. Pacemaker 2.1.5 also accepts the watchdog timeout, so nodes with a watchdog are left out.
-    ///
-    /// Source: daemons/fenced/fenced_commands.c (`localhost_is_eligible`), fenced_remote.c (`request_peer_fencing`)
+    /// Source: daemons/fenced/fenced_remote.c (`request_peer_fencing`, `is_watchdog_fencing`); observed with 2.1.5 and 3.0.0
     private static List<SchedulerNode> remotesWithoutUnfencing(Facts facts, FreshStart planned) {
         Fencing fencing = facts.fencing();
         if (!fencing.isEnabled() || !fencing.isKnown() || fencing.devices().isEmpty() || StartProbes.areDisabled(planned.problem())) {
             return List.of();
         }
-        return facts.nodes().of(Node.Kind.REMOTE).filter(node -> !fencing.isByWatchdog(node))
-                .filter(node -> fencing.covering(node.name()).allMatch(device -> device.behaviour().is(AgentTrait.RESERVATION)))
+        Set<Node> unfencedByTimeout =
+                facts.version().isAtLeast(TIMEOUT_NEVER_UNFENCES_SINCE) ? Set.of() : Set.copyOf(RemoteWatchdogs.of(facts));
+        return facts.nodes().of(Node.Kind.REMOTE).filter(node -> !unfencedByTimeout.contains(node))
+                .filter(node -> fencing.covering(node.name()).noneMatch(StartupFencing::unfencesRemoteNode))
                 .flatMap(node -> planned.problem().node(node.name()).stream())
                 .filter(node -> StartProbes.runsProbes(planned.startup(), node)).toList();
+    }
+
+    /// Any device that can execute "on" unfences a node, even a BMC. `fence_kdump` lacks that action. A watchdog or a reservation agent
+    /// must execute it on the target, which a remote node cannot do.
+    ///
+    /// Source: daemons/fenced/fenced_commands.c (`can_fence_host_with_device`, `localhost_is_eligible`)
+    private static boolean unfencesRemoteNode(FenceDevice device) {
+        return device.agent() != FenceAgent.KDUMP && device.agent() != FenceAgent.WATCHDOG
+                && !device.behaviour().is(AgentTrait.RESERVATION);
     }
 
     /// A cluster without any fence device has a reason of its own. No node registers a device that is banned everywhere.

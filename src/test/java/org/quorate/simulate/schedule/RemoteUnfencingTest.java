@@ -1,0 +1,40 @@
+package org.quorate.simulate.schedule;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.Designs;
+import org.quorate.Versioned;
+import org.quorate.analysis.Facts;
+import org.quorate.simulate.Placement;
+
+/// Tests which kinds of fencing can unfence a remote node.
+class RemoteUnfencingTest {
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            2.1.7, true,  ,               true
+            2.1.8, true,  ,               false
+            3.0,   true,  ,               false
+            2.1.7, true,  fence_watchdog, true
+            2.1.8, true,  fence_watchdog, false
+            3.0.1, true,  fence_ipmilan,  true
+            2.1.5, false, fence_ipmilan,  true
+            2.1.5, false, fence_kdump,    false
+            """)
+    void aServiceStartsOnlyIfTheRemoteNodeIsUnfenced(String version, boolean hasWatchdog, String agent, boolean starts) {
+        Designs designs = Designs.cluster().nodes(2).remote("r1").resource("web")
+                .fence("scsi", "fence_scsi", "node1", "node2").meta("scsi", "provides", "unfencing");
+        if (hasWatchdog) {
+            designs.sbd().property("stonith-watchdog-timeout", "10");
+        }
+        if (agent != null) {
+            designs.fence(agent.replace("fence_", ""), agent, "r1");
+        }
+
+        Placement placement = Placement.estimate(Facts.of(Versioned.to(version, designs.design()).topology()));
+
+        assertThat(placement.node("web").isPresent()).isEqualTo(starts);
+    }
+}
