@@ -23,7 +23,7 @@ import org.quorate.designfile.yaml.Comments;
 import org.quorate.model.Design;
 import org.quorate.model.edit.Edit;
 
-/// Keeps a side file with the edits that are not saved, written in the background within a second of a change, and gone
+/// Keeps a side file with the edits that are not saved, written in the background soon after a change, and gone
 /// when they are saved. Belongs to the JavaFX thread.
 public final class Autosave {
 
