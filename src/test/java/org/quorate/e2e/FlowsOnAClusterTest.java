@@ -43,15 +43,15 @@ class FlowsOnAClusterTest {
         Play play = Play.on(DesignText.parse(DESIGN, Files.readString(Path.of(DESIGN))).design());
         try (RealCluster cluster = RealCluster.up(folder, SPECIFICATION)) {
             String sheet = Answer.to("export", DESIGN, "--format", "firewall").out();
-            HOSTS.forEach(host -> shell(cluster, host, firewall(sheet, host)));
+            HOSTS.forEach(host -> cluster.output(host, firewall(sheet, host)));
             build(cluster);
             assertRuns(cluster, play, "pine1");
 
-            shell(cluster, "pine1", "iptables -I OUTPUT -d " + GATEWAY + " -j DROP");
+            cluster.output("pine1", "iptables -I OUTPUT -d " + GATEWAY + " -j DROP");
             play.then("unreachable:" + GATEWAY + "@pine1");
             assertRuns(cluster, play, "pine2");
 
-            shell(cluster, "pine1", "iptables -F OUTPUT");
+            cluster.output("pine1", "iptables -F OUTPUT");
             play.then("return:" + GATEWAY + "@pine1");
             awaitOutput(cluster, "attrd_updater -Q -n pingd -N pine1", "value=\"1\"");
             assertRuns(cluster, play, "pine2");
@@ -80,11 +80,11 @@ class FlowsOnAClusterTest {
     }
 
     private static void build(RealCluster cluster) {
-        shell(cluster, "qnetd", "pcs qdevice destroy net; pcs qdevice setup model net --start");
+        cluster.output("qnetd", "pcs qdevice destroy net; pcs qdevice setup model net --start");
         cluster.write("pine1", "/root/build.bash", Answer.to("export", DESIGN, "--format", "pcs").out());
-        shell(cluster, "pine1", "HACLUSTER_PASSWORD=hacluster bash /root/build.bash --yes");
+        cluster.output("pine1", "HACLUSTER_PASSWORD=hacluster bash /root/build.bash --yes");
         awaitOutput(cluster, "corosync-quorumtool -s", "Total votes:      3");
-        assertThat(shell(cluster, "pine1", "corosync-cfgtool -s")).contains("LINK ID 1").doesNotContain("disconnected");
+        assertThat(cluster.output("pine1", "corosync-cfgtool -s")).contains("LINK ID 1").doesNotContain("disconnected");
     }
 
     /// The database is a stub, so a connection that passes the firewall is refused. Any other one times out.
@@ -99,16 +99,10 @@ class FlowsOnAClusterTest {
     }
 
     private static String connect(RealCluster cluster, int port) {
-        return shell(cluster, "gateway", "LC_ALL=C timeout 2 bash -c ': </dev/tcp/10.91.0.80/%d' 2>&1 || echo exit $?".formatted(port));
+        return cluster.output("gateway", "LC_ALL=C timeout 2 bash -c ': </dev/tcp/10.91.0.80/%d' 2>&1 || echo exit $?".formatted(port));
     }
 
     private static void awaitOutput(RealCluster cluster, String command, String text) {
         cluster.until(text, () -> cluster.run("pine1", Map.of(), "sh", "-c", command).output(), output -> output.contains(text));
-    }
-
-    private static String shell(RealCluster cluster, String host, String script) {
-        var outcome = cluster.run(host, Map.of(), "sh", "-ec", script);
-        assertThat(outcome.exit()).as(outcome.said()).isZero();
-        return outcome.output();
     }
 }

@@ -60,15 +60,15 @@ class HostChecksOnAClusterTest {
 
     /// Without Debian's default cluster, as on other distributions.
     private static void refusesClusterNodes(RealCluster cluster) {
-        List.of("pine1", "pine2").forEach(node -> shell(cluster, node, "pcs cluster destroy"));
-        shell(cluster, "pine1", "rm -f /usr/sbin/sbd");
-        shell(cluster, "pine2", "echo hacluster:other | chpasswd -c SHA256");
+        List.of("pine1", "pine2").forEach(node -> cluster.output(node, "pcs cluster destroy"));
+        cluster.output("pine1", "rm -f /usr/sbin/sbd");
+        cluster.output("pine2", "echo hacluster:other | chpasswd -c SHA256");
         assertRefused(cluster, tiny(), "--check", "pine1: sbd is not installed", "pine2: pcsd rejects HACLUSTER_PASSWORD");
-        shell(cluster, "pine2", "echo hacluster:hacluster | chpasswd -c SHA256; touch /var/lib/pacemaker/cib/cib.xml");
+        cluster.output("pine2", "echo hacluster:hacluster | chpasswd -c SHA256; touch /var/lib/pacemaker/cib/cib.xml");
         List.of("pine1", "pine2").forEach(node -> installSbd(cluster, node));
         assertRefused(cluster, tiny(), "--yes", "pine1: sbd finds no usable watchdog", "pine2: corosync.conf or a CIB exists");
-        shell(cluster, "pine1", ADD_WATCHDOG);
-        shell(cluster, "pine2", ADD_WATCHDOG + "; rm /var/lib/pacemaker/cib/cib.xml");
+        cluster.output("pine1", ADD_WATCHDOG);
+        cluster.output("pine2", ADD_WATCHDOG + "; rm /var/lib/pacemaker/cib/cib.xml");
     }
 
     private static void refusesTheDesign(RealCluster cluster) {
@@ -80,9 +80,9 @@ class HostChecksOnAClusterTest {
 
     private static void refusesTheQnetdHost(RealCluster cluster) {
         Designs design = tiny().qdevice("ffsplit").qdeviceNet("host", "10.89.0.5");
-        shell(cluster, "qnetd1", "pcs qdevice destroy net; pcs qdevice setup model net --start");
+        cluster.output("qnetd1", "pcs qdevice destroy net; pcs qdevice setup model net --start");
         assertEnded(run(cluster, design, "--check --phase setup"), 0, "All checks passed");
-        shell(cluster, "qnetd1", "rm /etc/corosync/qnetd/nssdb/qnetd-cacert.crt");
+        cluster.output("qnetd1", "rm /etc/corosync/qnetd/nssdb/qnetd-cacert.crt");
         assertRefused(cluster, design, "--yes", "qnetd has no certificate");
         assertRefused(cluster, design.qdeviceNet("connect_timeout", "1"), "--yes", "not a valid connect_timeout");
         cluster.pcsd("stop", "qnetd1");
@@ -90,12 +90,12 @@ class HostChecksOnAClusterTest {
     }
 
     private static void refusesTheRemoteNode(RealCluster cluster) {
-        shell(cluster, "elm1", "systemctl start pacemaker_remote");
-        cluster.until("port 3121 listens", () -> shell(cluster, "elm1", "ss -ltn"), sockets -> sockets.contains(":3121"));
+        cluster.output("elm1", "systemctl start pacemaker_remote");
+        cluster.until("port 3121 listens", () -> cluster.output("elm1", "ss -ltn"), sockets -> sockets.contains(":3121"));
         assertRefused(cluster, tiny(), "--yes", "systemctl stop pacemaker_remote");
-        shell(cluster, "elm1", "systemctl stop pacemaker_remote; touch /etc/corosync/corosync.conf");
+        cluster.output("elm1", "systemctl stop pacemaker_remote; touch /etc/corosync/corosync.conf");
         assertRefused(cluster, tiny(), "--yes", "elm1: corosync.conf or a CIB exists");
-        shell(cluster, "elm1", "rm -f /etc/corosync/corosync.conf /usr/sbin/sbd");
+        cluster.output("elm1", "rm -f /etc/corosync/corosync.conf /usr/sbin/sbd");
     }
 
     private static void refusesItsWatchdog(RealCluster cluster) {
@@ -104,24 +104,24 @@ class HostChecksOnAClusterTest {
         assertRefused(cluster, tiny(), "--yes", "elm1: not verified", "SBD_WATCHDOG_TIMEOUT=5", "--confirm-watchdog=elm1");
         allowSsh(cluster);
         assertRefused(cluster, tiny(), "--confirm-watchdog", "There is no watchdog at /dev/watchdog", "sbd_remote is not enabled");
-        shell(cluster, "elm1", ADD_WATCHDOG + "; systemctl enable sbd_remote");
+        cluster.output("elm1", ADD_WATCHDOG + "; systemctl enable sbd_remote");
     }
 
     private static void keepsTheNodeEmptyUntilSbdRuns(RealCluster cluster) {
-        shell(cluster, "elm1", "touch /etc/sbd-fails");
+        cluster.output("elm1", "touch /etc/sbd-fails");
         assertEnded(run(cluster, tiny(), "--yes"), 1, "elm1: verified", "elm1 has joined", "sbd_remote is not running");
         assertEnded(run(cluster, tiny(), "--replace"), 1, "sbd_remote is not running", "Nothing has been changed.");
-        assertThat(shell(cluster, "pine1", "cibadmin --query")).doesNotContain("id=\"web\"");
-        shell(cluster, "elm1", "rm -f /etc/sbd-fails /run/realcluster/units/sbd_remote.failed; systemctl start sbd_remote");
+        assertThat(cluster.output("pine1", "cibadmin --query")).doesNotContain("id=\"web\"");
+        cluster.output("elm1", "rm -f /etc/sbd-fails /run/realcluster/units/sbd_remote.failed; systemctl start sbd_remote");
         assertEnded(run(cluster, tiny(), "--replace"), 0, "sbd_remote is enabled and active", "Everything runs.");
     }
 
     private void showsNoDrift(RealCluster cluster) throws IOException {
         assertEnded(run(cluster, tiny(), "--plan"), 0, "Nothing to do");
         Path fetched = Files.createDirectory(folder.resolve("fetched"));
-        Files.writeString(fetched.resolve("cib.xml"), shell(cluster, "pine1", "cibadmin --query"));
-        Files.writeString(fetched.resolve("corosync.conf"), shell(cluster, "pine1", "cat /etc/corosync/corosync.conf"));
-        Files.writeString(fetched.resolve("sbd"), shell(cluster, "pine1", "cat /etc/default/sbd"));
+        Files.writeString(fetched.resolve("cib.xml"), cluster.output("pine1", "cibadmin --query"));
+        Files.writeString(fetched.resolve("corosync.conf"), cluster.output("pine1", "cat /etc/corosync/corosync.conf"));
+        Files.writeString(fetched.resolve("sbd"), cluster.output("pine1", "cat /etc/default/sbd"));
         Path design = folder.resolve("tiny.yaml");
         DesignFile.write(design, tiny().design(), Comments.NONE);
         assertThat(Answer.typing("", "diff", design.toString(), fetched.toString()).out()).startsWith("No configuration differences");
@@ -129,24 +129,18 @@ class HostChecksOnAClusterTest {
 
     private static void installSbd(RealCluster cluster, String host) {
         SbdStandIn.install(cluster, host);
-        shell(cluster, host, "echo SBD_WATCHDOG_TIMEOUT=5 >/etc/default/sbd;"
+        cluster.output(host, "echo SBD_WATCHDOG_TIMEOUT=5 >/etc/default/sbd;"
                 + " echo SBD_SYNC_RESOURCE_STARTUP=no >>/etc/default/pacemaker");
     }
 
     /// ssh knows the host key by the node's name only.
     private static void allowSsh(RealCluster cluster) {
         String newKey = "ssh-keygen -q -t ed25519 -N '' -f /etc/test-key; cat /etc/test-key.pub";
-        cluster.write("elm1", "/etc/test-clients", shell(cluster, "pine1", newKey));
-        cluster.write("pine1", "/etc/test-hosts", "elm1 " + shell(cluster, "elm1", newKey));
+        cluster.write("elm1", "/etc/test-clients", cluster.output("pine1", newKey));
+        cluster.write("pine1", "/etc/test-hosts", "elm1 " + cluster.output("elm1", newKey));
         cluster.write("pine1", "/etc/ssh/ssh_config", "IdentityFile /etc/test-key\nUserKnownHostsFile /etc/test-hosts\n");
         cluster.write("elm1", "/etc/test-sshd", "HostKey /etc/test-key\nAuthorizedKeysFile /etc/test-clients\nStrictModes no\n");
-        shell(cluster, "elm1", "mkdir -p /run/sshd; usermod -p '*' root; /usr/sbin/sshd -f /etc/test-sshd");
-    }
-
-    private static String shell(RealCluster cluster, String host, String command) {
-        Outcome outcome = cluster.run(host, Map.of(), "sh", "-ec", command);
-        assertThat(outcome.exit()).as(outcome.said()).isZero();
-        return outcome.output();
+        cluster.output("elm1", "mkdir -p /run/sshd; usermod -p '*' root; /usr/sbin/sshd -f /etc/test-sshd");
     }
 
     private static Outcome run(RealCluster cluster, Designs designs, String option) {
@@ -157,7 +151,7 @@ class HostChecksOnAClusterTest {
 
     private static void assertRefused(RealCluster cluster, Designs designs, String option, String... reasons) {
         assertEnded(run(cluster, designs, option), 1, reasons);
-        shell(cluster, "pine1", "test ! -e /etc/corosync/corosync.conf; test ! -e /var/lib/pcsd/known-hosts");
+        cluster.output("pine1", "test ! -e /etc/corosync/corosync.conf; test ! -e /var/lib/pcsd/known-hosts");
     }
 
     private static void assertEnded(Outcome outcome, int status, String... said) {

@@ -67,6 +67,13 @@ final class RealCluster implements AutoCloseable {
         return tool("", words.toArray(String[]::new));
     }
 
+    /// Runs shell commands inside a host, asserts that they succeed, and returns their output.
+    String output(String host, String commands) {
+        Outcome outcome = run(host, Map.of(), "sh", "-ec", commands);
+        Assertions.assertThat(outcome.exit()).as(outcome.said()).isZero();
+        return outcome.output();
+    }
+
     /// Runs a command inside a host at a terminal that answers by itself; see `src/test/realcluster/terminal`.
     Outcome atTerminal(String host, List<String> answers, Map<String, String> environment, String... command) {
         try {

@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.Designs;
-import org.quorate.RealTool.Outcome;
 import org.quorate.Versioned;
 import org.quorate.analysis.Facts;
 import org.quorate.export.ExportOptions;
@@ -50,16 +48,16 @@ class RemoteUnfencingOnAClusterTest {
         try (RealCluster cluster = RealCluster.up("unfence", folder, SPECIFICATION)) {
             for (String host : List.of("pine1", "pine2", "elm1", "elm2")) {
                 SbdStandIn.install(cluster, host);
-                shell(cluster, host, "systemctl start sbd");
+                cluster.output(host, "systemctl start sbd");
             }
-            String version = shell(cluster, "pine1", "pacemakerd --version").lines().findFirst().orElseThrow().replace("Pacemaker ", "");
+            String version = cluster.output("pine1", "pacemakerd --version").lines().findFirst().orElseThrow().replace("Pacemaker ", "");
             Design design = Versioned.to(version, design());
             Placement predicted = Placement.estimate(Facts.of(design.topology()));
 
             // The cluster may never become stable, so this does not wait for it.
             cluster.write("pine1", "/root/cib.xml", new CibExporter().export(design, ExportOptions.DEFAULT).text());
-            shell(cluster, "pine1", "pcs cluster cib-push /root/cib.xml --config");
-            String unfencing = cluster.until("the unfencing of elm1 ends", () -> shell(cluster, "pine1", UNFENCING_OF_ELM1),
+            cluster.output("pine1", "pcs cluster cib-push /root/cib.xml --config");
+            String unfencing = cluster.until("the unfencing of elm1 ends", () -> cluster.output("pine1", UNFENCING_OF_ELM1),
                     result -> !result.isBlank());
 
             System.out.printf("Pacemaker %s: unfencing of elm1 has %s%n", version, unfencing.lines().findFirst().orElseThrow());
@@ -69,11 +67,5 @@ class RemoteUnfencingOnAClusterTest {
                     running -> "elm2".equals(running.get("web2"))
                             && predicted.node("web1").equals(Optional.ofNullable(running.get("web1"))));
         }
-    }
-
-    private static String shell(RealCluster cluster, String host, String commands) {
-        Outcome outcome = cluster.run(host, Map.of(), "sh", "-ec", commands);
-        assertThat(outcome.exit()).as(outcome.said()).isZero();
-        return outcome.output();
     }
 }

@@ -1,9 +1,5 @@
 package org.quorate.e2e;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.util.Map;
-
 /// A replacement for sbd that resets no host. It fails to start if `/etc/sbd-fails` exists.
 final class SbdStandIn {
 
@@ -22,6 +18,6 @@ final class SbdStandIn {
 
     static void install(RealCluster cluster, String host) {
         cluster.write(host, "/usr/sbin/sbd", SCRIPT);
-        assertThat(cluster.run(host, Map.of(), "chmod", "+x", "/usr/sbin/sbd").exit()).isZero();
+        cluster.output(host, "chmod +x /usr/sbin/sbd");
     }
 }

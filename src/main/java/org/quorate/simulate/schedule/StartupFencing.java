@@ -18,8 +18,8 @@ import org.quorate.model.ClusterNode;
 /// Source: lib/pengine/unpack.c (`handle_startup_fencing`), lib/pacemaker/pcmk_sched_fencing.c (`pcmk__order_vs_unfence`)
 public final class StartupFencing {
 
-    /// Older versions assume that a remote node is unfenced when its watchdog timeout has expired.
-    private static final String TIMEOUT_NEVER_UNFENCES_SINCE = "2.1.8";
+    /// Older versions assume that a remote node is unfenced when its watchdog timeout has expired. An unknown version counts as older.
+    private static final String WATCHDOG_CANNOT_UNFENCE_SINCE = "2.1.8";
 
     private StartupFencing() {
     }
@@ -56,9 +56,9 @@ public final class StartupFencing {
         if (!fencing.isEnabled() || !fencing.isKnown() || fencing.devices().isEmpty() || StartProbes.areDisabled(planned.problem())) {
             return List.of();
         }
-        Set<Node> unfencedByTimeout =
-                facts.version().isAtLeast(TIMEOUT_NEVER_UNFENCES_SINCE) ? Set.of() : Set.copyOf(RemoteWatchdogs.of(facts));
-        return facts.nodes().of(Node.Kind.REMOTE).filter(node -> !unfencedByTimeout.contains(node))
+        Set<Node> unfencedByWatchdog =
+                facts.version().isAtLeast(WATCHDOG_CANNOT_UNFENCE_SINCE) ? Set.of() : Set.copyOf(RemoteWatchdogs.of(facts));
+        return facts.nodes().of(Node.Kind.REMOTE).filter(node -> !unfencedByWatchdog.contains(node))
                 .filter(node -> fencing.covering(node.name()).noneMatch(StartupFencing::unfencesRemoteNode))
                 .flatMap(node -> planned.problem().node(node.name()).stream())
                 .filter(node -> StartProbes.runsProbes(planned.startup(), node)).toList();

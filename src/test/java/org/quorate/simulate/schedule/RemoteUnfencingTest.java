@@ -24,8 +24,7 @@ class RemoteUnfencingTest {
             2.1.5, false, fence_kdump,    false
             """)
     void aServiceStartsOnlyIfTheRemoteNodeIsUnfenced(String version, boolean hasWatchdog, String agent, boolean starts) {
-        Designs designs = Designs.cluster().nodes(2).remote("r1").resource("web")
-                .fence("scsi", "fence_scsi", "node1", "node2").meta("scsi", "provides", "unfencing");
+        Designs designs = needsUnfencing();
         if (hasWatchdog) {
             designs.sbd().property("stonith-watchdog-timeout", "10");
         }
@@ -33,8 +32,24 @@ class RemoteUnfencingTest {
             designs.fence(agent.replace("fence_", ""), agent, "r1");
         }
 
-        Placement placement = Placement.estimate(Facts.of(Versioned.to(version, designs.design()).topology()));
+        assertThat(webStarts(version, designs)).isEqualTo(starts);
+    }
 
-        assertThat(placement.node("web").isPresent()).isEqualTo(starts);
+    @ParameterizedTest
+    @CsvSource({"2.1.7, true", "2.1.8, false"})
+    void theWatchdogTimeoutAlsoAppliesWithSbdDisks(String version, boolean starts) {
+        Designs designs = needsUnfencing().sbd("/dev/sdc").property("stonith-watchdog-timeout", "10");
+
+        assertThat(webStarts(version, designs)).isEqualTo(starts);
+    }
+
+    private static Designs needsUnfencing() {
+        return Designs.cluster().nodes(2).remote("r1").resource("web")
+                .fence("scsi", "fence_scsi", "node1", "node2").meta("scsi", "provides", "unfencing");
+    }
+
+    private static boolean webStarts(String version, Designs designs) {
+        Facts facts = Facts.of(Versioned.to(version, designs.design()).topology());
+        return Placement.estimate(facts).node("web").isPresent();
     }
 }
