@@ -41,10 +41,12 @@ class ReleasedTest {
     private static final Path RELEASES = Path.of("src/test/resources/releases");
     private static final Path VERSION_0_2_0 = RELEASES.resolve("85b3ee16");
     private static final Path VERSION_0_3_0 = RELEASES.resolve("ee6a7b90");
+    private static final Path VERSION_0_4_0 = RELEASES.resolve("19871cd6");
     private static final String CALLS = "calls.txt";
     private static final String THEN = " && ";
     private static final Pattern WORD = Pattern.compile("\"[^\"]*\"|\\S+");
     private static final Pattern OPTION = Pattern.compile("(?<= )(--[a-z-]+|-[a-zA-Z])\\b");
+    private static final Pattern SETTING = Pattern.compile("(?<= )[A-Z]+(_[A-Z]+)+(?==)");
 
     record Call(Path release, String line, List<String> promises) {
 
@@ -69,7 +71,8 @@ class ReleasedTest {
             if (!line.contains(THEN)) {
                 return promisesIn(code, out);
             }
-            assertThat(code).as("exit code of the export").isZero();
+            // diff exits with 1 because the designs differ
+            assertThat(code).as("exit code of the export").isEqualTo(line.startsWith("quorate diff ") ? 1 : 0);
             RealTool.require("pcs");
             Stream<String> shell = Stream.of("HOME=" + folder, "PATH=" + PreloadedPcs.searchPath(), "bash");
             RealTool.Outcome script =
@@ -81,6 +84,9 @@ class ReleasedTest {
             Set<String> found = new TreeSet<>(Set.of("exit " + code));
             if (line.endsWith("--help")) {
                 OPTION.matcher(out).results().forEach(option -> found.add("option " + option.group()));
+                if (line.contains(THEN)) {
+                    SETTING.matcher(out).results().forEach(setting -> found.add("setting " + setting.group()));
+                }
             } else if (line.matches(".*--format (json|sarif).*")) {
                 fields("", new ObjectMapper().readTree(out), found);
             }
@@ -175,6 +181,17 @@ class ReleasedTest {
     }
 
     @Test
+    void aWorkbookCreatesTheSamePairsAndUplinksForOneCluster() throws IOException {
+        JsonNode released = new YAMLMapper().readTree(VERSION_0_4_0.resolve("created/from-workbook.yaml").toFile());
+
+        JsonNode created = created("import", VERSION_0_4_0.resolve("inventory.xlsx").toString(), "--cluster", "storage", "-o", "-");
+
+        assertThat(created.at("/topology")).isNotEmpty().isEqualTo(released.at("/topology"));
+        assertThat(created.at("/cluster/nodes")).isNotEmpty().isEqualTo(released.at("/cluster/nodes"));
+        assertThat(created.at("/cluster/name")).isEqualTo(released.at("/cluster/name"));
+    }
+
+    @Test
     void aWorkbookIsWrittenWithTheSameCells(@TempDir Path folder) throws IOException {
         Path written = folder.resolve("hosts.xlsx");
 
@@ -195,11 +212,12 @@ class ReleasedTest {
     }
 
     /// The release's file has the header, and the rows that follow from the profile.
-    @Test
-    void aProfileDescribesTheSameFlows() throws IOException {
-        String flows = CommandsTest.run("export", VERSION_0_3_0.resolve("own-agents.yaml").toString(), "--format", "flows").out();
+    @ParameterizedTest
+    @CsvSource({"ee6a7b90, flows, own-agents.csv", "19871cd6, flows, own-agents.csv", "19871cd6, firewall, own-agents-firewall.csv"})
+    void aProfileDescribesTheSameFlows(String release, String format, String table) throws IOException {
+        String flows = CommandsTest.run("export", RELEASES.resolve(release, "own-agents.yaml").toString(), "--format", format).out();
 
-        assertThat(flows.lines()).containsAll(Files.readAllLines(VERSION_0_3_0.resolve("exported/own-agents.csv")));
+        assertThat(flows.lines()).containsAll(Files.readAllLines(RELEASES.resolve(release, "exported", table)));
     }
 
     @Test
@@ -210,6 +228,11 @@ class ReleasedTest {
     @Test
     void aBlueprintFileCreatesTheSameGoalsAndTasks() throws IOException {
         assertSameWorkload(VERSION_0_3_0, "/goals", "/design/outside", "/scenarios");
+    }
+
+    @Test
+    void aBlueprintFileGetsTheSameValuesOfItsDistribution() throws IOException {
+        assertSameWorkload(VERSION_0_4_0, "/goals", "/design/outside", "/scenarios");
     }
 
     private static void assertSameWorkload(Path release, String... sections) throws IOException {
