@@ -31,7 +31,7 @@ import org.quorate.app.problems.ProblemsPanel;
 import org.quorate.app.shell.Notices;
 import org.quorate.app.welcome.PlanChoice;
 import org.quorate.app.welcome.TemplateChoice;
-import org.quorate.compose.ResourceType;
+import org.quorate.compose.services.ResourceType;
 import org.quorate.drawing.TitleBlock;
 import org.quorate.model.Design;
 import org.quorate.report.Review;

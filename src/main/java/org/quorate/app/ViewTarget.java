@@ -6,7 +6,7 @@ import javafx.scene.input.MouseEvent;
 import org.quorate.app.canvas.CanvasView;
 import org.quorate.app.palette.PaletteTarget;
 import org.quorate.app.view.Views;
-import org.quorate.compose.PaletteItem;
+import org.quorate.compose.drop.PaletteItem;
 import org.quorate.model.AgentName;
 
 /// Sends an item of the palette to the present view, or to Hardware if the item needs a place there.

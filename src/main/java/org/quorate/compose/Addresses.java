@@ -25,7 +25,7 @@ import org.quorate.model.VirtualMachine;
 /// The IPv4 addresses of a topology, and which one comes next.
 public final class Addresses {
 
-    static final List<String> ADDRESS_PARAMETERS = List.of("ip", "ipaddr", "ipaddress", "server", "addr");
+    public static final List<String> ADDRESS_PARAMETERS = List.of("ip", "ipaddr", "ipaddress", "server", "addr");
 
     private Addresses() {
     }
@@ -76,7 +76,7 @@ public final class Addresses {
     }
 
     /// Counts up to the last host address of the usual subnet.
-    static Stream<String> from(IpAddress first) {
+    public static Stream<String> from(IpAddress first) {
         Subnet subnet = first.usualSubnet();
         return Stream.iterate(first, address -> subnet.contains(address.plus(1)), address -> address.plus(1)).map(IpAddress::toString);
     }

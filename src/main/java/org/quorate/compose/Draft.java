@@ -35,45 +35,45 @@ public record Draft(Design design, Facts facts, Design spared, Optional<AgentNam
     }
 
     /// The same for a design that has come out of this one.
-    Draft next(Design changed) {
+    public Draft next(Design changed) {
         return new Draft(changed, Facts.of(changed.topology()), spared, agent);
     }
 
-    Topology topology() {
+    public Topology topology() {
         return design.topology();
     }
 
-    Cluster cluster() {
+    public Cluster cluster() {
         return topology().cluster();
     }
 
-    <E extends Element> Stream<E> all(Class<E> type) {
+    public <E extends Element> Stream<E> all(Class<E> type) {
         return topology().all(type);
     }
 
-    <E extends Element> Optional<E> find(ElementId id, Class<E> type) {
+    public <E extends Element> Optional<E> find(ElementId id, Class<E> type) {
         return topology().find(id, type);
     }
 
-    Fresh fresh() {
+    public Fresh fresh() {
         return new Fresh(design, spared);
     }
 
-    MachineRole role(Machine machine) {
+    public MachineRole role(Machine machine) {
         return facts.nodes().role(machine.id());
     }
 
-    Optional<Node> nodeOn(Machine machine) {
+    public Optional<Node> nodeOn(Machine machine) {
         return facts.nodes().on(machine.id());
     }
 
     /// The resource that starts a VM, or that connects to a machine.
-    Optional<Primitive> resourceOf(Machine machine) {
+    public Optional<Primitive> resourceOf(Machine machine) {
         return all(Primitive.class).filter(primitive -> primitive.machine().equals(Optional.of(machine.id()))).findFirst();
     }
 
     /// The site or rack that something stands in; itself when it is one. Empty for storage or a quorum device on a machine.
-    Optional<Element> placeOf(Element element) {
+    public Optional<Element> placeOf(Element element) {
         return switch (element) {
             case Site site -> Optional.of(site);
             case Rack rack -> Optional.of(rack);
@@ -87,7 +87,7 @@ public record Draft(Design design, Facts facts, Design spared, Optional<AgentNam
     }
 
     /// The cluster's node that an element is, or that runs on it.
-    Optional<Node> nodeOf(Element element) {
+    public Optional<Node> nodeOf(Element element) {
         return switch (element) {
             case Machine machine -> nodeOn(machine);
             case ClusterNode node -> facts.nodes().find(node.name());
@@ -98,7 +98,7 @@ public record Draft(Design design, Facts facts, Design spared, Optional<AgentNam
     }
 
     /// The resource that is placed when an element is: that of a VM, the outermost group or clone around a service.
-    Optional<Resource> placedWith(Element element) {
+    public Optional<Resource> placedWith(Element element) {
         Optional<Resource> own = switch (element) {
             case VirtualMachine vm when role(vm).isManaged() -> resourceOf(vm).map(Resource.class::cast);
             case Primitive primitive when primitive.isFenceDevice() || primitive.isRemoteConnection() -> Optional.empty();

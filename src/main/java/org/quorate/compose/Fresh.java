@@ -53,7 +53,7 @@ public final class Fresh {
     }
 
     /// Keeps addresses and node ids from being given out.
-    void reserveNumbers(Topology of) {
+    public void reserveNumbers(Topology of) {
         addresses.addAll(Addresses.used(of));
         highestNodeId = of.all(ClusterNode.class)
                 .flatMap(node -> node.nodeId().flatMap(Numbers::integer).stream()).reduce(highestNodeId, Math::max);
@@ -80,7 +80,7 @@ public final class Fresh {
     ///
     /// @param existing names of the same kind of thing, in document order
     /// @param first    `node1`
-    String next(Stream<String> existing, String first) {
+    public String next(Stream<String> existing, String first) {
         return existing.filter(name -> name.matches("(?s).*\\d")).reduce((_, last) -> last).map(this::next)
                 .orElseGet(() -> names.add(first) ? first : next(first));
     }
@@ -91,7 +91,7 @@ public final class Fresh {
     }
 
     /// The name of a machine as that of its node: the machine itself does not stand in the way.
-    String forNode(String machine) {
+    public String forNode(String machine) {
         String name = free(machine, clusterNames);
         names.add(name);
         return name;
@@ -110,24 +110,24 @@ public final class Fresh {
     }
 
     /// Whether nothing has a name yet.
-    boolean isFree(String name) {
+    public boolean isFree(String name) {
         return !names.contains(name);
     }
 
     /// Keeps names from being given out.
-    void reserve(Collection<String> more) {
+    public void reserve(Collection<String> more) {
         names.addAll(more);
     }
 
     /// Corosync's next node id.
-    String nodeId() {
+    public String nodeId() {
         return Integer.toString(++highestNodeId);
     }
 
     /// The next address of a row of addresses; empty when there is none to follow.
     ///
     /// @param row addresses of the same kind of thing, the last one being followed
-    Optional<String> address(Collection<String> row) {
+    public Optional<String> address(Collection<String> row) {
         Optional<String> next = Addresses.after(row, addresses);
         next.ifPresent(addresses::add);
         return next;

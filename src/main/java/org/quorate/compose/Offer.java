@@ -28,25 +28,25 @@ public record Offer(List<String> clauses, Edit edit, List<ElementId> shows) {
     }
 
     /// Adds elements; the first of them is shown.
-    static Offer adding(String label, String effect, List<? extends Element> elements) {
+    public static Offer adding(String label, String effect, List<? extends Element> elements) {
         return new Offer(effect, Edit.put(label, elements), List.of(elements.getFirst().id()));
     }
 
-    Offer assuming(List<Assumed> assumed) {
+    public Offer assuming(List<Assumed> assumed) {
         return new Offer(clauses, edit.assuming(assumed), shows);
     }
 
     /// Puts an element in the place of its former self.
-    static Offer changing(String label, String effect, Element element) {
+    public static Offer changing(String label, String effect, Element element) {
         return new Offer(effect, Edit.put(label, element), List.of(element.id()));
     }
 
     /// With something more that is done: `web will prefer node1` and `stay on cluster nodes`.
-    Offer and(String deed, Edit more) {
+    public Offer and(String deed, Edit more) {
         return new Offer(Stream.concat(clauses.stream(), Stream.of(deed)).toList(), edit.then(more), shows);
     }
 
-    static Offer together(String label, String effect, List<Offer> offers) {
+    public static Offer together(String label, String effect, List<Offer> offers) {
         Edit edit = offers.stream().map(Offer::edit).reduce(Edit.of(label, design -> design), Edit::then);
         return new Offer(effect, edit, offers.stream().flatMap(offer -> offer.shows().stream()).distinct().toList());
     }

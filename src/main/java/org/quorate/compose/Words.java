@@ -7,13 +7,13 @@ import org.quorate.model.Term;
 import org.quorate.model.VirtualMachine;
 
 /// What kinds of elements are called in sentences.
-final class Words {
+public final class Words {
 
     private Words() {
     }
 
     /// "a rack", "a managed VM"
-    static String a(Draft draft, Element element) {
+    public static String a(Draft draft, Element element) {
         return switch (element) {
             case VirtualMachine vm when draft.role(vm) != MachineRole.OUTSIDE -> aRole(draft.role(vm));
             case SharedStorage _ -> Term.STORAGE.one();
@@ -21,7 +21,7 @@ final class Words {
         };
     }
 
-    static String aRole(MachineRole role) {
+    public static String aRole(MachineRole role) {
         return switch (role) {
             case MEMBER, REMOTE, GUEST, OPAQUE -> "a " + role.term();
             case OUTSIDE -> role.term();

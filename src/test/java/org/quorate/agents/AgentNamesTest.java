@@ -20,8 +20,9 @@ class AgentNamesTest {
 
     /// Code that creates a resource must choose its agent, as templates do.
     private static final Set<String> CREATORS =
-            Set.of("compose/NewConfiguration", "compose/NewService", "compose/NewVirtualMachine", "compose/Plan", "compose/PlannedCluster",
-                    "fencing/FenceDevices", "simulate/schedule/BundleReading", "app/inspector/form/RuleForms");
+            Set.of("compose/drop/NewConfiguration", "compose/drop/NewService", "compose/drop/NewVirtualMachine", "compose/plan/Plan",
+                    "compose/plan/PlannedCluster", "fencing/FenceDevices", "simulate/schedule/BundleReading",
+                    "app/inspector/form/RuleForms");
 
     /// Checks and commands that each apply to a single agent.
     private static final Set<String> SINGLE_AGENT = Set.of("analysis/AgentDemand", "analysis/RequiredResources", "report/ServiceFailure",

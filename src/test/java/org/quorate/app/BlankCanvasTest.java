@@ -21,7 +21,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.MachineRole;
 import org.quorate.app.canvas.CanvasView;
 import org.quorate.app.palette.PaletteMouse;
-import org.quorate.compose.Numbering;
+import org.quorate.compose.addresses.Numbering;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;

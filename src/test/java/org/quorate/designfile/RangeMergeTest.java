@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.quorate.compose.Naming;
+import org.quorate.compose.naming.Naming;
 import org.quorate.designfile.yaml.TreeMerge.Side;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.ElementId;

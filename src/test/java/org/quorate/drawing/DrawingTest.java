@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Designs;
 import org.quorate.FixedDesigns;
 import org.quorate.analysis.Facts;
-import org.quorate.compose.Copying;
+import org.quorate.compose.copying.Copying;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.layout.Box;

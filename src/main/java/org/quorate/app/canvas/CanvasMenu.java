@@ -13,7 +13,7 @@ import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.control.Popups;
 import org.quorate.app.fencing.FencingCommand;
-import org.quorate.compose.ContextActions;
+import org.quorate.compose.drop.ContextActions;
 import org.quorate.model.ElementId;
 
 /// The canvas' context menu: first what is usually done with such an element in a cluster, then what can be done with any selection.

@@ -38,7 +38,7 @@ import org.quorate.app.theme.Theme;
 import org.quorate.app.theme.Themes;
 import org.quorate.app.view.DesignView;
 import org.quorate.compose.Offer;
-import org.quorate.compose.PaletteItem;
+import org.quorate.compose.drop.PaletteItem;
 import org.quorate.drawing.BundledFonts;
 import org.quorate.drawing.Drawing;
 import org.quorate.drawing.Link;

@@ -17,8 +17,8 @@ import org.quorate.app.control.Popups;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.palette.ServiceAgents;
 import org.quorate.compose.Offer;
-import org.quorate.compose.PaletteItem;
 import org.quorate.compose.Repetition;
+import org.quorate.compose.drop.PaletteItem;
 import org.quorate.model.AgentName;
 
 /// Offers as a small menu at the pointer. It closes when the design changes, because the offers were for the design before, and when

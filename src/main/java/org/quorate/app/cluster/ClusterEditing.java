@@ -9,9 +9,9 @@ import org.quorate.analysis.Node;
 import org.quorate.app.canvas.Choices;
 import org.quorate.app.control.SearchList;
 import org.quorate.app.document.DesignSession;
-import org.quorate.compose.HolderChoice;
 import org.quorate.compose.Offer;
-import org.quorate.compose.ResourceSelection;
+import org.quorate.compose.services.HolderChoice;
+import org.quorate.compose.services.ResourceSelection;
 import org.quorate.layout.Rect;
 import org.quorate.layout.cluster.ShownNode;
 

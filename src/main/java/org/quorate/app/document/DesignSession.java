@@ -14,7 +14,7 @@ import javafx.util.Subscription;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Observed;
 import org.quorate.cib.XmlElement;
-import org.quorate.compose.AgentChange;
+import org.quorate.compose.services.AgentChange;
 import org.quorate.model.Design;
 import org.quorate.model.Diagram;
 import org.quorate.model.ElementId;

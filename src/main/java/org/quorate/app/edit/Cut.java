@@ -2,7 +2,7 @@ package org.quorate.app.edit;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.quorate.compose.Copying;
+import org.quorate.compose.copying.Copying;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.edit.Reinstatement;

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.quorate.compose.Contents;
+import org.quorate.compose.copying.Contents;
 import org.quorate.model.Constraint;
 import org.quorate.model.Design;
 import org.quorate.model.Element;

@@ -5,7 +5,7 @@ import java.util.Map;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.shell.Notices;
 import org.quorate.compose.Offer;
-import org.quorate.compose.Replugging;
+import org.quorate.compose.cabling.Replugging;
 import org.quorate.compose.fencing.MissingFencingValues;
 import org.quorate.model.Design;
 

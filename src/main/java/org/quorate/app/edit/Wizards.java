@@ -16,7 +16,7 @@ import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.document.DesignSession;
-import org.quorate.compose.Numbering;
+import org.quorate.compose.addresses.Numbering;
 import org.quorate.model.edit.Edit;
 import org.quorate.text.Names;
 

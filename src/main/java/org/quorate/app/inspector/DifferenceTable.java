@@ -14,7 +14,7 @@ import javafx.scene.layout.Region;
 import org.quorate.app.control.Typing;
 import org.quorate.app.control.ValueField;
 import org.quorate.app.document.DesignSession;
-import org.quorate.compose.UnitAddresses;
+import org.quorate.compose.addresses.UnitAddresses;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.edit.Edit;

@@ -7,8 +7,8 @@ import org.quorate.app.inspector.editor.Editor;
 import org.quorate.app.inspector.editor.Form;
 import org.quorate.app.inspector.editor.FormContext;
 import org.quorate.app.inspector.editor.RecordEditor;
-import org.quorate.compose.Naming;
-import org.quorate.compose.UnitAddresses;
+import org.quorate.compose.addresses.UnitAddresses;
+import org.quorate.compose.naming.Naming;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.quorate.app.action.Command;
 import org.quorate.app.kind.Kind;
-import org.quorate.compose.PaletteItem;
+import org.quorate.compose.drop.PaletteItem;
 
 /// How the items of the palette look, and the commands that insert them.
 public final class PaletteLook {

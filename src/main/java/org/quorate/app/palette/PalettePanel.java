@@ -26,7 +26,7 @@ import org.quorate.app.control.WhenVisible;
 import org.quorate.app.kind.Kind;
 import org.quorate.app.kind.Kinds;
 import org.quorate.app.shell.Panel;
-import org.quorate.compose.PaletteItem;
+import org.quorate.compose.drop.PaletteItem;
 import org.quorate.text.Identifiers;
 
 /// The common items by section, and the others behind "More…". A click or Enter puts one where the selection is; a drag puts it where it is

@@ -1,7 +1,7 @@
 package org.quorate.app.palette;
 
 import javafx.scene.input.MouseEvent;
-import org.quorate.compose.PaletteItem;
+import org.quorate.compose.drop.PaletteItem;
 import org.quorate.model.AgentName;
 
 /// Where things from the palette go: the canvas.

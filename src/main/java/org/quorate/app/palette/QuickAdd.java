@@ -8,7 +8,7 @@ import org.quorate.app.action.Command;
 import org.quorate.app.finder.Entry;
 import org.quorate.app.finder.Synonyms;
 import org.quorate.app.kind.Kind;
-import org.quorate.compose.PaletteItem;
+import org.quorate.compose.drop.PaletteItem;
 import org.quorate.model.AgentName;
 
 /// What can be put into a design by typing: all that is in the palette, and services by the names of their agents.

@@ -9,7 +9,7 @@ import org.quorate.agents.AgentCatalogue;
 import org.quorate.agents.AgentDescriptions;
 import org.quorate.agents.OfferedAgent;
 import org.quorate.app.control.AgentList;
-import org.quorate.compose.PaletteItem;
+import org.quorate.compose.drop.PaletteItem;
 import org.quorate.importing.draft.AgentLookup;
 import org.quorate.model.AgentName;
 import org.quorate.text.Identifiers;

@@ -13,7 +13,7 @@ import org.quorate.app.action.Handler;
 import org.quorate.app.action.Topic;
 import org.quorate.app.palette.PaletteLook;
 import org.quorate.app.view.DiagramCommands;
-import org.quorate.compose.Grouping;
+import org.quorate.compose.services.Grouping;
 import org.quorate.layout.services.Fold;
 import org.quorate.layout.services.Lane;
 import org.quorate.layout.services.ServiceOptions;

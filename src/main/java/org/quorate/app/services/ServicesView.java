@@ -17,7 +17,7 @@ import org.quorate.app.theme.Themes;
 import org.quorate.app.view.DiagramMenu;
 import org.quorate.app.view.DiagramPointer;
 import org.quorate.app.view.DiagramView;
-import org.quorate.compose.PaletteItem;
+import org.quorate.compose.drop.PaletteItem;
 import org.quorate.drawing.DisplayList;
 import org.quorate.drawing.Group;
 import org.quorate.drawing.services.ServicesDiagram;

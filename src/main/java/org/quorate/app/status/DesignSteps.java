@@ -10,7 +10,7 @@ import org.quorate.analysis.UncabledQnetd;
 import org.quorate.analysis.Votes;
 import org.quorate.app.action.Command;
 import org.quorate.app.finding.Mark;
-import org.quorate.compose.Numbering;
+import org.quorate.compose.addresses.Numbering;
 import org.quorate.layout.Cable;
 import org.quorate.model.Design;
 import org.quorate.model.Element;

@@ -8,7 +8,7 @@ import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.canvas.state.Probe;
 import org.quorate.app.dialog.Dialogs;
-import org.quorate.compose.PaletteItem;
+import org.quorate.compose.drop.PaletteItem;
 import org.quorate.drawing.TitleBlock;
 import org.quorate.export.ViewPicture;
 import org.quorate.finding.Finding;

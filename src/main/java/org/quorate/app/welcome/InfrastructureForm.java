@@ -9,10 +9,10 @@ import javafx.scene.control.Control;
 import javafx.scene.control.Label;
 import javafx.scene.layout.GridPane;
 import org.quorate.app.control.ChoiceWords;
-import org.quorate.compose.Infrastructure;
-import org.quorate.compose.Infrastructure.QnetdLocation;
-import org.quorate.compose.Infrastructure.Storage;
 import org.quorate.compose.cabling.CablePattern;
+import org.quorate.compose.plan.Infrastructure;
+import org.quorate.compose.plan.Infrastructure.QnetdLocation;
+import org.quorate.compose.plan.Infrastructure.Storage;
 import org.quorate.text.Count;
 
 /// The questions about the [Infrastructure] of a plan, below the choice of the distribution.

@@ -25,8 +25,8 @@ import org.quorate.address.IpAddress;
 import org.quorate.address.Subnet;
 import org.quorate.app.control.ChoiceWords;
 import org.quorate.app.control.Labels;
-import org.quorate.compose.Infrastructure;
-import org.quorate.compose.Plan;
+import org.quorate.compose.plan.Infrastructure;
+import org.quorate.compose.plan.Plan;
 import org.quorate.template.Parameter;
 
 /// The questions of a [Plan], with likely answers.

@@ -6,7 +6,6 @@ import java.util.Optional;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.Remote;
-import org.quorate.compose.ConnectionPorts;
 import org.quorate.compose.DesignOrigin;
 import org.quorate.model.Machine;
 import org.quorate.model.Network;

@@ -1,4 +1,4 @@
-/// Edits of network cables: single ports, and patterns for many hosts.
+/// Edits of network and power cables: single ports, and patterns for many hosts.
 @NullMarked
 package org.quorate.compose.cabling;
 

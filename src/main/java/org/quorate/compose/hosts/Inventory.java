@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAgent;
 import org.quorate.analysis.Lazy;
-import org.quorate.compose.NewRoles;
+import org.quorate.compose.drop.NewRoles;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.Element;

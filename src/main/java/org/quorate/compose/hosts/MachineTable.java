@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
-import org.quorate.compose.NewRoles;
+import org.quorate.compose.drop.NewRoles;
 import org.quorate.compose.table.DesignTable;
 import org.quorate.compose.table.TableEdit;
 import org.quorate.compose.table.TableEdit.Rejection;

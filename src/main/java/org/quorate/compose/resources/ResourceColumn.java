@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentCatalogue;
-import org.quorate.compose.AgentChange;
+import org.quorate.compose.services.AgentChange;
 import org.quorate.compose.table.Table.Cell;
 import org.quorate.compose.table.Table.Column;
 import org.quorate.compose.table.Table.State;

@@ -33,7 +33,7 @@ import org.quorate.app.document.Selection;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.theme.Theme;
 import org.quorate.app.theme.Themes;
-import org.quorate.compose.PaletteItem;
+import org.quorate.compose.drop.PaletteItem;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.Element;

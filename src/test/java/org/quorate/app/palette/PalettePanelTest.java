@@ -21,7 +21,7 @@ import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
 import org.quorate.app.canvas.CanvasView;
 import org.quorate.app.control.AgentList;
-import org.quorate.compose.PaletteItem;
+import org.quorate.compose.drop.PaletteItem;
 import org.quorate.model.AclRole;
 import org.quorate.model.Design;
 import org.quorate.model.Host;

@@ -14,7 +14,7 @@ import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
-import org.quorate.compose.AgentChange;
+import org.quorate.compose.services.AgentChange;
 import org.quorate.model.AgentName;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;

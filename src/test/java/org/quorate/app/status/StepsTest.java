@@ -10,7 +10,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.app.action.Command;
 import org.quorate.app.finding.Mark;
-import org.quorate.compose.Numbering;
+import org.quorate.compose.addresses.Numbering;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.Host;

@@ -3,8 +3,8 @@ package org.quorate.app.canvas.gesture;
 import java.util.List;
 import java.util.function.Consumer;
 import org.quorate.compose.Offer;
-import org.quorate.compose.PaletteItem;
 import org.quorate.compose.Repetition;
+import org.quorate.compose.drop.PaletteItem;
 import org.quorate.model.AgentName;
 
 /// Lets somebody choose between offers.

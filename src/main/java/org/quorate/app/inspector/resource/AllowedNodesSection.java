@@ -19,8 +19,8 @@ import org.quorate.app.control.Hints;
 import org.quorate.app.control.Labels;
 import org.quorate.app.inspector.editor.Editor;
 import org.quorate.app.inspector.editor.RowButtons;
-import org.quorate.compose.AllowedNodes;
-import org.quorate.compose.ResourceSelection;
+import org.quorate.compose.services.AllowedNodes;
+import org.quorate.compose.services.ResourceSelection;
 
 /// "Allowed nodes": the rows with their drag handles, "Only these nodes" and "Add node".
 final class AllowedNodesSection {

@@ -14,8 +14,8 @@ import javafx.scene.layout.Region;
 import org.quorate.app.control.Buttons;
 import org.quorate.app.control.Labels;
 import org.quorate.app.inspector.editor.Editor;
-import org.quorate.compose.ConstraintList.Row;
-import org.quorate.compose.Setting;
+import org.quorate.compose.services.ConstraintList.Row;
+import org.quorate.compose.services.Setting;
 import org.quorate.model.Score;
 
 /// One row of a [ConstraintSection]: a control for each setting, and a button that removes the constraints.

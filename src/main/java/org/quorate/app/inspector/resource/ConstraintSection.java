@@ -20,7 +20,7 @@ import org.quorate.app.control.Labels;
 import org.quorate.app.inspector.editor.RowButtons;
 import org.quorate.app.words.RuleWords;
 import org.quorate.app.words.Summary;
-import org.quorate.compose.ConstraintList;
+import org.quorate.compose.services.ConstraintList;
 import org.quorate.model.CibRule;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.Constraint;

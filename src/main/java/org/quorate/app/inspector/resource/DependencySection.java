@@ -8,7 +8,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 import org.quorate.app.inspector.editor.RowButtons;
-import org.quorate.compose.ConstraintList;
+import org.quorate.compose.services.ConstraintList;
 
 /// "Colocated with" or "Starts after": a title, a button that adds a resource, and the rows.
 final class DependencySection {

@@ -20,8 +20,8 @@ import org.quorate.app.inspector.editor.Editors;
 import org.quorate.app.inspector.editor.FormContext;
 import org.quorate.app.inspector.editor.RowButtons;
 import org.quorate.app.kind.Kinds;
-import org.quorate.compose.Advice;
-import org.quorate.compose.Setting;
+import org.quorate.compose.services.Advice;
+import org.quorate.compose.services.Setting;
 import org.quorate.finding.Fix;
 
 /// The parts of the window that the resource controls use.

@@ -7,12 +7,12 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.Facts;
 import org.quorate.app.document.OwnStep;
-import org.quorate.compose.ColocatedWith;
-import org.quorate.compose.ResourceSelection;
-import org.quorate.compose.ResourceStorage;
-import org.quorate.compose.ResourceType;
-import org.quorate.compose.StartsAfter;
-import org.quorate.compose.TypeChoice;
+import org.quorate.compose.services.ColocatedWith;
+import org.quorate.compose.services.ResourceSelection;
+import org.quorate.compose.services.ResourceStorage;
+import org.quorate.compose.services.ResourceType;
+import org.quorate.compose.services.StartsAfter;
+import org.quorate.compose.services.TypeChoice;
 import org.quorate.model.ElementId;
 
 /// Shows the type, allowed nodes, colocations, ordering and storage of the selected resources. Hidden for any other selection.

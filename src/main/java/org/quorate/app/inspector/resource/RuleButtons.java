@@ -17,10 +17,10 @@ import org.quorate.app.inspector.editor.Editor;
 import org.quorate.app.inspector.editor.Editors;
 import org.quorate.app.inspector.editor.RowButtons;
 import org.quorate.app.inspector.rule.RuleField;
-import org.quorate.compose.AllowedNodes;
-import org.quorate.compose.NodeGroup;
-import org.quorate.compose.RequiredConnectivity;
-import org.quorate.compose.ResourceSelection;
+import org.quorate.compose.services.AllowedNodes;
+import org.quorate.compose.services.NodeGroup;
+import org.quorate.compose.services.RequiredConnectivity;
+import org.quorate.compose.services.ResourceSelection;
 import org.quorate.model.edit.Edit;
 import org.quorate.text.Identifiers;
 

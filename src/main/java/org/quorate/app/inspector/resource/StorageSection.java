@@ -13,9 +13,9 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import org.quorate.app.kind.Kind;
 import org.quorate.app.kind.Kinds;
-import org.quorate.compose.Advice;
-import org.quorate.compose.ResourceStorage;
-import org.quorate.compose.ResourceStorage.Volume;
+import org.quorate.compose.services.Advice;
+import org.quorate.compose.services.ResourceStorage;
+import org.quorate.compose.services.ResourceStorage.Volume;
 
 /// "Storage": the volume, a field for its device path if the design has none, and the missing constraints.
 final class StorageSection {

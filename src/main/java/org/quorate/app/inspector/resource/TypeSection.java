@@ -29,9 +29,9 @@ import org.quorate.app.control.Hints;
 import org.quorate.app.control.Labels;
 import org.quorate.app.inspector.editor.Controls;
 import org.quorate.app.inspector.editor.Editor;
-import org.quorate.compose.ResourceType;
-import org.quorate.compose.Setting;
-import org.quorate.compose.TypeChoice;
+import org.quorate.compose.services.ResourceType;
+import org.quorate.compose.services.Setting;
+import org.quorate.compose.services.TypeChoice;
 import org.quorate.model.Term;
 import org.quorate.text.Count;
 

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.quorate.app.canvas.state.Handles;
-import org.quorate.compose.PaletteItem;
+import org.quorate.compose.drop.PaletteItem;
 import org.quorate.designfile.DesignFile;
 import org.quorate.drawing.Link;
 import org.quorate.layout.Rect;

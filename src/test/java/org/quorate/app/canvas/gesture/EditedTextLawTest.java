@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.quorate.compose.UnitAddresses;
+import org.quorate.compose.addresses.UnitAddresses;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.TextLaw;
 import org.quorate.finding.UnusableFileException;

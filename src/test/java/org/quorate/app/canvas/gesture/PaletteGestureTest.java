@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.app.canvas.state.Feedback;
 import org.quorate.app.canvas.state.Viewport;
-import org.quorate.compose.PaletteItem;
+import org.quorate.compose.drop.PaletteItem;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;

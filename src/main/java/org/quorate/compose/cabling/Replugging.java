@@ -1,0 +1,113 @@
+package org.quorate.compose.cabling;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.compose.Offer;
+import org.quorate.model.Design;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.Host;
+import org.quorate.model.Pdu;
+import org.quorate.model.PowerSupply;
+import org.quorate.model.Topology;
+import org.quorate.model.edit.Edit;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
+
+/// Plugs hosts into the PDUs of their rack, after a host has come into a rack or a PDU to its hosts. The new outlets stay unknown.
+public final class Replugging {
+
+    private static final int SUPPLIES = 2;
+
+    private Replugging() {
+    }
+
+    /// What to offer after a change: its sentence says what is so now, and its edit's label what would be done.
+    public static Optional<Offer> after(Topology before, Topology now) {
+        return Stream.of(SiteCables.after(before, now), power(before, now)).flatMap(Optional::stream)
+                .reduce((one, other) -> new Offer(one.effect() + ". " + other.effect(),
+                        Edit.of("Reconnect", one.edit().then(other.edit())::apply),
+                        Stream.concat(one.shows().stream(), other.shows().stream()).toList()));
+    }
+
+    private static Optional<Offer> power(Topology before, Topology now) {
+        List<Pdu> all = now.all(Pdu.class).toList();
+        List<Host> hosts = now.all(Host.class).filter(host -> units(all, host).stream().anyMatch(pdu -> isNew(before, host, pdu)))
+                .filter(host -> !plugged(all, host).equals(host.supplies())).toList();
+        if (hosts.isEmpty()) {
+            return Optional.empty();
+        }
+        List<ElementId> ids = hosts.stream().map(Host::id).toList();
+        List<Pdu> taken = all.stream()
+                .filter(pdu -> hosts.stream().anyMatch(host -> draws(plugged(all, host), pdu) && !draws(host.supplies(), pdu))).toList();
+        List<Pdu> left = all.stream()
+                .filter(pdu -> hosts.stream().anyMatch(host -> !draws(plugged(all, host), pdu) && draws(host.supplies(), pdu))).toList();
+        boolean oneRack = hosts.stream().map(Host::place).distinct().count() == 1;
+        String wanted = !oneRack ? "the PDUs of their racks" : taken.isEmpty() ? "the PDUs of this rack" : names(taken);
+        boolean allLeave = hosts.stream().allMatch(host -> left.stream().anyMatch(pdu -> draws(host.supplies(), pdu)));
+        String state = oneRack && allLeave ? " still " + Count.form(hosts.size(), "draws", "draw") + " power from " + names(left)
+                : Count.form(hosts.size(), " is", " are") + " not connected to " + wanted;
+        Edit edit = ids.stream().map(id -> Edit.of("", design -> replugged(design, id)))
+                .reduce(Edit.of("Connect to " + wanted, design -> design), Edit::then);
+        return Optional.of(new Offer(names(hosts) + state, edit, ids));
+    }
+
+    private static boolean isNew(Topology before, Host host, Pdu pdu) {
+        return before.find(host.id(), Host.class).filter(was -> was.place().equals(host.place())).isEmpty()
+                || before.find(pdu.id(), Pdu.class).filter(was -> was.rack().equals(pdu.rack())).isEmpty();
+    }
+
+    private static List<Pdu> units(List<Pdu> all, Host host) {
+        return all.stream().filter(pdu -> pdu.rack().isPresent() && pdu.rack().equals(host.place())).toList();
+    }
+
+    /// Supplies that hang on nothing or on another rack go to the least used PDU, of those to one on the feed that they had.
+    public static List<PowerSupply> plugged(List<Pdu> all, Host host) {
+        List<Pdu> units = units(all, host);
+        List<PowerSupply> supplies = new ArrayList<>(host.supplies());
+        while (supplies.size() < Math.min(SUPPLIES, units.size())) {
+            supplies.add(new PowerSupply(Optional.empty(), Optional.empty()));
+        }
+        for (int i = 0; i < supplies.size(); i++) {
+            Optional<ElementId> source = supplies.get(i).source();
+            Optional<Pdu> old = all.stream().filter(pdu -> source.equals(Optional.of(pdu.id()))).findFirst();
+            if (source.isEmpty() || old.filter(pdu -> !units.contains(pdu)).isPresent()) {
+                Optional<Pdu> best = units.stream().filter(pdu -> old.isPresent() || !draws(supplies, pdu))
+                        .min(Comparator.<Pdu, Boolean>comparing(pdu -> draws(supplies, pdu))
+                                .thenComparing(pdu -> !pdu.feed().equals(old.flatMap(Pdu::feed))));
+                if (best.isPresent()) {
+                    supplies.set(i, new PowerSupply(best.map(Pdu::id), Optional.empty()));
+                }
+            }
+        }
+        return supplies;
+    }
+
+    private static boolean draws(List<PowerSupply> supplies, Pdu pdu) {
+        return supplies.stream().anyMatch(supply -> supply.source().equals(Optional.of(pdu.id())));
+    }
+
+    private static Design replugged(Design design, ElementId id) {
+        return design.topology().find(id, Host.class).map(host -> {
+            List<PowerSupply> supplies = plugged(design.topology().all(Pdu.class).toList(), host);
+            Design plugged = Edit.put("", host.withSupplies(supplies)).apply(design);
+            return Facts.of(design.topology()).nodes().on(id).map(node -> {
+                Rewiring rewiring = new Rewiring(node);
+                for (int i = 0; i < host.supplies().size(); i++) {
+                    Optional<ElementId> now = supplies.get(i).source();
+                    host.supplies().get(i).source().filter(old -> !now.equals(Optional.of(old)))
+                            .ifPresent(old -> rewiring.replace(old, now));
+                }
+                return rewiring.in(plugged);
+            }).orElse(plugged);
+        }).orElse(design);
+    }
+
+    private static String names(List<? extends Element> elements) {
+        return Names.listed(elements.stream().map(Element::name).toList(), 4);
+    }
+}

@@ -1,0 +1,215 @@
+package org.quorate.compose.copying;
+
+import java.lang.reflect.RecordComponent;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.quorate.agents.AgentBehaviour;
+import org.quorate.agents.AgentDescriptions;
+import org.quorate.agents.AgentTrait;
+import org.quorate.agents.Verb;
+import org.quorate.compose.Addresses;
+import org.quorate.compose.Fresh;
+import org.quorate.compose.drop.NewMachine;
+import org.quorate.compose.naming.CopyNames;
+import org.quorate.model.AclRole;
+import org.quorate.model.Alert;
+import org.quorate.model.Bundle;
+import org.quorate.model.CibRule;
+import org.quorate.model.ClusterNode;
+import org.quorate.model.Components;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.Equipment;
+import org.quorate.model.ManagementController;
+import org.quorate.model.Nv;
+import org.quorate.model.NvSet;
+import org.quorate.model.Operation;
+import org.quorate.model.Operations;
+import org.quorate.model.Pdu;
+import org.quorate.model.Port;
+import org.quorate.model.PowerSupply;
+import org.quorate.model.Primitive;
+import org.quorate.model.ResourceSet;
+import org.quorate.model.Topology;
+import org.quorate.model.Value;
+import org.quorate.model.VirtualMachine;
+
+/// Writes elements anew under other ids. What must not occur twice in a design gets the next value (addresses, node ids) or
+/// is left to be made (ids of the CIB's inner objects, outlets, devices, disks and mount points). What is free in the design stays.
+final class Transcript {
+
+    /// what has a CIB id of its own within an element
+    private static final Set<Class<? extends Record>> CIB_PARTS = Set.of(NvSet.class, Nv.class, Operations.class, Operation.class, CibRule.class,
+            CibRule.NodeExpression.class, CibRule.DateExpression.class, CibRule.TimeParts.class, CibRule.ResourceExpression.class,
+            CibRule.OperationExpression.class, ResourceSet.class, Bundle.PortMapping.class, Bundle.Storage.class, Bundle.StorageMapping.class,
+            AclRole.Permission.class, Alert.Recipient.class, Alert.SelectedAttribute.class);
+
+    private static final Pattern DOMAIN_FILE = Pattern.compile("[^/]+(?=\\.xml$)");
+
+    private final Topology into;
+    private final Set<String> taken;
+    private final Map<ElementId, ElementId> ids;
+    private final Map<String, String> names;
+    private final Fresh fresh;
+    private final Map<String, Optional<String>> addresses = new HashMap<>();
+
+    /// @param names old name to new name
+    Transcript(Topology into, Map<ElementId, ElementId> ids, Map<String, String> names, Fresh fresh) {
+        this.into = into;
+        this.taken = Addresses.used(into);
+        this.names = names;
+        this.ids = ids;
+        this.fresh = fresh;
+    }
+
+    Element of(Element element) {
+        return renumbered((Element) written(element));
+    }
+
+    /// a value with all ids in it replaced, whatever record it is part of
+    private Object written(Object value) {
+        return switch (value) {
+            case ElementId id -> ids.getOrDefault(id, id);
+            case Optional<?> optional -> optional.map(this::written);
+            case List<?> list -> list.stream().map(this::written).toList();
+            case Bundle.ContainerNetwork network -> components(network.withId(Optional.empty()).withOptions(moved(network.options())));
+            case Record record when CIB_PARTS.contains(record.getClass()) -> components(Components.with(record, "id", Optional.empty()));
+            case PowerSupply supply when !keepsOutlet(supply) -> components(new PowerSupply(supply.source(), Optional.empty()));
+            case Pdu pdu -> components(Components.with(Components.with(pdu, "address", ifFree(pdu.address())), "port", pdu.port().map(this::ifFree)));
+            case Port port -> components(new Port(port.network(), port.through(), next(port.address())));
+            case ManagementController controller -> components(
+                    new ManagementController(ifFree(controller.address()), controller.port().map(this::ifFree), controller.power()));
+            case Record record -> components(record);
+            default -> value;
+        };
+    }
+
+    private boolean keepsOutlet(PowerSupply supply) {
+        return supply.source().filter(source -> ids.containsKey(source) || into.elements().contains(source)
+                && into.all(Equipment.class).noneMatch(other -> other.supplies().contains(supply))).isPresent();
+    }
+
+    /// the replicas of a copied bundle get the next addresses
+    private Map<String, String> moved(Map<String, String> network) {
+        Map<String, String> moved = new LinkedHashMap<>(network);
+        Optional.ofNullable(network.get("ip-range-start")).ifPresent(first -> next(Optional.of(first))
+                .ifPresentOrElse(address -> moved.put("ip-range-start", address), () -> moved.remove("ip-range-start")));
+        return moved;
+    }
+
+    private Record components(Record record) {
+        Record written = record;
+        for (RecordComponent component : record.getClass().getRecordComponents()) {
+            Object value = Components.get(record, component.getName());
+            Object changed = written(value);
+            written = changed.equals(value) ? written : Components.with(written, component.getName(), changed);
+        }
+        return written;
+    }
+
+    private Element renumbered(Element element) {
+        return switch (element) {
+            case ClusterNode node -> renumbered(node);
+            case Primitive primitive -> renumbered(primitive);
+            case VirtualMachine vm -> vm.withDisks(vm.disks().stream().filter(this::isFreeDisk).toList());
+            default -> element;
+        };
+    }
+
+    private boolean isFreeDisk(String path) {
+        return into.all(VirtualMachine.class).noneMatch(other -> other.disks().contains(path));
+    }
+
+    private ClusterNode renumbered(ClusterNode node) {
+        List<String> addresses = node.addresses().stream().flatMap(address -> next(Optional.of(address)).stream()).toList();
+        boolean free = node.nodeId().isPresent() && into.all(ClusterNode.class).noneMatch(other -> other.nodeId().equals(node.nodeId()));
+        ClusterNode numbered = free ? node : node.withNodeId(Optional.of(fresh.nodeId()));
+        return NewMachine.withCommonPlatform(numbered.withAddresses(addresses), into);
+    }
+
+    private Primitive renumbered(Primitive primitive) {
+        Primitive result = primitive;
+        for (String parameter : Addresses.ADDRESS_PARAMETERS) {
+            Optional<String> old = primitive.parameter(parameter);
+            Optional<Value> address = (primitive.isFenceDevice() ? ifFree(old) : next(old)).map(Value::of);
+            if (primitive.parameter(parameter).isPresent()) {
+                result = result.withInstanceAttributes(NvSet.with(result.instanceAttributes(), parameter, address));
+            }
+        }
+        if (primitive.meta("remote-addr").isPresent()) {
+            Optional<Value> address = next(primitive.meta("remote-addr")).map(Value::of);
+            result = result.withMetaAttributes(NvSet.with(result.metaAttributes(), "remote-addr", address));
+        }
+        result = withOwnDomain(result);
+        for (String parameter : agent(primitive).words(Verb.UNIQUE)) {
+            if (isTaken(result, parameter)) {
+                result = result.withInstanceAttributes(NvSet.with(result.instanceAttributes(), parameter, Optional.empty()));
+            }
+        }
+        return withoutFilesOfOriginals(result);
+    }
+
+    /// What is copied with its file system would go on using that of the original.
+    private Primitive withoutFilesOfOriginals(Primitive copy) {
+        List<String> mounts = into.all(Primitive.class).filter(each -> agent(each).is(AgentTrait.MOUNT) && names.containsKey(each.name()))
+                .flatMap(each -> each.parameter("directory").stream()).map(path -> path.replaceFirst("/*$", "/")).toList();
+        Primitive result = copy;
+        for (Nv pair : copy.instanceAttributes().stream().flatMap(set -> set.pairs().stream()).toList()) {
+            if (pair.text().filter(path -> mounts.stream().anyMatch((path + "/")::startsWith)).isPresent()) {
+                result = result.withInstanceAttributes(NvSet.with(result.instanceAttributes(), pair.name(), Optional.empty()));
+            }
+        }
+        return result;
+    }
+
+    private static AgentBehaviour agent(Primitive primitive) {
+        return AgentDescriptions.bundled().of(primitive);
+    }
+
+    private boolean isTaken(Primitive copy, String parameter) {
+        Optional<String> value = copy.parameter(parameter);
+        return value.isPresent() && into.all(Primitive.class).anyMatch(other -> other.agent().type().equals(copy.agent().type())
+                && other.parameter(parameter).equals(value));
+    }
+
+    /// a libvirt definition that is named after a machine is named after its copy
+    private Primitive withOwnDomain(Primitive primitive) {
+        return primitive.parameter("config").filter(_ -> primitive.machine().isPresent() || agent(primitive).is(AgentTrait.LIBVIRT))
+                .map(file -> DOMAIN_FILE.matcher(file).replaceFirst(name -> Matcher.quoteReplacement(names.getOrDefault(name.group(), name.group()))))
+                .map(file -> isDomainTaken(file) ? freeDomain(file, primitive) : file)
+                .map(file -> primitive.withInstanceAttributes(NvSet.with(primitive.instanceAttributes(), "config", Optional.of(Value.of(file)))))
+                .orElse(primitive);
+    }
+
+    private boolean isDomainTaken(String file) {
+        return into.all(Primitive.class).anyMatch(other -> other.parameter("config").equals(Optional.of(file)));
+    }
+
+    /// Replaces the original's name wherever the path has it. Otherwise the file is named after the copy, in the same directory.
+    private String freeDomain(String file, Primitive copy) {
+        String name = copy.guestNode().orElse(copy.name());
+        return names.entrySet().stream().filter(renamed -> List.of(name, copy.name()).contains(renamed.getValue()))
+                .map(renamed -> CopyNames.speakingOf(file, renamed.getKey(), renamed.getValue())).filter(path -> !isDomainTaken(path)).findFirst()
+                .orElse(file.substring(0, file.lastIndexOf('/') + 1) + name + ".xml");
+    }
+
+    /// An address that fencing connects to is never guessed: the next one can belong to another host.
+    private Optional<String> ifFree(Optional<String> address) {
+        return address.filter(each -> !taken.contains(each));
+    }
+
+    private Port ifFree(Port port) {
+        return new Port(port.network(), port.through(), ifFree(port.address()));
+    }
+
+    /// one address that stands in several places (a port's and its node's) becomes one address again
+    private Optional<String> next(Optional<String> address) {
+        return address.flatMap(present -> addresses.computeIfAbsent(present, old -> taken.contains(old) ? fresh.address(List.of(old)) : address));
+    }
+}

@@ -1,0 +1,157 @@
+package org.quorate.compose.drop;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.quorate.analysis.CloudZones;
+import org.quorate.analysis.MachineRole;
+import org.quorate.analysis.Node;
+import org.quorate.compose.Draft;
+import org.quorate.compose.Fresh;
+import org.quorate.compose.Offer;
+import org.quorate.compose.Verdict;
+import org.quorate.compose.Words;
+import org.quorate.compose.naming.GeneratedValues;
+import org.quorate.compose.services.Location;
+import org.quorate.model.AgentName;
+import org.quorate.model.Element;
+import org.quorate.model.Foreign;
+import org.quorate.model.Host;
+import org.quorate.model.Machine;
+import org.quorate.model.Nv;
+import org.quorate.model.NvSet;
+import org.quorate.model.Operation;
+import org.quorate.model.Primitive;
+import org.quorate.model.Rack;
+import org.quorate.model.Site;
+import org.quorate.model.Value;
+import org.quorate.model.VirtualMachine;
+
+/// Creates the virtual machines of the palette.
+final class NewVirtualMachine {
+
+    private static final String STICKINESS = "resource-stickiness";
+
+    private final Draft draft;
+
+    NewVirtualMachine(Draft draft) {
+        this.draft = draft;
+    }
+
+    Verdict guestNode(Optional<Element> onto) {
+        if (onto.isPresent() && onto.get() instanceof Host host && draft.role(host) == MachineRole.REMOTE) {
+            return Verdict.refused("Pacemaker never runs a guest node's VM on a remote node");
+        }
+        return onClusterNode(onto, "a guest node", this::guest);
+    }
+
+    Verdict managedVm(Optional<Element> onto) {
+        return onClusterNode(onto, "a managed VM", this::opaque);
+    }
+
+    /// On the canvas, in a site and in a rack, the cluster chooses the host.
+    private Verdict onClusterNode(Optional<Element> onto, String what, Function<Optional<Node>, Offer> offer) {
+        if (onto.isEmpty() || onto.get() instanceof Site || onto.get() instanceof Rack) {
+            return Verdict.of(offer.apply(Optional.empty()));
+        }
+        Optional<Node> node = draft.nodeOf(onto.get()).filter(Node::isClusterNode);
+        return node.isPresent() ? Verdict.of(offer.apply(node)) : Verdict.refused("Drop " + what + " on a cluster node");
+    }
+
+    /// A VM that the cluster does not start.
+    Verdict other(Optional<Element> onto) {
+        if (onto.isPresent() && onto.get() instanceof Host) {
+            return Verdict.of(unmanaged(onto), member(onto), remote(onto));
+        }
+        if (onto.isEmpty() || (onto.get() instanceof Site zone && CloudZones.acceptsVms(draft.facts(), zone.id()))) {
+            return Verdict.of(member(onto), remote(onto), unmanaged(onto));
+        }
+        return Verdict.refused("A virtual machine must run on a host, not in " + Words.a(draft, onto.get()));
+    }
+
+    private Offer guest(Optional<Node> node) {
+        Fresh fresh = draft.fresh();
+        String name = fresh.next(draft.facts().nodes().of(Node.Kind.GUEST).map(Node::name), "guest1");
+        VirtualMachine vm = VirtualMachine.named(fresh.id(VirtualMachine.class, name), name);
+        List<Nv> remote = new ArrayList<>(List.of(Nv.of("remote-node", name)));
+        List<String> row = draft.all(Primitive.class).flatMap(primitive -> primitive.meta("remote-addr").stream()).toList();
+        fresh.address(row).ifPresent(address -> remote.add(Nv.of("remote-addr", address)));
+        Primitive resource = resource(fresh, fresh.wanted("vm-" + name), vm, remote);
+        return managed(fresh, vm, resource, node, "guest node that can run services");
+    }
+
+    private Offer opaque(Optional<Node> node) {
+        Fresh fresh = draft.fresh();
+        String name = fresh.next(machines(MachineRole.OPAQUE), "vm1");
+        VirtualMachine vm = VirtualMachine.named(fresh.id(VirtualMachine.class, name), name);
+        return managed(fresh, vm, resource(fresh, name, vm, List.of()), node, "managed VM whose services the cluster does not monitor");
+    }
+
+    private Offer managed(Fresh fresh, VirtualMachine vm, Primitive resource, Optional<Node> node, String what) {
+        Location location = new Location(draft, resource.name(), fresh);
+        List<Element> made = new ArrayList<>(List.of(vm, sticky(resource), location.onClusterNodes()));
+        node.ifPresent(host -> made.add(location.preference(host.name())));
+        String where = node.map(host -> "; it will prefer " + host.name() + " (score " + Location.PREFERENCE.text() + ")").orElse("; the cluster chooses its host");
+        return Offer.adding("Add virtual machine " + vm.name(), vm.name() + " becomes a " + what + where, made);
+    }
+
+    /// Without stickiness, Pacemaker moves a running VM whenever the balance changes.
+    private Primitive sticky(Primitive resource) {
+        return NvSet.names(draft.cluster().resourceDefaults(), STICKINESS) ? resource
+                : resource.withMetaAttributes(NvSet.with(resource.metaAttributes(), STICKINESS, Optional.of(Value.of("100"))));
+    }
+
+    private Offer member(Optional<Element> place) {
+        NewMachine machines = new NewMachine(draft);
+        VirtualMachine vm = standing(place, MachineRole.MEMBER, "vnode1");
+        return Offer.adding("Add virtual cluster node " + vm.name(), vm.name() + " becomes a cluster node with 1 vote, and depends on " + where(place),
+                List.of(vm, machines.node(vm.name(), vm.id(), machines.addresses())));
+    }
+
+    private Offer remote(Optional<Element> place) {
+        VirtualMachine vm = standing(place, MachineRole.REMOTE, "vremote1");
+        return Offer.adding("Add virtual remote node " + vm.name(), vm.name() + " becomes a remote node on " + where(place) + ": the cluster does not start it",
+                List.of(vm, new NewMachine(draft).connection(vm.name(), vm.id())));
+    }
+
+    private Offer unmanaged(Optional<Element> place) {
+        VirtualMachine vm = standing(place, MachineRole.OUTSIDE, "vm1");
+        return Offer.adding("Add virtual machine " + vm.name(), vm.name() + " runs on " + where(place) + "; the cluster does not manage it", List.of(vm));
+    }
+
+    private VirtualMachine standing(Optional<Element> place, MachineRole role, String first) {
+        Fresh fresh = draft.fresh();
+        String name = fresh.next(machines(role), first);
+        VirtualMachine vm = VirtualMachine.named(fresh.id(VirtualMachine.class, name), name);
+        return place.filter(Site.class::isInstance).isPresent() ? vm.withZone(place.map(Element::id)) : vm.withHost(place.map(Element::id));
+    }
+
+    private static String where(Optional<Element> place) {
+        return place.map(Element::name).orElse("a host that is not drawn");
+    }
+
+    private Stream<String> machines(MachineRole role) {
+        return draft.all(VirtualMachine.class).filter(vm -> draft.role(vm) == role).map(Machine::name);
+    }
+
+    /// Source: resource-agents, ocf:heartbeat:VirtualDomain
+    Primitive resource(Fresh fresh, String name, VirtualMachine vm, List<Nv> remote) {
+        boolean migrates = draft.topology().intentions().liveMigration();
+        List<Nv> parameters = new ArrayList<>(List.of(Nv.of("config", GeneratedValues.domainFile(vm.name())), Nv.of("hypervisor", "qemu:///system")));
+        List<Nv> meta = new ArrayList<>(remote);
+        List<Operation> operations = new ArrayList<>(List.of(Operation.of("monitor", "30s", Map.of("timeout", "30s")),
+                Operation.of("start", "0s", Map.of("timeout", "120s")), Operation.of("stop", "0s", Map.of("timeout", "300s"))));
+        if (migrates) {
+            parameters.add(Nv.of("migration_transport", "ssh"));
+            meta.add(Nv.of("allow-migrate", "true"));
+            operations.add(Operation.of("migrate_to", "0s", Map.of("timeout", "300s")));
+            operations.add(Operation.of("migrate_from", "0s", Map.of("timeout", "120s")));
+        }
+        return new Primitive(fresh.id(Primitive.class, name), name, AgentName.ocf("heartbeat", "VirtualDomain"), Optional.empty(),
+                List.of(NvSet.of(parameters)), meta.isEmpty() ? List.of() : List.of(NvSet.of(meta)), List.of(), operations, Optional.of(vm.id()),
+                Optional.empty(), Foreign.NONE);
+    }
+}

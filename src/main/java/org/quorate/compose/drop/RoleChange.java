@@ -1,0 +1,216 @@
+package org.quorate.compose.drop;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.MachineRole;
+import org.quorate.analysis.Node;
+import org.quorate.compose.Draft;
+import org.quorate.compose.Offer;
+import org.quorate.compose.Verdict;
+import org.quorate.compose.Words;
+import org.quorate.model.ClusterNode;
+import org.quorate.model.Design;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.Foreign;
+import org.quorate.model.Host;
+import org.quorate.model.Machine;
+import org.quorate.model.NvSet;
+import org.quorate.model.Primitive;
+import org.quorate.model.RemoteNodeEntry;
+import org.quorate.model.Value;
+import org.quorate.model.VirtualMachine;
+import org.quorate.model.edit.Edit;
+import org.quorate.text.Names;
+
+/// Gives a host or VM another role in the cluster. A node that stays a node keeps its name, and so its attributes, fence devices, levels
+/// and constraints.
+public final class RoleChange {
+
+    private static final List<String> GUEST_OPTIONS = List.of("remote-node", "remote-addr", "remote-port", "remote-connect-timeout");
+
+    private final Draft before;
+    private final Machine machine;
+    private final MachineRole role;
+    private final Optional<Node> node;
+    private Draft draft;
+
+    private RoleChange(Draft before, Machine machine) {
+        this.before = before;
+        this.machine = machine;
+        role = before.role(machine);
+        node = before.nodeOn(machine);
+        draft = before;
+    }
+
+    /// The roles that such a machine can have.
+    public static List<MachineRole> roles(Machine machine) {
+        return machine instanceof Host ? List.of(MachineRole.MEMBER, MachineRole.REMOTE, MachineRole.OUTSIDE)
+                : List.of(MachineRole.GUEST, MachineRole.OPAQUE, MachineRole.MEMBER, MachineRole.REMOTE, MachineRole.OUTSIDE);
+    }
+
+    /// The offer's sentence also names the other objects that are deleted.
+    ///
+    /// @param wanted one of [#roles]
+    public static Verdict of(Design design, Facts facts, Machine machine, MachineRole wanted) {
+        RoleChange change = new RoleChange(new Draft(design, facts), machine);
+        return change.refusal(wanted).map(Verdict::refused).orElseGet(() -> Verdict.of(change.offer(wanted)));
+    }
+
+    private Optional<String> refusal(MachineRole wanted) {
+        if (wanted == role) {
+            return Optional.of(machine.name() + " has this role already");
+        }
+        if (role == MachineRole.MEMBER && before.facts().nodes().clusterNodes().size() == 1) {
+            return Optional.of(machine.name() + " is the only cluster node. Add another one first");
+        }
+        boolean needsResourceName = wanted == MachineRole.REMOTE || wanted == MachineRole.GUEST;
+        return node.filter(each -> needsResourceName && role == MachineRole.MEMBER)
+                .flatMap(each -> before.facts().resources().find(each.name()))
+                .map(resource -> "A resource has the name %s. Rename it first".formatted(resource.name()));
+    }
+
+    /// The new object of a node is added before its old one is deleted, so that the references to the node stay.
+    private Offer offer(MachineRole wanted) {
+        if (role == MachineRole.OPAQUE && !wanted.isManaged()) {
+            remove(before.resourceOf(machine).orElseThrow().id());
+        }
+        switch (wanted) {
+            case MEMBER -> addClusterNode();
+            case REMOTE -> addConnection();
+            case GUEST -> addGuestNode();
+            case OPAQUE -> addManagedVm();
+            case OUTSIDE -> {
+                // It needs no object.
+            }
+        }
+        if (node.isPresent() && !(role.isManaged() && wanted.isManaged())) {
+            remove(node.get().element());
+        }
+        Design result = draft.design();
+        String label = wanted == MachineRole.OUTSIDE ? "Remove %s from the cluster".formatted(machine.name())
+                : "Convert %s to %s".formatted(machine.name(), wanted.term());
+        return new Offer(effect(wanted), Edit.of(label, _ -> result), List.of(machine.id()));
+    }
+
+    private void addClusterNode() {
+        if (node.isEmpty()) {
+            apply(new NewMachine(draft).clusterNode(Optional.of(machine)).choices().getFirst().edit());
+            return;
+        }
+        String name = node.get().name();
+        NewMachine machines = new NewMachine(draft);
+        List<String> addresses = new ArrayList<>(machines.addresses());
+        address().filter(known -> !known.equals(name)).ifPresent(known -> {
+            if (!addresses.isEmpty()) {
+                addresses.removeFirst();
+            }
+            addresses.addFirst(known);
+        });
+        put(machines.node(name, machine.id(), addresses).withAttributes(before.facts().nodes().attributes(name))
+                .withUtilization(before.facts().nodes().utilization(name)));
+        before.all(RemoteNodeEntry.class).filter(entry -> entry.name().equals(name)).forEach(entry -> remove(entry.id()));
+    }
+
+    private void addConnection() {
+        String name = nodeName();
+        Primitive connection = new NewMachine(draft).connection(name, machine.id());
+        if (node.isPresent()) {
+            Optional<Value> server = Optional.of(Value.of(address().orElse(name)));
+            connection = connection.withInstanceAttributes(NvSet.with(connection.instanceAttributes(), "server", server));
+        }
+        put(connection);
+        keepAttributes();
+    }
+
+    private void addGuestNode() {
+        Primitive resource = vmResource();
+        // A guest node must not have the name of a resource.
+        if (resource.name().equals(machine.name())) {
+            String free = draft.fresh().wanted("vm-" + machine.name());
+            apply(Edit.rename(resource.id(), free));
+            resource = draft.resourceOf(machine).orElseThrow();
+        }
+        List<NvSet> meta = NvSet.with(resource.metaAttributes(), "remote-node", Optional.of(Value.of(nodeName())));
+        if (address().isPresent()) {
+            meta = NvSet.with(meta, "remote-addr", address().map(Value::of));
+        }
+        put(resource.withMetaAttributes(meta));
+        keepAttributes();
+    }
+
+    private void addManagedVm() {
+        Primitive resource = vmResource();
+        if (role != MachineRole.GUEST) {
+            return;
+        }
+        List<NvSet> meta = resource.metaAttributes();
+        for (String option : GUEST_OPTIONS) {
+            meta = NvSet.with(meta, option, Optional.empty());
+        }
+        // Only a deletion removes the references to a node, and the resource stays. So a temporary node is deleted in its place.
+        ClusterNode temporary = new NewMachine(draft).node(nodeName(), machine.id(), List.of());
+        put(temporary, resource.withMetaAttributes(meta));
+        remove(temporary.id());
+    }
+
+    /// The resource that starts the VM. A new one prefers the cluster node on which the VM was drawn.
+    private Primitive vmResource() {
+        if (role.isManaged()) {
+            return before.resourceOf(machine).orElseThrow();
+        }
+        VirtualMachine vm = (VirtualMachine) machine;
+        NewRoles roles = new NewRoles(draft.design(), draft.facts());
+        List<Element> added = new ArrayList<>(roles.management(vm));
+        Primitive resource = (Primitive) added.getFirst();
+        vm.host().flatMap(before.facts().nodes()::on).filter(Node::isClusterNode)
+                .ifPresent(host -> added.add(roles.preference(resource.name(), host.name())));
+        added.add(vm.withHost(Optional.empty()).withZone(Optional.empty()));
+        apply(Edit.put("", added));
+        return resource;
+    }
+
+    private void keepAttributes() {
+        for (ClusterNode member : node.flatMap(each -> before.find(each.element(), ClusterNode.class)).stream().toList()) {
+            if (!member.attributes().isEmpty() || !member.utilization().isEmpty()) {
+                put(new RemoteNodeEntry(draft.fresh().id(RemoteNodeEntry.class, member.name()), member.name(), member.attributes(),
+                        member.utilization(), Foreign.NONE));
+            }
+        }
+    }
+
+    private String nodeName() {
+        return node.map(Node::name).orElseGet(() -> draft.fresh().forNode(machine.name()));
+    }
+
+    /// The address at which the cluster reaches the node now.
+    private Optional<String> address() {
+        return node.flatMap(each -> before.topology().find(each.element())).flatMap(element -> switch (element) {
+            case ClusterNode member -> member.addresses().stream().filter(each -> !each.isEmpty()).findFirst();
+            case Primitive resource -> resource.isRemoteConnection() ? resource.parameter("server") : resource.meta("remote-addr");
+            default -> Optional.empty();
+        });
+    }
+
+    private String effect(MachineRole wanted) {
+        String becomes =
+                machine.name() + (wanted == MachineRole.OUTSIDE ? " is now outside the cluster" : " is now " + Words.aRole(wanted));
+        List<String> deleted = before.topology().elements().stream().filter(each -> !draft.topology().elements().contains(each.id()))
+                .map(Element::name).filter(name -> !name.equals(node.map(Node::name).orElse(machine.name()))).toList();
+        return deleted.isEmpty() ? becomes : becomes + ". Deleted: " + Names.listed(deleted, 6);
+    }
+
+    private void put(Element... elements) {
+        apply(Edit.put("", List.of(elements)));
+    }
+
+    private void remove(ElementId id) {
+        apply(Edit.remove("", List.of(id)));
+    }
+
+    private void apply(Edit edit) {
+        draft = draft.next(edit.apply(draft.design()));
+    }
+}

@@ -1,0 +1,5 @@
+/// Renames, and the values that follow from a name.
+@NullMarked
+package org.quorate.compose.naming;
+
+import org.jspecify.annotations.NullMarked;

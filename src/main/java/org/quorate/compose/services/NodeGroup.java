@@ -1,0 +1,101 @@
+package org.quorate.compose.services;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.quorate.analysis.Node;
+import org.quorate.model.CibRule;
+import org.quorate.model.Design;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.Host;
+import org.quorate.model.LocationConstraint;
+import org.quorate.model.LocationConstraint.Named;
+import org.quorate.model.Rack;
+import org.quorate.model.Resource;
+import org.quorate.model.Score;
+import org.quorate.model.Site;
+import org.quorate.model.Term;
+import org.quorate.model.Topology;
+import org.quorate.model.VirtualMachine;
+import org.quorate.model.edit.Edit;
+import org.quorate.text.Titles;
+
+/// Nodes that are chosen together: all of one kind, or all in a rack or site.
+///
+/// @param kind present if the group also includes nodes that are added later
+public record NodeGroup(String title, List<String> nodes, Optional<Node.Kind> kind) {
+
+    /// Returns the groups that have a node on which the selected resources can run.
+    public static List<NodeGroup> of(ResourceSelection selection) {
+        Topology topology = selection.draft().topology();
+        List<Node> eligible = new AllowedNodes(selection).peers().stream().flatMap(name -> selection.facts().nodes().find(name).stream())
+                .toList();
+        List<NodeGroup> groups = new ArrayList<>();
+        for (Node.Kind kind : Node.Kind.values()) {
+            groups.add(new NodeGroup("All " + kind.term() + "s", names(eligible, node -> node.kind() == kind), Optional.of(kind)));
+        }
+        for (Element place : Stream.<Element>concat(topology.all(Site.class), topology.all(Rack.class)).toList()) {
+            List<String> inside = names(eligible, node -> node.kind() != Node.Kind.GUEST && isIn(node.machine(), place, topology));
+            groups.add(new NodeGroup("Nodes in " + Titles.brief(Term.of(place).one() + " " + place.name()), inside, Optional.empty()));
+        }
+        return groups.stream().filter(group -> !group.nodes().isEmpty()).toList();
+    }
+
+    private static List<String> names(List<Node> nodes, Predicate<Node> test) {
+        return nodes.stream().filter(test).map(Node::name).toList();
+    }
+
+    private static boolean isIn(Optional<ElementId> id, Element place, Topology topology) {
+        return id.equals(Optional.of(place.id())) || switch (id.flatMap(topology::find).orElse(null)) {
+            case VirtualMachine vm -> isIn(vm.place(), place, topology);
+            case Host host -> isIn(host.place(), place, topology);
+            case Rack rack -> isIn(rack.site(), place, topology);
+            case null, default -> false;
+        };
+    }
+
+    /// Allows the resources on these nodes only, in place of an earlier group or node list. Bans, other rules and the scores of these
+    /// nodes stay.
+    public Edit restrict(ResourceSelection selection) {
+        return Edit.of("Change allowed nodes of " + selection.title(), design -> {
+            Design open = withoutRestriction(selection).apply(design);
+            if (kind.isPresent()) {
+                return kindRule(selection.in(open), kind.get()).apply(open);
+            }
+            Design listed = new AllowedNodes(selection.in(open)).add(nodes).apply(open);
+            return new AllowedNodes(selection.in(listed)).restrict(true).apply(listed);
+        });
+    }
+
+    private Edit withoutRestriction(ResourceSelection selection) {
+        AllowedNodes allowed = new AllowedNodes(selection);
+        List<ElementId> obsolete = new ArrayList<>();
+        for (Resource resource : selection.placed()) {
+            allowed.of(resource).stream().filter(row -> !nodes.contains(allowed.peer(row)) && AllowedNodes.weight(row) > -Score.LIMIT)
+                    .forEach(row -> obsolete.add(row.id()));
+            selection.facts().locations().of(resource).stream().filter(each -> isKindRule(each, resource, selection))
+                    .forEach(each -> obsolete.add(each.id()));
+        }
+        return allowed.restrict(false).then(Edit.remove("", obsolete));
+    }
+
+    private static boolean isKindRule(LocationConstraint constraint, Resource resource, ResourceSelection selection) {
+        boolean isOwn = constraint.subject() instanceof Named(String name) && selection.facts().resources().isIn(name, resource);
+        return isOwn && Stream.of(Node.Kind.values()).anyMatch(each -> constraint.rules().equals(List.of(rule(selection, each))));
+    }
+
+    /// The other nodes may lack the resource's software, so Pacemaker must not probe it there.
+    private static Edit kindRule(ResourceSelection selection, Node.Kind kind) {
+        String discovery = selection.facts().locations().isSymmetric() ? "never" : "exclusive";
+        return new AllowedNodes(selection).addRule(rule(selection, kind), Optional.of(discovery));
+    }
+
+    private static CibRule rule(ResourceSelection selection, Node.Kind kind) {
+        return selection.facts().locations().isSymmetric()
+                ? CibRule.of(Score.MINUS_INFINITY.text(), CibRule.NodeExpression.of("#kind", "ne", kind.attribute()))
+                : CibRule.of("0", CibRule.NodeExpression.of("#kind", "eq", kind.attribute()));
+    }
+}

@@ -1,0 +1,103 @@
+package org.quorate.compose.drop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.compose.drop.Room.facts;
+import static org.quorate.compose.drop.Room.id;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.quorate.FixedDesigns;
+import org.quorate.analysis.MachineRole;
+import org.quorate.compose.Offer;
+import org.quorate.compose.Verdict;
+import org.quorate.designfile.DesignText;
+import org.quorate.designfile.yaml.Comments;
+import org.quorate.model.ClusterNode;
+import org.quorate.model.Components;
+import org.quorate.model.Design;
+import org.quorate.model.ElementId;
+import org.quorate.model.LocationConstraint;
+import org.quorate.model.Machine;
+import org.quorate.model.Nv;
+import org.quorate.model.NvSet;
+import org.quorate.model.Primitive;
+import org.quorate.model.RemoteNodeEntry;
+import org.quorate.model.VirtualMachine;
+import org.quorate.model.edit.References;
+
+class RoleChangeTest {
+
+    @Test
+    void itKeepsItsNameAddressAttributesAndFenceDevice() throws Exception {
+        Design before = Room.designs()
+                .change(ClusterNode.class, "node1", node -> Components.with(node, "attributes", List.of(NvSet.of(Nv.of("room", "7")))))
+                .design();
+        Design changed = changed(before, id("node1"), MachineRole.REMOTE);
+        Design after = DesignText.parse("changed", DesignText.print(changed, Comments.NONE)).design();
+        assertThat(facts(after).nodes().role(id("node1"))).isEqualTo(MachineRole.REMOTE);
+        assertThat(facts(after).nodes().attribute("node1", "room")).contains("7");
+        assertThat(facts(after).fencing().covering("node1")).hasSize(1);
+        assertThat(after.topology().named(Primitive.class, "node1").orElseThrow().parameter("server")).contains("10.0.0.11");
+        assertThat(change(after, id("node2"), MachineRole.REMOTE).sentence()).startsWith("node2 is the only cluster node");
+
+        Design back = changed(after, id("node1"), MachineRole.MEMBER);
+        ClusterNode node = back.topology().named(ClusterNode.class, "node1").orElseThrow();
+        assertThat(node.addresses()).startsWith("10.0.0.11");
+        assertThat(NvSet.text(node.attributes(), "room")).contains("7");
+        assertThat(back.topology().all(RemoteNodeEntry.class)).isEmpty();
+        assertThat(facts(back).fencing().covering("node1")).hasSize(1);
+    }
+
+    @Test
+    void aMachineThatLeavesTheClusterNamesWhatIsDeleted() {
+        assertThat(change(Room.design(), id("node1"), MachineRole.OUTSIDE).sentence())
+                .startsWith("node1 is now outside the cluster. Deleted: ").contains("fence-node1");
+    }
+
+    @Test
+    void aGuestKeepsItsServicesOnlyWhileItIsANode() {
+        Design design = FixedDesigns.named("three-node-remotes-guests");
+        ElementId guest = Room.id(design, VirtualMachine.class, "guest1");
+
+        assertThat(nodesInConstraints(changed(design, guest, MachineRole.MEMBER))).contains("guest1");
+        Design opaque = changed(design, guest, MachineRole.OPAQUE);
+        assertThat(nodesInConstraints(opaque)).doesNotContain("guest1");
+        assertThat(opaque.topology().named(Primitive.class, "vm-guest1").orElseThrow().meta("remote-addr")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CLUSTER_NODE", "GUEST_NODE", "MANAGED_VM"})
+    void eachRoleLeadsToEachOther(PaletteItem item) throws Exception {
+        Offer drawn = Room.drop(Room.design(), item, Optional.empty()).choices().getFirst();
+        Design design = drawn.edit().apply(Room.design());
+        Machine machine = design.topology().find(drawn.shows().getFirst(), Machine.class).orElseThrow();
+        for (MachineRole first : RoleChange.roles(machine)) {
+            for (MachineRole second : RoleChange.roles(machine)) {
+                Design changed = changed(changed(design, machine.id(), first), machine.id(), second);
+                Design after = DesignText.parse("changed", DesignText.print(changed, Comments.NONE)).design();
+
+                assertThat(facts(after).nodes().role(machine.id())).as("%s to %s", first, second).isEqualTo(second);
+                assertThat(after.topology().elements().stream().filter(each -> References.machine(each).equals(Optional.of(machine.id()))))
+                        .as("%s to %s", first, second).hasSize(second == MachineRole.OUTSIDE ? 0 : 1);
+                facts(after).nodes().on(machine.id()).ifPresent(node -> assertThat(node.name()).isEqualTo(machine.name()));
+            }
+        }
+    }
+
+    private static List<String> nodesInConstraints(Design design) {
+        return design.topology().all(LocationConstraint.class)
+                .flatMap(each -> each.place() instanceof LocationConstraint.OnNode on ? Stream.of(on.node()) : Stream.empty()).toList();
+    }
+
+    private static Verdict change(Design design, ElementId machine, MachineRole role) {
+        return RoleChange.of(design, facts(design), design.topology().find(machine, Machine.class).orElseThrow(), role);
+    }
+
+    private static Design changed(Design design, ElementId machine, MachineRole role) {
+        return facts(design).nodes().role(machine) == role ? design : Room.best(design, change(design, machine, role));
+    }
+}
