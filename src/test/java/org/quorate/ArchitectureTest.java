@@ -148,10 +148,10 @@ class ArchitectureTest {
             .should().dependOnClassesThat().areAssignableTo(InetAddress.class);
 
     @ArchTest
-    static final ArchRule NO_CYCLES_IN_WHAT_IF = slices().matching("org.quorate.app.whatif.(*)..").should().beFreeOfCycles();
+    static final ArchRule NO_CYCLES_IN_WHAT_IF = slices().matching("org.quorate.app.mode.whatif.(*)..").should().beFreeOfCycles();
 
     @ArchTest
-    static final ArchRule NO_CYCLES_IN_THE_INSPECTOR = slices().matching("org.quorate.app.inspector.(*)..").should().beFreeOfCycles();
+    static final ArchRule NO_CYCLES_IN_THE_INSPECTOR = slices().matching("org.quorate.app.panel.inspector.(*)..").should().beFreeOfCycles();
 
     @ArchTest
     static final ArchRule OUTPUT_USES_NO_COMMAND = noClasses().that().resideInAPackage("org.quorate.cli.output")
@@ -207,7 +207,7 @@ class ArchitectureTest {
             .should().callConstructorWhere(target(owner(assignableTo(Thread.class)))).because("the window owns the background work");
 
     @ArchTest
-    static final ArchRule NO_ANIMATION_AS_A_TIMER = noClasses().that().resideOutsideOfPackage("org.quorate.app.whatif.timeline")
+    static final ArchRule NO_ANIMATION_AS_A_TIMER = noClasses().that().resideOutsideOfPackage("org.quorate.app.mode.whatif.timeline")
             .should().callMethodWhere(target(name("setCycleCount"))).because("an endless animation wakes JavaFX sixty times a second");
 
     @ArchTest

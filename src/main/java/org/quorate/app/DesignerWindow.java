@@ -8,11 +8,11 @@ import javafx.stage.Screen;
 import javafx.stage.Stage;
 import javafx.stage.WindowEvent;
 import org.quorate.app.action.Command;
-import org.quorate.app.control.Typing;
-import org.quorate.app.finder.Finder;
+import org.quorate.app.dialog.finder.Finder;
 import org.quorate.app.settings.Settings;
 import org.quorate.app.shell.Painted;
 import org.quorate.app.shell.WindowIcons;
+import org.quorate.app.widget.control.Typing;
 import org.quorate.model.Names;
 
 /// One window with one design: puts its parts together.

@@ -1,15 +1,15 @@
 package org.quorate.app;
 
-import static org.quorate.app.preview.Format.Extent.DESIGN;
-import static org.quorate.app.preview.Format.Extent.DESIGN_OR_SELECTION;
-import static org.quorate.app.preview.Format.Extent.SELECTION;
+import static org.quorate.app.panel.preview.Format.Extent.DESIGN;
+import static org.quorate.app.panel.preview.Format.Extent.DESIGN_OR_SELECTION;
+import static org.quorate.app.panel.preview.Format.Extent.SELECTION;
 
 import java.util.List;
 import org.quorate.app.files.DesignStore;
-import org.quorate.app.preview.DesignFileText;
-import org.quorate.app.preview.Format;
-import org.quorate.app.preview.Highlight;
-import org.quorate.app.preview.Style;
+import org.quorate.app.panel.preview.DesignFileText;
+import org.quorate.app.panel.preview.Format;
+import org.quorate.app.panel.preview.Highlight;
+import org.quorate.app.panel.preview.Style;
 import org.quorate.export.Exporter;
 import org.quorate.export.deployment.DeploymentExporter;
 import org.quorate.export.formats.Exporters;

@@ -1,7 +1,7 @@
 package org.quorate.app;
 
 import javafx.scene.layout.StackPane;
-import org.quorate.app.control.Labels;
+import org.quorate.app.widget.control.Labels;
 
 /// Stands in the place of a design that is being read.
 final class OpeningPage extends StackPane {

@@ -12,7 +12,7 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.input.TransferMode;
 import org.quorate.app.action.Action;
 import org.quorate.app.action.Actions;
-import org.quorate.app.grid.EditableGrid;
+import org.quorate.app.widget.grid.EditableGrid;
 import org.quorate.platform.OperatingSystem;
 
 /// What a window takes wherever the focus or the pointer is.

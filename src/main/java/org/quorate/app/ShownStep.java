@@ -13,8 +13,8 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.stage.Window;
 import org.quorate.app.action.Command;
-import org.quorate.app.compare.Version;
 import org.quorate.app.files.Opened;
+import org.quorate.app.mode.compare.Version;
 import org.quorate.lesson.Lessons;
 
 /// Does in a window what a picture of it is to show.

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.quorate.app.files.FileCommands;
 import org.quorate.app.files.RecentMenu;
-import org.quorate.app.lesson.LessonCards;
+import org.quorate.app.mode.lesson.LessonCards;
 import org.quorate.app.welcome.WelcomePage;
 import org.quorate.lesson.LessonFolder;
 import org.quorate.model.Design;

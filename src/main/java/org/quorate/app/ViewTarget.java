@@ -3,9 +3,9 @@ package org.quorate.app;
 import java.util.Optional;
 import javafx.scene.Cursor;
 import javafx.scene.input.MouseEvent;
-import org.quorate.app.canvas.CanvasView;
-import org.quorate.app.palette.PaletteTarget;
+import org.quorate.app.panel.palette.PaletteTarget;
 import org.quorate.app.view.Views;
+import org.quorate.app.view.canvas.CanvasView;
 import org.quorate.compose.drop.PaletteItem;
 import org.quorate.model.AgentName;
 

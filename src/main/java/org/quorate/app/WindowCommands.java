@@ -18,7 +18,7 @@ import org.quorate.app.settings.Preferences;
 import org.quorate.app.shell.Notices;
 import org.quorate.app.shell.Panel;
 import org.quorate.app.shell.WindowFrame;
-import org.quorate.app.theme.Theme;
+import org.quorate.app.widget.theme.Theme;
 import org.quorate.profile.Manual;
 
 /// What concerns the window itself: panels, theme, help, closing.

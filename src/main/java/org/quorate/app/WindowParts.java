@@ -1,11 +1,11 @@
 package org.quorate.app;
 
 import javafx.stage.Stage;
-import org.quorate.app.canvas.CanvasView;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.edit.EditCommands;
 import org.quorate.app.files.ReportCommand;
 import org.quorate.app.shell.Notices;
+import org.quorate.app.view.canvas.CanvasView;
 
 /// The parts of one window on which its files, commands and scene are built.
 record WindowParts(Stage stage, Program program, Workspace work, Dialogs dialogs, Notices notices, WorkArea area, EditCommands edits,

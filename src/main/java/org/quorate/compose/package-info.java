@@ -4,7 +4,7 @@
 /// This package has the terms of all edits, such as [Draft] and [Offer], and edits of the whole design. Each subject has a sub-package.
 ///
 /// Pure functions of a design and its facts. Everything that a drop states is an element or a constraint of the design,
-/// visible and editable. Not here: pointers, keys, menus and pixels (see `org.quorate.app.canvas`), nor any judgement of a
+/// visible and editable. Not here: pointers, keys, menus and pixels (see `org.quorate.app.view.canvas`), nor any judgement of a
 /// design (see `org.quorate.rules`).
 @NullMarked
 package org.quorate.compose;

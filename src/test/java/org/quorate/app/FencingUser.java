@@ -3,7 +3,7 @@ package org.quorate.app;
 import java.util.concurrent.TimeoutException;
 import javafx.css.PseudoClass;
 import javafx.scene.input.KeyCode;
-import org.quorate.app.grid.EditableGrid;
+import org.quorate.app.widget.grid.EditableGrid;
 import org.quorate.compose.fencing.FencingTable;
 
 /// Operates the open "Set up fencing" dialog.

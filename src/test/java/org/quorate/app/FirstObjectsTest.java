@@ -10,7 +10,7 @@ import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.action.Command;
-import org.quorate.app.canvas.CanvasView;
+import org.quorate.app.view.canvas.CanvasView;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.Host;

@@ -27,7 +27,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.Pane;
 import javafx.stage.Window;
-import org.quorate.app.inspector.editor.FoldingSection;
+import org.quorate.app.panel.inspector.editor.FoldingSection;
 
 /// Operates every field of the inspector without knowing its meaning: fills it, changes it and empties it, and adds, unfolds and
 /// removes rows. A control is identified by the ids around it, so each one is used once although the form is rebuilt. On the JavaFX thread.

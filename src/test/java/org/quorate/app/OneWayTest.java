@@ -27,8 +27,8 @@ import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Keys;
 import org.quorate.app.action.Menus;
-import org.quorate.app.finder.Entry;
-import org.quorate.app.finder.Finder;
+import org.quorate.app.dialog.finder.Entry;
+import org.quorate.app.dialog.finder.Finder;
 import org.quorate.model.Design;
 import org.quorate.platform.OperatingSystem;
 

@@ -29,8 +29,8 @@ import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Keys;
 import org.quorate.app.action.Menus;
-import org.quorate.app.control.AltGraph;
-import org.quorate.app.theme.Fonts;
+import org.quorate.app.widget.control.AltGraph;
+import org.quorate.app.widget.theme.Fonts;
 import org.quorate.platform.OperatingSystem;
 
 /// Sends the events that JavaFX creates on Windows and macOS.

@@ -32,9 +32,9 @@ import javafx.scene.text.Text;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
-import org.quorate.app.canvas.CanvasView;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.dialog.WindowDialogs;
+import org.quorate.app.view.canvas.CanvasView;
 import org.quorate.model.Design;
 import org.testfx.util.WaitForAsyncUtils;
 

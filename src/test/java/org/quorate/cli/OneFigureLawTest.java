@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Designs;
 import org.quorate.analysis.Part;
-import org.quorate.app.whatif.play.ImpactSummary;
+import org.quorate.app.mode.whatif.play.ImpactSummary;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.model.Design;

@@ -13,8 +13,8 @@ import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.app.action.Action;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
-import org.quorate.app.control.Labels;
-import org.quorate.app.control.StartButton;
+import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.StartButton;
 
 /// Shows the choices of New or Import, and runs the one that the user picks.
 public final class CommandChoice {

@@ -31,8 +31,8 @@ import javafx.stage.Stage;
 import javafx.stage.Window;
 import javafx.stage.WindowEvent;
 import org.jspecify.annotations.Nullable;
-import org.quorate.app.control.AltGraph;
-import org.quorate.app.theme.Themes;
+import org.quorate.app.widget.control.AltGraph;
+import org.quorate.app.widget.theme.Themes;
 import org.quorate.platform.OperatingSystem;
 
 /// Dialogs in windows over an owner.

@@ -1,4 +1,4 @@
-/// Questions to the user. Nothing else opens a modal window.
+/// Questions to the user. Nothing else opens a modal window. The contents of larger dialogs are in sub-packages.
 @NullMarked
 package org.quorate.app.dialog;
 

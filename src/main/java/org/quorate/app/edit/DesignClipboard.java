@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import javafx.scene.input.Clipboard;
 import org.jspecify.annotations.Nullable;
-import org.quorate.app.control.Copied;
+import org.quorate.app.widget.control.Copied;
 import org.quorate.compose.Offer;
 import org.quorate.compose.copying.Copying;
 import org.quorate.designfile.DesignText;

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.application.Platform;
-import org.quorate.app.control.Repeating;
+import org.quorate.app.widget.control.Repeating;
 
 /// Looks every two seconds whether somebody else changed the file, or has it open in another window. Tells once for each change.
 public final class DiskWatch {

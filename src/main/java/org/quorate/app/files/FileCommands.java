@@ -12,7 +12,6 @@ import org.quorate.analysis.MissingFiles;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
-import org.quorate.app.csv.CsvImport;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.dialog.FileProblems;
 import org.quorate.app.document.DesignSession;

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
-import org.quorate.app.csv.CsvImport;
 import org.quorate.app.dialog.CommandChoice;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.document.DesignSession;

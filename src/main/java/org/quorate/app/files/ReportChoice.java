@@ -7,8 +7,8 @@ import javafx.geometry.Pos;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.layout.GridPane;
-import org.quorate.app.control.ChoiceWords;
-import org.quorate.app.control.Labels;
+import org.quorate.app.widget.control.ChoiceWords;
+import org.quorate.app.widget.control.Labels;
 
 /// Asks what kind of file a report is, and since when it tells the changes.
 final class ReportChoice extends GridPane {

@@ -1,4 +1,4 @@
-/// The file behind the design of a window: opening, saving, noticing that somebody else changed it.
+/// The files of a window: opening, saving and watching the design, and importing and exporting tables.
 @NullMarked
 package org.quorate.app.files;
 

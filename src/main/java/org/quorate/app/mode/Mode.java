@@ -2,7 +2,7 @@ package org.quorate.app.mode;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.app.status.StatusItems;
+import org.quorate.app.panel.status.StatusItems;
 
 /// A state of the window that replaces ordinary editing until the user leaves it.
 public interface Mode {

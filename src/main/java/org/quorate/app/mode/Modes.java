@@ -3,7 +3,7 @@ package org.quorate.app.mode;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.app.status.StatusItems;
+import org.quorate.app.panel.status.StatusItems;
 
 /// The modes of one window. Several can be on together, such as what-if within a lesson.
 ///

@@ -1,4 +1,4 @@
-/// The interface that what-if, comparison and lessons present to the window.
+/// The interface that modes present to the window. What-if, comparison, lessons and presentation each have a sub-package.
 @NullMarked
 package org.quorate.app.mode;
 

@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.KeyNames;
 import org.quorate.app.action.Keys;
-import org.quorate.app.control.Buttons;
-import org.quorate.app.control.ChoiceWords;
-import org.quorate.app.control.Fields;
-import org.quorate.app.control.Labels;
+import org.quorate.app.widget.control.Buttons;
+import org.quorate.app.widget.control.ChoiceWords;
+import org.quorate.app.widget.control.Fields;
+import org.quorate.app.widget.control.Labels;
 import org.quorate.platform.OperatingSystem;
 
 /// What the user can set: how large everything is, and which keys run which command. Keys count at once, the size from the

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import javafx.scene.input.KeyCombination;
 import org.quorate.app.action.Command;
-import org.quorate.app.theme.Theme;
+import org.quorate.app.widget.theme.Theme;
 
 /// What the program remembers.
 ///

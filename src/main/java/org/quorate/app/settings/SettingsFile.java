@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import javafx.scene.input.KeyCodeCombination;
 import javafx.scene.input.KeyCombination;
 import org.quorate.app.action.Command;
-import org.quorate.app.theme.Theme;
+import org.quorate.app.widget.theme.Theme;
 
 /// The settings in a file. What cannot be read has its default: settings never keep the program from starting.
 public final class SettingsFile {

@@ -14,7 +14,7 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.util.Duration;
 import org.kordamp.ikonli.javafx.FontIcon;
-import org.quorate.app.control.Buttons;
+import org.quorate.app.widget.control.Buttons;
 
 /// What the window says without asking: bars under the toolbar that stay until they are answered, and notes at the lower
 /// right that go by themselves. Notes are no `Notifications` of ControlsFX: those are windows of their own, two of one moment lie over each

@@ -6,7 +6,7 @@ import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.scene.control.Button;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
-import org.quorate.app.control.Buttons;
+import org.quorate.app.widget.control.Buttons;
 
 /// The panels at the left, under tabs; folds to a rail of icons.
 final class SideBar extends StackPane {

@@ -11,9 +11,9 @@ import javafx.scene.control.ProgressBar;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
-import org.quorate.app.control.Buttons;
 import org.quorate.app.task.RunningTask;
 import org.quorate.app.task.Tasks;
+import org.quorate.app.widget.control.Buttons;
 
 /// The line at the foot of the window: entries at the left and right, work under way between them. It is no `TaskProgressView` of ControlsFX:
 /// that lists `javafx.concurrent.Task` alone, and our work runs without the toolkit, in tests for one.

@@ -23,8 +23,8 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.javafx.FontIcon;
-import org.quorate.app.control.Buttons;
-import org.quorate.app.control.Labels;
+import org.quorate.app.widget.control.Buttons;
+import org.quorate.app.widget.control.Labels;
 
 /// Panels in one region, one of them shown, under a strip of tabs. It can be folded to the strip.
 final class TabDock extends VBox {

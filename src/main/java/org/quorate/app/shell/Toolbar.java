@@ -15,7 +15,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.app.action.Action;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
-import org.quorate.app.control.Hints;
+import org.quorate.app.widget.control.Hints;
 
 /// The bar below the menus. In a narrow window, the search and the views become icons.
 public final class Toolbar extends HBox {

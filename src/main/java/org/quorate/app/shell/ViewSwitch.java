@@ -15,8 +15,8 @@ import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.app.action.Action;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
-import org.quorate.app.control.Hints;
-import org.quorate.app.control.Labels;
+import org.quorate.app.widget.control.Hints;
+import org.quorate.app.widget.control.Labels;
 
 /// The toolbar's buttons for the views, and the drop-down with the choices of the present view.
 public final class ViewSwitch extends HBox {

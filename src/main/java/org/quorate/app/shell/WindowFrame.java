@@ -19,7 +19,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
-import org.quorate.app.control.Buttons;
+import org.quorate.app.widget.control.Buttons;
 
 /// The regions of the window: side bar at the left, canvas, tabs below it, tabs at the right. Only the canvas grows with
 /// the window; where it would become too small, side bar and lower tabs fold by themselves.

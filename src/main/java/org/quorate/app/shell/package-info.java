@@ -1,5 +1,5 @@
-/// The window around the canvas and the panels: regions, tabs, toolbar, status bar. It knows panels and the canvas by the
-/// interface [Panel] only.
+/// The window around the canvas and the panels: regions, tabs, toolbar, status bar. It knows panels and views by the
+/// interfaces [Panel] and [DesignView] only.
 @NullMarked
 package org.quorate.app.shell;
 

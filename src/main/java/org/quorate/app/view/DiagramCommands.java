@@ -6,7 +6,7 @@ import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
 import org.quorate.app.action.Topic;
-import org.quorate.app.canvas.Lens;
+import org.quorate.app.view.canvas.Lens;
 
 /// Replaces the zoom and legend commands of Hardware while a diagram is shown, and disables manual layout.
 public record DiagramCommands(DiagramView<?> view, Actions actions) {

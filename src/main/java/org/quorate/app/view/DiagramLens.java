@@ -1,7 +1,7 @@
 package org.quorate.app.view;
 
-import org.quorate.app.canvas.Lens;
-import org.quorate.app.canvas.state.Viewport;
+import org.quorate.app.view.canvas.Lens;
+import org.quorate.app.view.canvas.state.Viewport;
 import org.quorate.drawing.sketch.LaidOut;
 import org.quorate.layout.Rect;
 

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Menus;
-import org.quorate.app.control.Popups;
 import org.quorate.app.document.DesignSession;
+import org.quorate.app.widget.control.Popups;
 import org.quorate.model.edit.Edit;
 
 /// The context menu of a diagram. It begins with the edit that the view offers for the selection, if any.

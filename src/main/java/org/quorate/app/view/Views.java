@@ -8,8 +8,9 @@ import javafx.scene.layout.StackPane;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
-import org.quorate.app.canvas.state.Probe;
 import org.quorate.app.document.Selection;
+import org.quorate.app.shell.DesignView;
+import org.quorate.app.view.canvas.state.Probe;
 import org.quorate.model.ElementId;
 
 /// Shows one view at a time. A view that is not shown leaves the scene, so it paints nothing.

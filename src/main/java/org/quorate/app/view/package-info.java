@@ -1,4 +1,4 @@
-/// The views of a design, and the switch between them.
+/// The switch between the views, and the parts that diagrams share. Each view has a sub-package.
 @NullMarked
 package org.quorate.app.view;
 

@@ -1,6 +1,6 @@
 package org.quorate.app.welcome;
 
-import org.quorate.app.control.LabelledChoice;
+import org.quorate.app.widget.control.LabelledChoice;
 import org.quorate.blueprint.Distributions;
 import org.quorate.model.DistributionDefaults;
 

@@ -8,7 +8,7 @@ import javafx.scene.control.ComboBox;
 import javafx.scene.control.Control;
 import javafx.scene.control.Label;
 import javafx.scene.layout.GridPane;
-import org.quorate.app.control.ChoiceWords;
+import org.quorate.app.widget.control.ChoiceWords;
 import org.quorate.compose.cabling.CablePattern;
 import org.quorate.compose.plan.Infrastructure;
 import org.quorate.compose.plan.Infrastructure.QnetdLocation;

@@ -4,10 +4,10 @@ import java.util.Optional;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.canvas.Canvas;
 import javafx.scene.layout.StackPane;
-import org.quorate.app.canvas.paint.Colours;
-import org.quorate.app.canvas.paint.ShapePainter;
-import org.quorate.app.canvas.state.Viewport;
-import org.quorate.app.theme.Theme;
+import org.quorate.app.view.canvas.paint.Colours;
+import org.quorate.app.view.canvas.paint.ShapePainter;
+import org.quorate.app.view.canvas.state.Viewport;
+import org.quorate.app.widget.theme.Theme;
 
 /// Shows a [Miniature] in the colours of the theme.
 final class MiniatureView extends StackPane {

@@ -19,11 +19,11 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
-import org.quorate.app.control.Buttons;
-import org.quorate.app.control.Icons;
-import org.quorate.app.control.Labels;
-import org.quorate.app.finding.Severities;
-import org.quorate.app.theme.Theme;
+import org.quorate.app.widget.control.Buttons;
+import org.quorate.app.widget.control.Icons;
+import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.finding.Severities;
+import org.quorate.app.widget.theme.Theme;
 import org.quorate.finding.Severity;
 import org.quorate.platform.HomeFolder;
 

@@ -13,11 +13,11 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-import org.quorate.app.control.Buttons;
-import org.quorate.app.control.Labels;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
-import org.quorate.app.theme.Theme;
+import org.quorate.app.widget.control.Buttons;
+import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.theme.Theme;
 import org.quorate.template.Parameter;
 import org.quorate.template.Template;
 

@@ -19,7 +19,7 @@ import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
-import org.quorate.app.canvas.CanvasView;
+import org.quorate.app.view.canvas.CanvasView;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Components;
 import org.quorate.model.Design;

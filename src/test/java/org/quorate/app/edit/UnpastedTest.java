@@ -12,7 +12,7 @@ import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
-import org.quorate.app.control.Copied;
+import org.quorate.app.widget.control.Copied;
 import org.quorate.fencing.FenceTargets;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;

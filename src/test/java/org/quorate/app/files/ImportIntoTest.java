@@ -15,7 +15,7 @@ import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
-import org.quorate.app.preview.ScriptView;
+import org.quorate.app.panel.preview.ScriptView;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.cib.CibExporter;
 import org.quorate.model.Design;

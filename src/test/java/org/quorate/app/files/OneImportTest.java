@@ -15,7 +15,7 @@ import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
-import org.quorate.app.control.Copied;
+import org.quorate.app.widget.control.Copied;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Host;
 import org.quorate.model.Primitive;

@@ -16,7 +16,7 @@ import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
-import org.quorate.app.canvas.CanvasView;
+import org.quorate.app.view.canvas.CanvasView;
 import org.quorate.cli.Answer;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.yaml.Comments;

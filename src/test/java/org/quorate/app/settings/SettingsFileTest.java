@@ -11,7 +11,7 @@ import javafx.scene.input.KeyCombination;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.app.action.Command;
-import org.quorate.app.theme.Theme;
+import org.quorate.app.widget.theme.Theme;
 import org.quorate.platform.OperatingSystem;
 import org.quorate.profile.Places;
 

@@ -27,7 +27,7 @@ import org.quorate.app.Stages;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.task.Tasks;
-import org.quorate.app.theme.Theme;
+import org.quorate.app.widget.theme.Theme;
 import org.quorate.model.Design;
 import org.quorate.model.VirtualMachine;
 import org.quorate.rules.Checker;

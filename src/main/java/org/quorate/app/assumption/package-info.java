@@ -1,5 +1,0 @@
-/// What nobody has said of a cluster, and the fields in which it can be told.
-@NullMarked
-package org.quorate.app.assumption;
-
-import org.jspecify.annotations.NullMarked;

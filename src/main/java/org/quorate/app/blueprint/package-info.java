@@ -1,5 +1,0 @@
-/// The Blueprints dialog.
-@NullMarked
-package org.quorate.app.blueprint;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The Cable… dialog.
-@NullMarked
-package org.quorate.app.cabling;
-
-import org.jspecify.annotations.NullMarked;

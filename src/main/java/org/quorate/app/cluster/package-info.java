@@ -1,5 +1,0 @@
-/// The Cluster view in the window: pointer, keys and commands.
-@NullMarked
-package org.quorate.app.cluster;
-
-import org.jspecify.annotations.NullMarked;

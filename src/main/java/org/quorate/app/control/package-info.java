@@ -1,5 +1,0 @@
-/// Buttons, icons and labels as every part of the window makes them.
-@NullMarked
-package org.quorate.app.control;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,63 @@
+package org.quorate.app.dialog.finder;
+
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.quorate.model.Clone;
+import org.quorate.model.ClusterNode;
+import org.quorate.model.Element;
+import org.quorate.model.Group;
+import org.quorate.model.Host;
+import org.quorate.model.Primitive;
+import org.quorate.model.Term;
+
+/// Fields of the inspector that "Find or run" can open.
+public enum InspectorField {
+    CLUSTER_PROPERTIES("Cluster properties", "properties"),
+    RESOURCE_DEFAULTS("Resource defaults", "resourceDefaults"),
+    OPERATION_DEFAULTS("Operation defaults", "operationDefaults"),
+    COROSYNC_LINKS("Corosync links", "links"),
+    SBD("SBD", "sbd"),
+    FAILOVER_TIME("Failover time", "failOver"),
+    BMC("BMC", "controller", Host.class::isInstance),
+    NODE_ATTRIBUTES("Node attributes", "attributes", ClusterNode.class::isInstance),
+    CAPACITY("Capacity", "utilization", ClusterNode.class::isInstance),
+    RESOURCE_TYPE("Type", "resource-type", InspectorField::isService),
+    ALLOWED_NODES("Allowed nodes", "allowed-nodes", InspectorField::isService),
+    COLOCATED_WITH("Colocated with", "colocated-with", InspectorField::isService),
+    STARTS_AFTER("Starts after", "starts-after", InspectorField::isService),
+    UTILIZATION("Utilization", "utilization", element -> element instanceof Primitive primitive && !primitive.isFenceDevice());
+
+    private final String title;
+    private final String component;
+    private final @Nullable Predicate<Element> owner;
+
+    InspectorField(String title, String component) {
+        this(title, component, null);
+    }
+
+    InspectorField(String title, String component, @Nullable Predicate<Element> owner) {
+        this.title = title;
+        this.component = component;
+        this.owner = owner;
+    }
+
+    private static boolean isService(Element element) {
+        return element instanceof Primitive primitive ? Term.of(primitive) == Term.SERVICE && primitive.machine().isEmpty()
+                : element instanceof Group || element instanceof Clone;
+    }
+
+    public String title() {
+        return title;
+    }
+
+    /// The record component that the field edits, or the id of a resource control.
+    public String component() {
+        return component;
+    }
+
+    /// Tests whether an object has this field. Empty for a field of the design itself.
+    public Optional<Predicate<Element>> owner() {
+        return Optional.ofNullable(owner);
+    }
+}

@@ -1,5 +1,0 @@
-/// Shows why a resource runs on a node or is stopped, in the inspector and in what-if.
-@NullMarked
-package org.quorate.app.explain;
-
-import org.jspecify.annotations.NullMarked;

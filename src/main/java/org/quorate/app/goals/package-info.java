@@ -1,1 +1,0 @@
-package org.quorate.app.goals;

@@ -1,5 +1,0 @@
-/// Shows the changes that meet a missed goal.
-@NullMarked
-package org.quorate.app.goals.remedy;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Shows an editable table and handles its keys, clipboard and fill handle.
-@NullMarked
-package org.quorate.app.grid;
-
-import org.jspecify.annotations.NullMarked;

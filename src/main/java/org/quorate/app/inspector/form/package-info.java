@@ -1,5 +1,0 @@
-/// The forms by which every field of a design is edited.
-@NullMarked
-package org.quorate.app.inspector.form;
-
-import org.jspecify.annotations.NullMarked;

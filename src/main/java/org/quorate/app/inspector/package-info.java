@@ -1,5 +1,0 @@
-/// The panel that shows what is selected and lets it be edited: forms, made of editors.
-@NullMarked
-package org.quorate.app.inspector;
-
-import org.jspecify.annotations.NullMarked;

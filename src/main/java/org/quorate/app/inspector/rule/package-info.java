@@ -1,5 +1,0 @@
-/// The text field for a location rule in pcs syntax.
-@NullMarked
-package org.quorate.app.inspector.rule;
-
-import org.jspecify.annotations.NullMarked;

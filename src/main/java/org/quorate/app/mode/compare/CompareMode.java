@@ -1,0 +1,442 @@
+package org.quorate.app.mode.compare;
+
+import atlantafx.base.controls.Spacer;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import javafx.application.Platform;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.value.ObservableValue;
+import javafx.event.EventHandler;
+import javafx.scene.control.Button;
+import javafx.scene.control.ComboBox;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.HBox;
+import org.quorate.app.action.Actions;
+import org.quorate.app.action.Command;
+import org.quorate.app.action.Handler;
+import org.quorate.app.action.Topic;
+import org.quorate.app.dialog.Dialogs;
+import org.quorate.app.dialog.FileProblems;
+import org.quorate.app.document.DesignSession;
+import org.quorate.app.files.DesignStore;
+import org.quorate.app.files.Opened;
+import org.quorate.app.mode.Mode;
+import org.quorate.app.panel.preview.PreviewPanel;
+import org.quorate.app.panel.status.StatusItems;
+import org.quorate.app.shell.WindowFrame;
+import org.quorate.app.task.RunningTask;
+import org.quorate.app.task.Tasks;
+import org.quorate.app.view.canvas.CanvasView;
+import org.quorate.app.widget.control.Buttons;
+import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.theme.Theme;
+import org.quorate.diff.Comparison;
+import org.quorate.export.change.ObjectChange;
+import org.quorate.model.Design;
+import org.quorate.model.ElementId;
+import org.quorate.model.edit.Edit;
+import org.quorate.rules.Checker;
+
+/// The window while two designs are compared: puts its parts together, enters and leaves.
+public final class CompareMode implements Mode {
+
+    private static final double WIDTH = 0.37;
+
+    private final DesignSession session;
+    private final DesignStore store;
+    private final Tasks tasks;
+    private final Function<Design, Checker> checker;
+    private final Actions actions;
+    private final WindowFrame frame;
+    private final CanvasView canvas;
+    private final Dialogs dialogs;
+    private final Versions versions;
+    private final CompareView view;
+    private final BiConsumer<Opened, Opened> report;
+    private final BooleanProperty returnable = new SimpleBooleanProperty();
+    private final BooleanProperty offered = new SimpleBooleanProperty();
+    private final DifferenceList byConsequence =
+            new DifferenceList("by-consequence", "By impact", Lines::byConsequence, true, this::choose, foot());
+    private final DifferenceList byObject = new DifferenceList("by-object", "By object", Lines::byObject, false, this::choose, foot());
+    private final DifferenceList byLine =
+            new DifferenceList("by-file-line", "By file line", Lines::byFileLine, false, this::choose, foot());
+    private final List<DifferenceList> lists = List.of(byConsequence, byObject, byLine);
+    private final EventHandler<KeyEvent> keys = this::pressed;
+    private Optional<Compared> compared = Optional.empty();
+    /// the same with all that an import offers, also what the user leaves
+    private Optional<Compared> whole = Optional.empty();
+    private Optional<ObjectChange> chosen = Optional.empty();
+    private Optional<RunningTask> work = Optional.empty();
+    private Pair last;
+    private boolean on;
+    private boolean listing;
+    private boolean isProposal;
+
+    private Optional<Offer> offer = Optional.empty();
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+
+    /// An imported design, which nothing is taken from before the user says so.
+    private record Offer(String name, Decisions decisions, Runnable taken) {
+    }
+
+    /// What is compared.
+    private record Pair(Version before, Version now) {
+    }
+
+    /// What of the window a comparison needs.
+    ///
+    /// @param checker by which a design is judged
+    /// @param save    asks for a file and writes a script to it
+    /// @param report  asks for a file and writes there what has changed since the first design
+    public record Window(WindowFrame frame, CanvasView canvas, Dialogs dialogs, ObservableValue<Theme> theme,
+            Function<Design, Checker> checker,
+            Consumer<PreviewPanel.Save> save, BiConsumer<Opened, Opened> report) {
+    }
+
+    public CompareMode(DesignSession session, DesignStore store, Tasks tasks, Actions actions, Window window) {
+        this.session = session;
+        this.store = store;
+        this.tasks = tasks;
+        this.actions = actions;
+        checker = window.checker();
+        frame = window.frame();
+        canvas = window.canvas();
+        dialogs = window.dialogs();
+        report = window.report();
+        versions = new Versions(store, dialogs);
+        last = new Pair(versions.screen(), versions.screen());
+        view = new CompareView(window.theme(), new ScriptPane(dialogs, this::choose, window.save()),
+                new CompareView.Requests(this::versionsChosen, this::choose, this::looked, this::leave));
+        session.listen((_, _) -> {
+            if (isProposal) {
+                leave();
+            } else if (on && (isOnScreen(view.before()) || isOnScreen(view.now()))) {
+                compare(false);
+            }
+        });
+    }
+
+    private void looked() {
+        if (on) {
+            canvas.lend(Optional.of(view));
+        }
+    }
+
+    private HBox foot() {
+        Button takeBack = Buttons.of("Revert selected", "mdi2u-undo", this::takeBack);
+        takeBack.setId("take-back");
+        takeBack.disableProperty().bind(returnable.not());
+        takeBack.visibleProperty().bind(offered.not());
+        takeBack.managedProperty().bind(offered.not());
+        Button report = Buttons.of("Create report…", "mdi2f-file-document-outline", this::report);
+        report.setId("compare-report");
+        HBox foot = new HBox(takeBack, report, new Spacer(), Labels.of("F8: next difference", "muted"));
+        foot.getStyleClass().add("compare-foot");
+        return foot;
+    }
+
+    /// Of the later design, with what has changed.
+    private void report() {
+        compared.ifPresent(result -> report.accept(result.earlier().file(), result.later().file()));
+    }
+
+    public void bind() {
+        actions.bind(Command.COMPARE, Handler.toggle(() -> on, () -> {
+            if (on) {
+                leave();
+            } else {
+                versions.saved().or(versions::imported).or(versions::ask).ifPresent(before -> compare(before, versions.screen()));
+            }
+        }));
+    }
+
+    @Override
+    public boolean isOn() {
+        return on;
+    }
+
+    @Override
+    public Optional<String> titleSuffix() {
+        return Optional.of("Compare");
+    }
+
+    @Override
+    public boolean isBusy() {
+        return work.isPresent();
+    }
+
+    /// Shows what differs between the design's file as it is now and the window.
+    public void compareWithFile() {
+        versions.saved().ifPresent(this::compareWith);
+    }
+
+    /// Shows what an import would change, and makes those changes that are wanted when the user says so.
+    ///
+    /// @param name    of what was imported
+    /// @param merged  the present design with what was imported
+    /// @param remarks what is worth knowing about the file
+    /// @param taken   runs when the user says so
+    public void offer(String name, Design merged, List<String> remarks, Runnable taken) {
+        leave();
+        Version imported = new Version(name + ", imported", () -> Opened.fresh(merged, List.of()));
+        offer = Optional.of(new Offer(name, new Decisions(this::preview), taken));
+        view.ask(Optional.of(new CompareView.Question(
+                "Import " + name + " into this design? Data that the import does not contain, such as racks and power, is kept.", remarks,
+                "Import", "mdi2i-import", this::takeOver)));
+        lists.forEach(list -> list.decide(offer.map(Offer::decisions)));
+        versions.add(imported);
+        compare(versions.screen(), imported);
+        versions.remove(imported);
+    }
+
+    /// Shows what an edit would change, and commits all of it as one step when the user agrees.
+    public void propose(Edit edit, List<String> remarks) {
+        leave();
+        Design changed = edit.apply(session.design());
+        Version proposed = new Version("changed design", () -> Opened.fresh(changed, List.of()));
+        isProposal = true;
+        view.ask(Optional.of(new CompareView.Question(edit.label() + "?", remarks, "Apply", "mdi2c-check", () -> {
+            leave();
+            session.commit(edit);
+        })));
+        versions.add(proposed);
+        compare(versions.screen(), proposed);
+        versions.remove(proposed);
+    }
+
+    /// Drawing, consequences and script are those of what has been chosen.
+    private void preview() {
+        offer.ifPresent(wanted -> whole.ifPresent(all -> {
+            Design design = wanted.decisions().apply(all.comparison());
+            run(() -> all.earlier().file(), () -> Opened.fresh(design, List.of()), result -> showAndReason(result, false));
+        }));
+    }
+
+    private void takeOver() {
+        offer.ifPresent(wanted -> whole.ifPresent(result -> {
+            Design design = wanted.decisions().apply(result.comparison());
+            leave();
+            wanted.taken().run();
+            session.commit(Edit.of("Import " + wanted.name(), _ -> design));
+            session.markImported();
+        }));
+    }
+
+    /// Shows what somebody else has changed, or edits that are not saved yet.
+    ///
+    /// @param other what the window is compared with
+    public void compareWith(Version other) {
+        compare(other, versions.screen());
+    }
+
+    @Override
+    public void listen(Runnable listener) {
+        listeners.add(listener);
+    }
+
+    private void tell() {
+        listeners.forEach(Runnable::run);
+    }
+
+    /// What differs, in words; empty while nothing is compared.
+    @Override
+    public List<StatusItems.Line> status() {
+        return compared.filter(_ -> on).map(Compared::comparison).map(Tally::lines).orElse(List.of());
+    }
+
+    private void compare(Version before, Version now) {
+        enter();
+        list(before, now);
+        compare(true);
+    }
+
+    private void list(Version before, Version now) {
+        listing = true;
+        List.of(view.before(), view.now()).forEach(choice -> choice.getItems().setAll(versions.all()));
+        select(view.before(), before);
+        select(view.now(), now);
+        last = new Pair(view.before().getValue(), view.now().getValue());
+        listing = false;
+    }
+
+    private static void select(ComboBox<Version> choice, Version wanted) {
+        choice.setValue(choice.getItems().stream().filter(version -> version.origin().equals(wanted.origin())).findFirst().orElse(wanted));
+    }
+
+    private void versionsChosen() {
+        if (listing) {
+            return;
+        }
+        Version before = view.before().getValue();
+        Version now = view.now().getValue();
+        if (versions.isAnother(before) || versions.isAnother(now)) {
+            // JavaFX throws if the items of a list are replaced while it handles a click on one of them.
+            Platform.runLater(() -> askForFile(before, now));
+        } else {
+            last = new Pair(before, now);
+            compare(true);
+        }
+    }
+
+    private void askForFile(Version before, Version now) {
+        Optional<Version> file = on ? versions.ask() : Optional.empty();
+        if (file.isEmpty()) {
+            list(last.before(), last.now());
+            return;
+        }
+        list(versions.isAnother(before) ? file.get() : before, versions.isAnother(now) ? file.get() : now);
+        compare(true);
+    }
+
+    private boolean isOnScreen(ComboBox<Version> choice) {
+        return choice.getValue() == versions.screen();
+    }
+
+    private Version.Source source(ComboBox<Version> choice) {
+        Opened present = store.present();
+        return isOnScreen(choice) ? () -> present : choice.getValue().source();
+    }
+
+    /// @param fresh whether other designs are compared than before
+    private void compare(boolean fresh) {
+        run(source(view.before()), source(view.now()), result -> {
+            whole = Optional.of(result);
+            showAndReason(result, fresh);
+            offer.filter(wanted -> wanted.decisions().keepsAny()).ifPresent(_ -> preview());
+        });
+    }
+
+    private void run(Version.Source before, Version.Source now, Consumer<Compared> then) {
+        work.ifPresent(RunningTask::cancel);
+        view.begin();
+        work = Optional.of(tasks.run("Comparing", _ -> {
+            Opened later = now.read();
+            return Compared.of(before.read(), later, checker.apply(later.design()));
+        }, then, this::failed));
+    }
+
+    /// Looks for what each consequence comes from, while the rest can be read already.
+    private void showAndReason(Compared result, boolean fresh) {
+        show(result, fresh);
+        work = Optional
+                .of(tasks.run("Finding causes", progress -> result.with(result.comparison().reasons(progress::isCancelled)), full -> {
+                    work = Optional.empty();
+                    show(full, false);
+                }, this::failed));
+    }
+
+    private void failed(Exception failure) {
+        work = Optional.empty();
+        leave();
+        dialogs.tell("The designs cannot be compared.", FileProblems.of(failure));
+    }
+
+    private void show(Compared result, boolean fresh) {
+        compared = Optional.of(result);
+        view.show(result, fresh);
+        lists.forEach(list -> list.show(list == byConsequence ? result : whole.orElse(result)));
+        if (fresh) {
+            byConsequence.takeFocus();
+        }
+        mark(chosen.flatMap(result::again));
+        tell();
+    }
+
+    private void choose(ObjectChange change) {
+        mark(Optional.of(change));
+    }
+
+    /// The innermost element of which something is to be said.
+    private void choose(Collection<ElementId> elements) {
+        List<ObjectChange> changes = compared.map(Compared::comparison).map(Comparison::all).orElse(List.of());
+        elements.stream().flatMap(id -> changes.stream().filter(change -> ChangeLines.key(change).equals(id))).findFirst()
+                .ifPresent(this::choose);
+    }
+
+    private void mark(Optional<ObjectChange> change) {
+        chosen = change;
+        view.mark(change);
+        lists.forEach(list -> list.mark(change));
+        returnable.set(change.isPresent() && isOnScreen(view.now()));
+        offered.set(offer.isPresent() || isProposal);
+    }
+
+    private void step(int step) {
+        List<ObjectChange> all = byConsequence.inOrder();
+        if (!all.isEmpty()) {
+            int at = chosen.map(all::indexOf).orElse(-1);
+            choose(all.get(at < 0 ? step > 0 ? 0 : all.size() - 1 : Math.floorMod(at + step, all.size())));
+        }
+    }
+
+    private void takeBack() {
+        chosen.ifPresent(change -> compared.ifPresent(result -> {
+            List<ObjectChange> all = byConsequence.inOrder();
+            int next = all.indexOf(change) + 1;
+            chosen = next < all.size() ? Optional.of(all.get(next)) : Optional.empty();
+            session.commit(result.comparison().takingBack(change));
+            session.markImported();
+        }));
+    }
+
+    private void enter() {
+        if (!on) {
+            actions.find(Command.WHAT_IF_MODE).filter(whatIf -> whatIf.onProperty().get()).ifPresent(whatIf -> whatIf.run());
+            on = true;
+            frame.lend(view, List.copyOf(lists), WIDTH);
+            frame.getScene().addEventFilter(KeyEvent.KEY_PRESSED, keys);
+            actions.allow(this, this::isAllowed);
+            actions.refresh();
+        }
+    }
+
+    /// Shows the canvas again.
+    public void leave() {
+        if (on) {
+            on = false;
+            work.ifPresent(RunningTask::cancel);
+            work = Optional.empty();
+            chosen = Optional.empty();
+            compared = Optional.empty();
+            whole = Optional.empty();
+            offer = Optional.empty();
+            isProposal = false;
+            view.ask(Optional.empty());
+            lists.forEach(list -> list.decide(Optional.empty()));
+            frame.getScene().removeEventFilter(KeyEvent.KEY_PRESSED, keys);
+            frame.takeBack();
+            canvas.lend(Optional.empty());
+            actions.allow(this, _ -> true);
+            actions.refresh();
+            tell();
+        }
+    }
+
+    /// What works on the canvas has to wait, and with an import whatever else changes the design.
+    private boolean isAllowed(Command command) {
+        return command.topic() != Topic.INSERT && command.topic() != Topic.ARRANGE && command.topic() != Topic.WHAT_IF
+                && switch (command) {
+                    case PASTE_COMMANDS, MAKE_CLONE, MAKE_PROMOTABLE, MAKE_SINGLE, MAKE_VM, MAKE_HOST -> false;
+                    case CUT, PASTE, DUPLICATE, DUPLICATE_SEVERAL, RENAME, DELETE, APPLY_FIX, FIT_SELECTION -> false;
+                    case UNDO, REDO -> offer.isEmpty();
+                    default -> true;
+                };
+    }
+
+    private void pressed(KeyEvent event) {
+        switch (event.getCode()) {
+            case F8 -> step(event.isShiftDown() ? -1 : 1);
+            case ESCAPE -> leave();
+            default -> {
+                return;
+            }
+        }
+        event.consume();
+    }
+}

@@ -1,0 +1,296 @@
+package org.quorate.app.mode.compare;
+
+import atlantafx.base.controls.Spacer;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javafx.beans.value.ObservableValue;
+import javafx.css.PseudoClass;
+import javafx.geometry.Orientation;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.Label;
+import javafx.scene.control.SplitPane;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+import org.controlsfx.control.SegmentedButton;
+import org.quorate.app.view.canvas.Lens;
+import org.quorate.app.view.canvas.state.Viewport;
+import org.quorate.app.widget.control.Buttons;
+import org.quorate.app.widget.control.Icons;
+import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.theme.Theme;
+import org.quorate.drawing.Difference;
+import org.quorate.drawing.Drawing;
+import org.quorate.export.change.ObjectChange;
+import org.quorate.layout.Rect;
+import org.quorate.model.ElementId;
+
+/// What stands in the place of the canvas: which designs are compared, their drawings, and the script below.
+final class CompareView extends BorderPane implements Lens {
+
+    /// of the height, for the drawings
+    private static final double SHARE = 0.58;
+    private static final double SHARE_WHERE_LOW = 0.62;
+    private static final double LOW = 700;
+    private static final PseudoClass STALE = PseudoClass.getPseudoClass("stale");
+
+    private final ComboBox<Version> before = versions("compare-before");
+    private final ComboBox<Version> now = versions("compare-now");
+    private final ComparedCanvas one;
+    private final ComparedCanvas other;
+    private final HBox canvases;
+    private final Label same = Labels.wrapped("");
+    private final VBox upper;
+    private final SplitPane split;
+    private final ScriptPane script;
+    private final Requests requests;
+    private final HBox question = new HBox();
+    private Look look = Look.OVER;
+    private Optional<Compared> shown = Optional.empty();
+
+    /// How the two designs are shown.
+    enum Look {
+        OVER("Overlay"), BESIDE("Side by side"), BEFORE("Before"), NOW("Now");
+
+        private final String title;
+
+        Look(String title) {
+            this.title = title;
+        }
+    }
+
+    /// What the view asks for.
+    ///
+    /// @param versions another one was chosen
+    /// @param choose   something was clicked in a drawing
+    /// @param looked   another part of the drawings is looked at
+    /// @param leave    the comparison is to end
+    record Requests(Runnable versions, Consumer<Collection<ElementId>> choose, Runnable looked, Runnable leave) {
+    }
+
+    CompareView(ObservableValue<Theme> theme, ScriptPane script, Requests requests) {
+        this.script = script;
+        this.requests = requests;
+        one = new ComparedCanvas("compare-canvas", theme, this::looked, requests.choose()::accept);
+        other = new ComparedCanvas("compare-canvas-now", theme, this::looked, requests.choose()::accept);
+        canvases = new HBox(one);
+        canvases.getStyleClass().add("compare-canvases");
+        HBox.setHgrow(one, Priority.ALWAYS);
+        HBox.setHgrow(other, Priority.ALWAYS);
+        before.setOnAction(_ -> requests.versions().run());
+        now.setOnAction(_ -> requests.versions().run());
+        VBox.setVgrow(canvases, Priority.ALWAYS);
+        same.setId("compare-same");
+        same.setVisible(false);
+        same.setManaged(false);
+        same.setMaxWidth(Double.MAX_VALUE);
+        same.getStyleClass().addAll("export-state", "complete");
+        upper = new VBox(same, canvases, legend());
+        upper.setMinHeight(0);
+        split = new SplitPane(upper, script);
+        split.setOrientation(Orientation.VERTICAL);
+        share();
+        question.setId("compare-question");
+        question.getStyleClass().addAll("notice-bar", "compare-question");
+        setTop(new VBox(head(requests.leave()), question));
+        ask(Optional.empty());
+        setCenter(split);
+        setId("compare");
+        split.heightProperty().subscribe((before, now) -> {
+            if (before.doubleValue() == 0 || before.doubleValue() < LOW != now.doubleValue() < LOW) {
+                share();
+            }
+        });
+    }
+
+    private void share() {
+        split.setDividerPositions(split.getHeight() > 0 && split.getHeight() < LOW ? SHARE_WHERE_LOW : SHARE);
+    }
+
+    /// What is to be decided with the comparison.
+    ///
+    /// @param remarks what has to be known for it
+    /// @param yes     runs when the user agrees
+    record Question(String text, List<String> remarks, String verb, String icon, Runnable yes) {
+    }
+
+    /// Asks above the drawings; nothing: no longer.
+    void ask(Optional<Question> asked) {
+        question.setVisible(asked.isPresent());
+        question.setManaged(asked.isPresent());
+        // The answer applies to the two designs that the question is about.
+        before.setDisable(asked.isPresent());
+        now.setDisable(asked.isPresent());
+        asked.ifPresent(about -> {
+            Label text = Labels.wrapped(about.text() + (about.remarks().isEmpty() ? "" : "\n" + String.join("\n", about.remarks())));
+            text.setMaxWidth(Double.MAX_VALUE);
+            HBox.setHgrow(text, Priority.ALWAYS);
+            Button yes = Buttons.of(about.verb(), about.icon(), about.yes());
+            yes.setId("compare-" + about.verb().toLowerCase(Locale.ROOT));
+            yes.getStyleClass().add("accent");
+            yes.setMinWidth(Region.USE_PREF_SIZE);
+            Button no = Buttons.of("Cancel", requests.leave());
+            no.setMinWidth(Region.USE_PREF_SIZE);
+            question.getChildren().setAll(text, yes, no);
+        });
+    }
+
+    private static ComboBox<Version> versions(String id) {
+        ComboBox<Version> choice = new ComboBox<>();
+        choice.setId(id);
+        choice.setMaxWidth(240);
+        choice.setMinWidth(60);
+        return choice;
+    }
+
+    private HBox head(Runnable leave) {
+        SegmentedButton looks = new SegmentedButton();
+        looks.getStyleClass().add("segments");
+        for (Look each : Look.values()) {
+            ToggleButton button = new ToggleButton(each.title);
+            button.setId("compare-" + each.name().toLowerCase(java.util.Locale.ROOT));
+            button.getStyleClass().setAll("segment");
+            button.setMinWidth(Region.USE_PREF_SIZE);
+            button.setSelected(each == look);
+            button.setOnAction(_ -> {
+                button.setSelected(true);
+                use(each);
+            });
+            looks.getButtons().add(button);
+        }
+        Button out = Buttons.icon("compare-leave", "mdi2c-close", "Close comparison  Esc", leave);
+        HBox head = new HBox(least(Labels.of("Before", "muted")), before, least(Labels.of("Now", "muted")), now, new Spacer(), looks, out);
+        head.getStyleClass().add("compare-head");
+        return head;
+    }
+
+    private static Label least(Label label) {
+        label.setMinWidth(Region.USE_PREF_SIZE);
+        return label;
+    }
+
+    private static HBox legend() {
+        HBox legend = new HBox();
+        legend.getStyleClass().add("compare-legend");
+        for (Difference difference : List.of(Difference.ADDED, Difference.REMOVED, Difference.CHANGED, Difference.MOVED)) {
+            Node sign = LineView.sign(difference);
+            Label label = new Label(switch (difference) {
+                case ADDED -> "added";
+                case REMOVED -> "removed (at old position)";
+                case CHANGED -> "changed";
+                case MOVED -> "moved (old position dashed)";
+            }, sign);
+            legend.getChildren().add(label);
+        }
+        return legend;
+    }
+
+    ComboBox<Version> before() {
+        return before;
+    }
+
+    ComboBox<Version> now() {
+        return now;
+    }
+
+    private void use(Look wanted) {
+        if (wanted != look) {
+            look = wanted;
+            canvases.getChildren()
+                    .setAll(look == Look.BESIDE ? List.of(captioned(Look.BEFORE, one), captioned(Look.NOW, other)) : List.of(one));
+            draw();
+            one.fitNext();
+        }
+    }
+
+    private static VBox captioned(Look what, ComparedCanvas canvas) {
+        Label caption = Labels.of(what.title, "strong", "compare-caption");
+        caption.setMaxWidth(Double.MAX_VALUE);
+        VBox half = new VBox(caption, canvas);
+        half.setMinWidth(0);
+        half.setPrefWidth(1);
+        VBox.setVgrow(canvas, Priority.ALWAYS);
+        HBox.setHgrow(half, Priority.ALWAYS);
+        return half;
+    }
+
+    /// The designs are being read and compared.
+    void begin() {
+        pseudoClassStateChanged(STALE, true);
+    }
+
+    /// @param fresh whether other designs are compared than before
+    void show(Compared compared, boolean fresh) {
+        shown = Optional.of(compared);
+        pseudoClassStateChanged(STALE, false);
+        draw();
+        script.show(compared);
+        boolean isSame = compared.comparison().isSame();
+        same.setVisible(isSame);
+        same.setManaged(isSame);
+        if (isSame == split.getItems().contains(script)) {
+            split.getItems().setAll(isSame ? List.of(upper) : List.of(upper, script));
+            share();
+        }
+        same.setGraphic(compared.comparison().paperwork().isEmpty() ? Icons.verdict(true) : Icons.of("mdi2s-swap-horizontal"));
+        same.setText(compared.comparison().sameness());
+        if (fresh) {
+            one.fitNext();
+        }
+    }
+
+    private void draw() {
+        shown.map(Compared::pictures).ifPresent(pictures -> {
+            Drawing first = switch (look) {
+                case OVER -> pictures.over();
+                case BESIDE, BEFORE -> pictures.before();
+                case NOW -> pictures.after();
+            };
+            Rect own = first.scene().arrangement().bounds();
+            // Side by side, both halves show the same area.
+            Rect whole = look == Look.BESIDE ? own.union(pictures.after().scene().arrangement().bounds()) : own;
+            one.show(first, whole);
+            other.show(pictures.after(), whole);
+        });
+    }
+
+    private void looked(Viewport viewport) {
+        if (look == Look.BESIDE) {
+            if (!one.viewport().equals(viewport)) {
+                one.follow(viewport);
+            } else {
+                other.follow(viewport);
+            }
+        }
+        requests.looked().run();
+    }
+
+    @Override
+    public Viewport viewport() {
+        return one.viewport();
+    }
+
+    @Override
+    public void look(Viewport next) {
+        one.tell(next);
+    }
+
+    @Override
+    public void fit() {
+        one.fitNext();
+    }
+
+    void mark(Optional<ObjectChange> change) {
+        one.mark(change.flatMap(ObjectChange::element));
+        other.mark(change.flatMap(ObjectChange::element));
+        script.mark(change);
+    }
+}

@@ -1,0 +1,178 @@
+package org.quorate.app.mode.compare;
+
+import atlantafx.base.controls.Spacer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.Tooltip;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import org.fxmisc.flowless.VirtualizedScrollPane;
+import org.jspecify.annotations.Nullable;
+import org.quorate.app.dialog.Dialogs;
+import org.quorate.app.panel.preview.Highlight;
+import org.quorate.app.panel.preview.PreviewPanel;
+import org.quorate.app.panel.preview.ScriptView;
+import org.quorate.app.panel.preview.Unsafe;
+import org.quorate.app.widget.control.Buttons;
+import org.quorate.app.widget.control.Copied;
+import org.quorate.app.widget.control.Icons;
+import org.quorate.app.widget.control.Labels;
+import org.quorate.diff.Hazard;
+import org.quorate.export.change.ObjectChange;
+import org.quorate.export.change.ValueChange;
+import org.quorate.finding.LeftOut;
+import org.quorate.model.ElementId;
+import org.quorate.text.Names;
+import org.quorate.text.Sentence;
+import org.quorate.text.Titles;
+
+/// The script that leads from the earlier design to the later one, below what hands must do.
+final class ScriptPane extends VBox {
+
+    /// letters of a line above the script, which needs the room; work for hands has two
+    private static final int LINE = 120;
+
+    private final Dialogs dialogs;
+    private final Consumer<PreviewPanel.Save> save;
+    private final Consumer<Collection<ElementId>> choose;
+    /// made for the first comparison, since it takes long
+    private @Nullable ScriptView script;
+    private final Label hands = state("compare-hands", "mdi2h-hand-back-right-outline", "told");
+    private final Label wrong = state("compare-errors", "mdi2a-alert-octagon", "wrong");
+    private final Label unsafe = state("compare-unsafe", "mdi2a-alert", "incomplete");
+    private final Label stops = state("compare-interruptions", "mdi2r-restart", "incomplete");
+    private final Button copy = Buttons.of("Copy", "mdi2c-content-copy", this::copy);
+    private final Button write = Buttons.of("Save…", "mdi2c-content-save-outline", this::save);
+    private Optional<Compared> shown = Optional.empty();
+
+    /// @param choose gets what a clicked line speaks of
+    /// @param save   asks for a file and writes the script to it
+    ScriptPane(Dialogs dialogs, Consumer<Collection<ElementId>> choose, Consumer<PreviewPanel.Save> save) {
+        this.dialogs = dialogs;
+        this.save = save;
+        this.choose = choose;
+        write.getStyleClass().add("accent");
+        write.setId("compare-save");
+        HBox head = new HBox(Labels.of("Change script", "pane-title"), new Spacer(), copy, write);
+        head.getStyleClass().add("compare-script-head");
+        getChildren().addAll(head, stops, unsafe, wrong, hands);
+        getStyleClass().add("compare-script-pane");
+        setMinHeight(0);
+    }
+
+    private ScriptView script() {
+        ScriptView present = script;
+        if (present == null) {
+            present = new ScriptView("compare-script", choose,
+                    line -> Optional.of(ChangeLines.sign(line).map(LineView::sign).orElseGet(LineView::blank)));
+            script = present;
+            VirtualizedScrollPane<ScriptView> scroll = new VirtualizedScrollPane<>(present);
+            VBox.setVgrow(scroll, Priority.ALWAYS);
+            getChildren().add(scroll);
+        }
+        return present;
+    }
+
+    private static Label state(String id, String icon, String style) {
+        Label label = new Label("", Icons.of(icon));
+        label.setId(id);
+        label.getStyleClass().addAll("export-state", style);
+        label.setMaxWidth(Double.MAX_VALUE);
+        label.setWrapText(true);
+        label.setMinHeight(USE_PREF_SIZE);
+        label.setVisible(false);
+        label.setManaged(false);
+        return label;
+    }
+
+    void show(Compared compared) {
+        boolean fresh = !compared.shown().text().equals(script().getText());
+        shown = Optional.of(compared);
+        script().show(compared.shown(), Highlight.SHELL);
+        if (fresh) {
+            script().scroll(ChangeLines.first(compared.shown().text()) - 2);
+        }
+        tell(hands, "Manual steps (not in the script): ", hands(compared),
+                compared.script().leftOut().stream().map(LeftOut::message).toList());
+        tell(stops, "", compared.comparison().interruptions(), compared.comparison().interruptions());
+        tell(wrong, "Errors in the new design: ", compared.comparison().errors(), compared.comparison().errors());
+        List<String> hazards = compared.comparison().hazards().stream().map(Hazard::told).toList();
+        tell(unsafe, "Risks during the change: ", hazards, hazards);
+        copy.setDisable(compared.comparison().isSame());
+        write.setDisable(compared.comparison().isSame());
+    }
+
+    /// What is done with each thing of the machine room, without all of its values, and what else no command does.
+    private static List<String> hands(Compared compared) {
+        List<ObjectChange> room =
+                compared.comparison().changes().stream().filter(change -> change.part() == ObjectChange.Part.MACHINE_ROOM).toList();
+        Set<Optional<ElementId>> said = room.stream().map(ObjectChange::element).collect(Collectors.toSet());
+        Stream<LeftOut> rest = compared.script().leftOut().stream().filter(left -> !said.contains(left.element()));
+        return Stream.concat(room.stream().map(ScriptPane::hands).map(Titles::brief), rest.map(LeftOut::message)).toList();
+    }
+
+    static String hands(ObjectChange change) {
+        return switch (change.kind()) {
+            case ADDED -> change.title() + " is added";
+            case REMOVED -> change.title() + " is removed";
+            case CHANGED -> {
+                Optional<ValueChange> move = LineView.place(change).filter(place -> place.after().isPresent());
+                List<String> rest =
+                        change.values().stream().filter(value -> !move.equals(Optional.of(value))).map(ValueChange::name).toList();
+                yield change.title() + Stream.concat(move.flatMap(ValueChange::after).map(place -> " moves to " + place).stream(),
+                        rest.isEmpty() ? Stream.empty() : Stream.of(" has changed settings (%s)".formatted(Names.listed(rest))))
+                        .collect(Collectors.joining(" and"));
+            }
+        };
+    }
+
+    /// @param all what the tooltip says
+    private void tell(Label label, String title, List<String> sentences, List<String> all) {
+        label.setVisible(!sentences.isEmpty());
+        label.setManaged(!sentences.isEmpty());
+        label.setText(title + said(sentences, (label == hands ? 2 * LINE : LINE) - title.length()));
+        Tooltip tooltip = new Tooltip(String.join("\n", all));
+        tooltip.setWrapText(true);
+        tooltip.setMaxWidth(700);
+        label.setTooltip(tooltip);
+    }
+
+    /// As many whole sentences as there is room for, one at least; the others are counted.
+    static String said(List<String> sentences, int letters) {
+        List<String> said = new ArrayList<>();
+        int left = letters;
+        for (String sentence : sentences) {
+            left -= sentence.length() + 2;
+            if (left >= 0 || said.isEmpty()) {
+                said.add(Sentence.withoutStop(sentence));
+            }
+        }
+        return String.join("; ", said) + (said.size() < sentences.size() ? "; and " + (sentences.size() - said.size()) + " more" : "");
+    }
+
+    void mark(Optional<ObjectChange> change) {
+        script().mark(change.map(ChangeLines::key).map(Set::of).orElse(Set.of()));
+    }
+
+    private void copy() {
+        whenSafe(compared -> Copied.text(compared.script().text()));
+    }
+
+    private void save() {
+        whenSafe(compared -> save
+                .accept(new PreviewPanel.Save("change.sh", compared.script().text(), true, compared.comparison().errors())));
+    }
+
+    private void whenSafe(Consumer<Compared> use) {
+        shown.filter(compared -> Unsafe.isAllowed(compared.comparison().hazards(), dialogs)).ifPresent(use);
+    }
+}

@@ -1,0 +1,59 @@
+package org.quorate.app.mode.compare;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.app.panel.status.StatusItems.Line;
+import org.quorate.app.widget.finding.Severities;
+import org.quorate.diff.Comparison;
+import org.quorate.drawing.Difference;
+import org.quorate.finding.Severity;
+import org.quorate.text.Count;
+
+/// How much differs, for the status bar.
+final class Tally {
+
+    private Tally() {
+    }
+
+    static List<Line> lines(Comparison comparison) {
+        return List.of(differences(comparison), consequences(comparison), moves(comparison));
+    }
+
+    private static Line differences(Comparison comparison) {
+        if (comparison.all().isEmpty()) {
+            return line("No configuration differences", "mdi2c-check-circle", "ok-icon");
+        }
+        List<String> parts = new ArrayList<>();
+        for (Difference difference : Difference.values()) {
+            long count = comparison.all().stream().filter(change -> LineView.sign(change) == difference).count();
+            if (count > 0) {
+                parts.add(count + " " + difference.word());
+            }
+        }
+        return line(Count.of(comparison.all().size(), "difference") + ": " + String.join(", ", parts), "mdi2s-swap-horizontal",
+                "unknown-icon");
+    }
+
+    private static Line consequences(Comparison comparison) {
+        long worse = comparison.consequences().stream().filter(consequence -> !consequence.isGain()).count();
+        Optional<Severity> worst =
+                comparison.consequences().stream().flatMap(consequence -> consequence.severity().stream()).min(Severity::compareTo);
+        if (worse == 0 && !comparison.cutShort().isEmpty()) {
+            return line("No regressions found; the search was cut short", "mdi2h-help-circle-outline", "unknown-icon");
+        }
+        return worse == 0 ? line(comparison.isSame() ? "" : "No regressions", "mdi2c-check-circle", "ok-icon")
+                : line(Count.of(worse, "regression"), worst.map(Severities::code).orElseThrow(),
+                        worst.map(Severities::style).orElseThrow());
+    }
+
+    private static Line moves(Comparison comparison) {
+        long interrupted = comparison.interrupted();
+        return line(interrupted == 0 ? "" : Count.of(interrupted, "resource is", "resources are") + " interrupted", "mdi2r-restart",
+                "warning-icon");
+    }
+
+    private static Line line(String text, String icon, String style) {
+        return new Line(text, text.isEmpty() ? "" : icon, style, Optional.empty());
+    }
+}

@@ -1,0 +1,62 @@
+package org.quorate.app.mode.lesson;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.finding.UnusableFileException;
+import org.quorate.lesson.Lesson;
+import org.quorate.lesson.LessonFolder;
+import org.quorate.lesson.Objection;
+import org.quorate.lesson.Prediction;
+import org.quorate.lesson.Question;
+import org.quorate.lesson.Step;
+import org.quorate.model.Design;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.Primitive;
+import org.quorate.simulate.whatif.event.UnclearEventException;
+
+/// What a lesson is made of, read and played before it is shown.
+///
+/// @param start the design that learners begin with
+/// @param posed its questions, in their order
+record Material(LessonFolder folder, Lesson lesson, Design start, List<Posed> posed) {
+
+    Material {
+        posed = List.copyOf(posed);
+    }
+
+    /// A question with what comes after it.
+    ///
+    /// @param then what is said once it is answered
+    record Posed(Step.Ask ask, Question question, Objection objection, String then) {}
+
+    /// The elements that are to stay as they are.
+    Set<ElementId> locked() {
+        return start.topology().elements().stream().filter(element -> lesson.lock().contains(element.name())).flatMap(Material::boxes)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /// A resource that runs a machine is drawn as that machine.
+    private static Stream<ElementId> boxes(Element element) {
+        return Stream.concat(Stream.of(element.id()),
+                element instanceof Primitive primitive ? primitive.machine().stream() : Stream.empty());
+    }
+
+    /// Takes a while for a large design.
+    ///
+    /// @throws UnusableFileException if the lesson or its design has mistakes
+    /// @throws UnclearEventException if a question speaks of something that the design does not have
+    static Material of(LessonFolder folder) throws UnusableFileException, UnclearEventException {
+        Lesson lesson = folder.lesson();
+        Design start = folder.start();
+        List<Posed> posed = new ArrayList<>();
+        for (Step.Ask ask : lesson.questions()) {
+            Prediction prediction = lesson.played(ask, start);
+            posed.add(new Posed(ask, Question.of(ask.answer(), prediction), new Objection(ask.answer(), prediction), ask.then(prediction)));
+        }
+        return new Material(folder, lesson, start, posed);
+    }
+}

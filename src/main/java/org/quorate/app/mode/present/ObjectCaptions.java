@@ -1,0 +1,76 @@
+package org.quorate.app.mode.present;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.MachineRole;
+import org.quorate.analysis.Node;
+import org.quorate.app.mode.Caption;
+import org.quorate.app.widget.words.RoleWords;
+import org.quorate.app.widget.words.Summary;
+import org.quorate.drawing.Shield;
+import org.quorate.model.Element;
+import org.quorate.model.Machine;
+import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
+import org.quorate.model.Term;
+import org.quorate.model.VirtualMachine;
+import org.quorate.simulate.Placement;
+import org.quorate.text.Sentence;
+
+/// Explains an object to an audience: its role, who manages it, and how it is fenced.
+record ObjectCaptions(Facts facts, Placement placement) {
+
+    Caption of(Element element) {
+        Optional<Node> node = facts.nodes().all().stream()
+                .filter(each -> each.element().equals(element.id()) || each.machine().equals(Optional.of(element.id()))).findFirst();
+        if (node.isPresent()) {
+            return of(node.get());
+        }
+        Optional<Primitive> resource = facts.topology().all(Primitive.class)
+                .filter(each -> each.machine().equals(Optional.of(element.id()))).findFirst();
+        if (resource.isPresent()) {
+            String role = Sentence.capitalised(MachineRole.OPAQUE.term()) + where(resource.get());
+            return new Caption(
+                    "%s · %s: has no vote and is no node. The cluster does not see its services.".formatted(element.name(), role),
+                    "The cluster starts, stops and moves the VM as resource %s. Fencing: only with its host."
+                            .formatted(resource.get().name()));
+        }
+        String kind = Sentence.capitalised(Term.of(element).one());
+        if (element instanceof Machine) {
+            return new Caption("%s · %s, %s".formatted(element.name(), kind, MachineRole.OUTSIDE.term()), "");
+        }
+        return new Caption(element.name() + " · " + kind + (element instanceof Resource ? where(element) : ""), Summary.of(element));
+    }
+
+    private String where(Element resource) {
+        return placement.node(resource.name()).map(" on "::concat).orElse("");
+    }
+
+    private Caption of(Node node) {
+        List<String> details = new ArrayList<>();
+        if (node.kind() == Node.Kind.GUEST) {
+            facts.topology().find(node.element())
+                    .ifPresent(resource -> details.add("The cluster starts, stops and moves the VM as resource " + resource.name() + "."));
+        } else if (node.isClusterNode() && facts.topology().find(node.machine(), VirtualMachine.class).isPresent()) {
+            details.add("The cluster does not start, stop or move this VM.");
+        }
+        facts.fencingMatrix().rows().stream().filter(row -> row.node().name().equals(node.name())).findFirst()
+                .map(row -> Shield.of(row, facts)).ifPresent(shield -> details.add(fencing(shield)));
+        return new Caption(node.name() + " · " + RoleWords.of(node, facts, placement), String.join(" ", details));
+    }
+
+    /// Names the devices. Their conditions are too long for an audience.
+    private static String fencing(Shield shield) {
+        if (shield.levels().isEmpty()) {
+            return "Fencing: " + shield.reason() + ".";
+        }
+        List<String> levels = new ArrayList<>();
+        for (Shield.Level level : shield.levels()) {
+            String number = level.way().level().map(each -> "Level " + each.index() + ": ").orElse("");
+            levels.add(number + String.join(", ", level.devices()) + (level.mark() == Shield.Mark.BROKEN ? " (cannot work)" : ""));
+        }
+        return (shield.state() == Shield.State.LIMITED ? "Fencing (limited): " : "Fencing: ") + String.join("; ", levels) + ".";
+    }
+}

@@ -1,0 +1,86 @@
+package org.quorate.app.mode.whatif;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Votes;
+import org.quorate.app.panel.status.StatusItems.Line;
+import org.quorate.simulate.quorum.PartitionVotes;
+import org.quorate.simulate.quorum.VoteRules;
+import org.quorate.simulate.quorum.VoteState;
+import org.quorate.simulate.whatif.playback.Snapshot;
+import org.quorate.simulate.whatif.playback.Snapshot.Progress;
+import org.quorate.simulate.whatif.playback.Snapshot.Target;
+import org.quorate.text.Count;
+
+/// How a playthrough stands at a moment, for the status bar.
+final class StatusLines {
+
+    private final Optional<Runnable> leads;
+
+    private StatusLines(Optional<Runnable> leads) {
+        this.leads = leads;
+    }
+
+    /// @param snapshot empty: nothing has happened
+    /// @param leads    shows more of votes and fencing
+    /// @return that nothing is changed, votes, fencing
+    static List<Line> of(Facts facts, Optional<Snapshot> snapshot, Runnable leads) {
+        StatusLines lines = new StatusLines(Optional.of(leads));
+        return List.of(new Line("What-if: the design is not changed", "mdi2f-flask-outline", "warning-icon", Optional.empty()),
+                lines.votes(facts.votes(), snapshot.map(Snapshot::votes).orElseGet(() -> VoteState.running(VoteRules.of(facts)))),
+                snapshot.map(lines::fencing).orElseGet(() -> lines.lostNodes(List.of())));
+    }
+
+    /// @param snapshot of a lab; empty while it boots
+    static List<Line> observed(Optional<Snapshot> snapshot) {
+        StatusLines lines = new StatusLines(Optional.empty());
+        Line none = lines.line("", "", "unknown-icon");
+        return List.of(lines.line(snapshot.isPresent() ? "Observed on real Pacemaker" : "The lab is starting", "mdi2s-server", "warning-icon"),
+                snapshot.map(now -> lines.votes(now.facts().votes(), now.votes())).orElse(none),
+                snapshot.filter(now -> !now.targets().isEmpty()).map(lines::fencing).orElse(none));
+    }
+
+    private Line line(String text, String icon, String style) {
+        return new Line(text, icon, style, leads);
+    }
+
+    private Line votes(Votes votes, VoteState state) {
+        Optional<PartitionVotes> best = state.partitions().stream().max(Comparator.comparing(PartitionVotes::quorate).thenComparing(PartitionVotes::votes));
+        int all = votes.nodeVotes() + votes.device();
+        return best.map(partition -> line("%s: %d of %s, %d required".formatted(partition.quorate() ? "Quorate" : "Quorum lost", partition.votes(), Count.of(all, "vote"), partition.quorum()),
+                "mdi2s-scale-balance", partition.quorate() ? "ok-icon" : "error-icon")).orElseGet(() -> line("Quorum lost: all cluster nodes are down", "mdi2s-scale-balance", "error-icon"));
+    }
+
+    private Line fencing(Snapshot snapshot) {
+        List<Target> targets = snapshot.targets();
+        long self = targets.stream().map(Target::fencing).filter(snapshot.outcome()::isSelfFencing).count();
+        if (self > 0 && snapshot.isCounted()) {
+            return line(Count.of(self, "node self-fences", "nodes self-fence"), "mdi2s-shield-alert-outline", "error-icon");
+        }
+        return targets.isEmpty() && snapshot.isCounted() && !snapshot.outcome().isQuorate()
+                ? line("No node is fenced", "mdi2s-shield-off-outline", "warning-icon") : lostNodes(targets);
+    }
+
+    private Line lostNodes(List<Target> targets) {
+        long stuck = targets.stream().filter(target -> target.progress() == Progress.SETTLED && !target.fencing().possible()).count();
+        long waiting = targets.stream().filter(target -> target.progress() != Progress.SETTLED).count();
+        if (targets.isEmpty()) {
+            return line("No node needs fencing", "mdi2s-shield-outline", "ok-icon");
+        }
+        if (stuck > 0) {
+            return line(stuck > 1 && stuck == targets.size() ? "None of the %d lost nodes can be fenced".formatted(stuck) : some(stuck, targets.size(), "cannot be fenced", "cannot be fenced"), "mdi2s-shield-off-outline", "error-icon");
+        }
+        return waiting > 0 ? line(some(waiting, targets.size(), "waits for fencing", "wait for fencing"), "mdi2s-shield-outline", "warning-icon")
+                : line(some(targets.size(), targets.size(), "is fenced", "are fenced"), "mdi2s-shield-check-outline", "ok-icon");
+    }
+
+    private static String some(long count, int all, String singular, String plural) {
+        if (all == 1) {
+            return "The lost node " + singular;
+        }
+        return (count < all ? "%1$d of %2$d lost nodes %3$s" : all == 2 ? "Both lost nodes %3$s" : "All %2$d lost nodes %3$s")
+                .formatted(count, all, Count.form(count, singular, plural));
+    }
+}

@@ -1,0 +1,1 @@
+package org.quorate.app.mode.whatif.combinations;

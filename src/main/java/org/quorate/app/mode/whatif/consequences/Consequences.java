@@ -1,0 +1,73 @@
+package org.quorate.app.mode.whatif.consequences;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.quorate.analysis.Facts;
+import org.quorate.app.mode.whatif.consequences.Row.Sign;
+import org.quorate.app.mode.whatif.consequences.Row.Verdict;
+import org.quorate.app.mode.whatif.play.ImpactSummary;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.playback.Snapshot;
+import org.quorate.simulate.whatif.reach.CutFlow;
+import org.quorate.simulate.whatif.state.Warning;
+import org.quorate.text.Count;
+
+/// What follows, at the moment that is looked at, row by row.
+///
+/// @param summary    of the outcome; empty: a lesson hides it
+/// @param opinion    what crm_simulate says; empty: it was not asked
+/// @param prevention empty: nothing is to be said, or not yet
+/// @param unfolded   whether what stays where it is is listed
+record Consequences(Snapshot snapshot, Optional<ImpactSummary> summary, Optional<Verdict> opinion, Optional<Row.Prevention> prevention, boolean unfolded) {
+
+    private static final int MOST_REASONS = 5;
+
+    List<Row> rows() {
+        Facts facts = snapshot.facts();
+        Outcome outcome = snapshot.outcome();
+        List<Row> rows = new ArrayList<>();
+        summary.ifPresent(known -> rows.add(Conclusion.of(known, snapshot)));
+        Casualties.of(facts, outcome.dead()).ifPresent(rows::add);
+        cutFlows().ifPresent(rows::add);
+        rows.addAll(Ballots.of(snapshot));
+        rows.addAll(Fences.of(snapshot));
+        if (snapshot.isCounted() && snapshot.targets().isEmpty()) {
+            rows.add(outcome.isQuorate() ? new Verdict(Sign.OK, "No node needs fencing", List.of())
+                    : new Verdict(Sign.WARNING, "No node is fenced", List.of("A partition without quorum cannot fence.")));
+        }
+        outcome.warnings().forEach(warning -> rows.add(verdict(warning)));
+        opinion.ifPresent(rows::add);
+        prevention.ifPresent(rows::add);
+        rows.addAll(Runs.of(facts, snapshot, unfolded));
+        return rows;
+    }
+
+    /// One reason for each purpose and failed part.
+    private Optional<Verdict> cutFlows() {
+        List<CutFlow> all = snapshot.cutFlows();
+        Map<List<Object>, String> reasons = new LinkedHashMap<>();
+        all.forEach(cut -> reasons.putIfAbsent(List.of(cut.route().flow().purpose(), cut.state()), cut.reason()));
+        List<String> lines = new ArrayList<>(reasons.values().stream().limit(MOST_REASONS).toList());
+        if (all.size() > lines.size()) {
+            lines.add("and " + Count.of(all.size() - lines.size(), "more flow"));
+        }
+        return all.isEmpty() ? Optional.empty() : Optional.of(new Verdict(Sign.DEAD, Count.of(all.size(), "flow is", "flows are") + " cut", lines));
+    }
+
+    private static Verdict verdict(Warning warning) {
+        return switch (warning.danger()) {
+            case TWICE -> new Verdict(Sign.ERROR, "Risk of data corruption", List.of(warning.text()));
+            case DATA_LOSS -> new Verdict(Sign.WARNING, "Risk of data loss", List.of(warning.text()));
+            case UNPROTECTED -> new Verdict(Sign.WARNING, "Replication is degraded", List.of(warning.text()));
+            case NO_PRIMARY -> new Verdict(Sign.ERROR, "No replica can be promoted", List.of(warning.text()));
+            case CHANCE -> new Verdict(Sign.WARNING, "The outcome is unpredictable", List.of(warning.text()));
+            case DISCONNECTED -> new Verdict(Sign.WARNING, "A remote node stays disconnected", List.of(warning.text()));
+            case HANG -> new Verdict(Sign.WARNING, "Services hang", List.of(warning.text()));
+            case LUCK -> new Verdict(Sign.WARNING, "Recovery depends on favourable conditions", List.of(warning.text()));
+            case RACE -> new Verdict(Sign.WARNING, "Several partitions stay active", List.of(warning.text()));
+        };
+    }
+}

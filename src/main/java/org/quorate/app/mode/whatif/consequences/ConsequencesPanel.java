@@ -1,0 +1,115 @@
+package org.quorate.app.mode.whatif.consequences;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import javafx.scene.control.Button;
+import javafx.scene.control.ListView;
+import javafx.scene.input.KeyCode;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+import org.quorate.app.mode.whatif.play.DoubtNote;
+import org.quorate.app.mode.whatif.play.Playthrough;
+import org.quorate.app.shell.Panel;
+import org.quorate.app.widget.assumption.AssumptionFields;
+import org.quorate.app.widget.control.Buttons;
+import org.quorate.app.widget.control.Labels;
+import org.quorate.model.ElementId;
+import org.quorate.model.edit.Edit;
+
+/// What follows, at the moment that is looked at. Only the rows in sight are built, however many there are.
+public final class ConsequencesPanel implements Panel {
+
+    private final Playthrough playthrough;
+    private final SecondOpinion second;
+    private final Advisor advisor;
+    private final ListView<Row> rows = new ListView<>();
+    private final AssumptionFields assumptions;
+    private final FlowPane foot = new FlowPane();
+    private final VBox content;
+    private Optional<Row.Verdict> opinion = Optional.empty();
+    private boolean unfolded;
+
+    /// @param inspect shows an element in the inspector
+    /// @param save    saves what is tried as a scenario
+    /// @param commit  changes the design
+    public ConsequencesPanel(Playthrough playthrough, SecondOpinion second, Advisor advisor, Consumer<ElementId> inspect, Runnable save,
+                             Consumer<Edit> commit, DoubtNote doubts) {
+        this.playthrough = playthrough;
+        this.second = second;
+        this.advisor = advisor;
+        RowView view = new RowView(inspect);
+        rows.setId("consequences");
+        rows.setAccessibleText("Consequences");
+        rows.setCellFactory(_ -> new ConsequenceCell(view, this::toggle));
+        rows.setOnKeyPressed(event -> {
+            if ((event.getCode() == KeyCode.ENTER || event.getCode() == KeyCode.SPACE) && rows.getSelectionModel().getSelectedItem() instanceof Row.Fold) {
+                toggle();
+                event.consume();
+            }
+        });
+        rows.setPlaceholder(Labels.of("Click an object on the canvas to simulate its failure. The results appear here.", "empty-state", "muted"));
+        VBox.setVgrow(rows, Priority.ALWAYS);
+        Button keep = Buttons.of("Save as scenario", "mdi2c-content-save-outline", save);
+        keep.setId("save-consequences");
+        Button compare = Buttons.of("Compare with crm_simulate", "mdi2c-console-line", second::ask);
+        compare.setId("compare");
+        foot.getChildren().addAll(keep, compare);
+        foot.getStyleClass().add("panel-foot");
+        assumptions = new AssumptionFields(commit);
+        content = new VBox(doubts, rows, assumptions, foot);
+        playthrough.listen(this::show);
+        second.listen(this::show);
+        advisor.listen(this::show);
+    }
+
+    /// Ends what is looked for in the background.
+    public void forget() {
+        advisor.forget();
+    }
+
+    private void toggle() {
+        unfolded = !unfolded;
+        show();
+        rows.getItems().stream().filter(Row.Fold.class::isInstance).findFirst().ifPresent(rows.getSelectionModel()::select);
+    }
+
+    private void show() {
+        foot.setDisable(playthrough.outcomes().isEmpty());
+        assumptions.show(playthrough.outcomes().isEmpty() ? List.of() : playthrough.gaps());
+        rows.getItems().setAll(playthrough.snapshot().map(snapshot -> Stream.concat(playthrough.update().map(update -> Updating.of(update, snapshot)).stream(),
+                new Consequences(snapshot, playthrough.summary(), second.verdict(), playthrough.isAtEnd() ? advisor.advice() : Optional.empty(), unfolded).rows().stream()).toList()).orElse(List.of()));
+        if (!opinion.equals(second.verdict())) {
+            opinion = second.verdict();
+            opinion.ifPresent(rows::scrollTo);
+        }
+    }
+
+    @Override
+    public String id() {
+        return "consequences";
+    }
+
+    @Override
+    public String title() {
+        return "Consequences";
+    }
+
+    @Override
+    public String icon() {
+        return "mdi2f-flask-outline";
+    }
+
+    @Override
+    public Region content() {
+        return content;
+    }
+
+    @Override
+    public void takeFocus() {
+        rows.requestFocus();
+    }
+}

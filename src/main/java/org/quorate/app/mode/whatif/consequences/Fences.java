@@ -1,0 +1,54 @@
+package org.quorate.app.mode.whatif.consequences;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.quorate.app.mode.whatif.consequences.Row.Sign;
+import org.quorate.app.mode.whatif.consequences.Row.Verdict;
+import org.quorate.drawing.StandingsReading;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
+import org.quorate.simulate.whatif.playback.Snapshot;
+import org.quorate.simulate.whatif.playback.Snapshot.Progress;
+import org.quorate.simulate.whatif.playback.Snapshot.Target;
+import org.quorate.text.Sentence;
+
+/// Fencing at a moment: of each lost node by whom and how, or why not.
+final class Fences {
+
+    private Fences() {
+    }
+
+    static List<Verdict> of(Snapshot snapshot) {
+        return snapshot.targets().stream().map(target -> target.progress() == Progress.UNNOTICED
+                ? new Verdict(Sign.WAITING, target.fencing().node() + " is lost; not detected yet", List.of()) : verdict(snapshot, target, StandingsReading.clock(snapshot.since() + target.at()))).toList();
+    }
+
+    private static Verdict verdict(Snapshot snapshot, Target target, String at) {
+        FencingOutcome fencing = target.fencing();
+        List<String> lines = new ArrayList<>();
+        if (fencing.possible()) {
+            lines.add(how(fencing));
+        }
+        fencing.tried().forEach(tried -> lines.add(sentence(tried)));
+        if (fencing.tried().isEmpty()) {
+            lines.add(sentence(fencing.why()));
+        }
+        if (target.progress() != Progress.SETTLED) {
+            return new Verdict(Sign.WAITING, "%s waits for fencing until %s".formatted(fencing.node(), at), lines);
+        }
+        if (snapshot.outcome().isSelfFencing(fencing)) {
+            return new Verdict(Sign.ERROR, "%s self-fences at %s".formatted(fencing.node(), at), lines);
+        }
+        return fencing.possible() ? new Verdict(Sign.OK, "%s is fenced at %s".formatted(fencing.node(), at), lines)
+                : new Verdict(Sign.ERROR, fencing.node() + " cannot be fenced", lines);
+    }
+
+    /// With a capital letter where it begins with one of our own words: a name stays as it is written.
+    private static String sentence(String clause) {
+        return clause.startsWith("level ") || clause.startsWith("the ") ? Sentence.capitalised(clause) : clause;
+    }
+
+    private static String how(FencingOutcome fencing) {
+        return "By %s%s%s".formatted(fencing.doer(), fencing.level().map(level -> ", level " + level).orElse(""),
+                fencing.isReset() ? "" : fencing.by().isEmpty() ? ": the node is assumed fenced when the timeout expires" : fencing.devices().isEmpty() ? "" : ": " + String.join(" + ", fencing.devices()));
+    }
+}

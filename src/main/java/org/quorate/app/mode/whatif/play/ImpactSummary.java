@@ -1,0 +1,29 @@
+package org.quorate.app.mode.whatif.play;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.quorate.simulate.goal.StepGoals;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.impact.ServiceImpact;
+
+/// The text of a [ServiceImpact], computed in the background together with its outcome.
+///
+/// @param details the worst case, the goals and the lost redundancy, a sentence each
+public record ImpactSummary(String verdict, List<String> details, boolean isRecovered, boolean needsAttention) {
+
+    public ImpactSummary {
+        details = List.copyOf(details);
+    }
+
+    public static ImpactSummary of(WhatIf whatIf, StepGoals goals, List<Outcome> past, Outcome outcome) {
+        ServiceImpact impact = ServiceImpact.of(whatIf, outcome);
+        List<StepGoals.Line> results = goals.of(impact, past, outcome);
+        List<String> redundancy = impact.isRecovered() ? impact.lostRedundancy() : List.of();
+        List<String> details = Stream.of(impact.longest().map(time -> "Worst-case downtime: %d s.".formatted(time.worstSeconds())).stream(),
+                impact.neverRunning().stream(),
+                results.stream().map(StepGoals.Line::text), redundancy.stream()).flatMap(each -> each).toList();
+        return new ImpactSummary(impact.verdict(past), details, impact.isRecovered(),
+                impact.needsAttention() || impact.neverRunning().isPresent() || !results.stream().allMatch(StepGoals.Line::isMet));
+    }
+}

@@ -1,0 +1,261 @@
+package org.quorate.app.mode.whatif.timeline;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import javafx.animation.Animation;
+import javafx.animation.KeyFrame;
+import javafx.animation.Timeline;
+import javafx.application.Platform;
+import javafx.css.PseudoClass;
+import javafx.geometry.Pos;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.Tooltip;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+import javafx.util.Duration;
+import org.kordamp.ikonli.javafx.FontIcon;
+import org.quorate.app.mode.Caption;
+import org.quorate.app.mode.Playback;
+import org.quorate.app.mode.whatif.play.ImpactSummary;
+import org.quorate.app.mode.whatif.play.Playthrough;
+import org.quorate.app.widget.control.Buttons;
+import org.quorate.drawing.StandingsReading;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.timeline.TimelineStep;
+
+/// The steps of what happens with their estimated times; stepped, played and replayed. Playing goes from step to step: nothing travels.
+public final class TimelineBar extends VBox implements Playback {
+
+    private static final Duration PACE = Duration.seconds(1.5);
+    private static final Duration PER_WORD = Duration.millis(300);
+
+    /// below this width the sentence has a row of its own
+    private static final double WIDE = 1000;
+
+    private static final double HEIGHT = 250;
+    private static final double LEAST_HEIGHT = 170;
+
+    private final Playthrough playthrough;
+    private final Label time = new Label();
+    private final Label words = new Label();
+    private final Label detail = new Label();
+    private final Button play = Buttons.icon("timeline-play", "mdi2p-play", "Play or pause", this::playOrPause);
+    private final Button step = Buttons.icon("timeline-step", "mdi2s-step-forward", "Step forward", () -> step(1));
+    private final Button last = Buttons.icon("timeline-last", "mdi2s-skip-forward", "Skip to end", this::end);
+    private final VBox told = new VBox(words, detail);
+    private final StackPane ownRow = new StackPane();
+    private final LaneView lanes;
+    private final HBox body = new HBox();
+    private final Timeline clock = new Timeline(new KeyFrame(PACE, _ -> tick()));
+
+    public TimelineBar(Playthrough playthrough) {
+        this.playthrough = playthrough;
+        lanes = new LaneView(playthrough);
+        setId("timeline");
+        setMinHeight(USE_PREF_SIZE);
+        giveWay(0);
+        time.setId("timeline-time");
+        words.setId("timeline-words");
+        detail.setId("timeline-detail");
+        detail.getStyleClass().add("muted");
+        words.setWrapText(true);
+        words.setMinHeight(USE_PREF_SIZE);
+        detail.setWrapText(true);
+        detail.setMinHeight(USE_PREF_SIZE);
+        play.getStyleClass().remove("flat");
+        play.getStyleClass().add("accent");
+        clock.setCycleCount(Animation.INDEFINITE);
+        ownRow.setAlignment(Pos.CENTER_LEFT);
+        told.getStyleClass().add("timeline-told");
+        HBox.setHgrow(told, Priority.ALWAYS);
+        HBox head = new HBox(Buttons.icon("timeline-first", "mdi2s-skip-backward", "Go to start", this::start),
+                Buttons.icon("timeline-back", "mdi2s-step-backward", "Step back", () -> step(-1)), play, step, last, time, told);
+        head.getStyleClass().add("timeline-head");
+        HBox.setHgrow(lanes, Priority.ALWAYS);
+        body.getChildren().add(lanes);
+        VBox.setVgrow(body, Priority.ALWAYS);
+        getChildren().addAll(head, body);
+        widthProperty().map(width -> width.doubleValue() > 0 && width.doubleValue() < WIDE).subscribe((_, narrow) -> Platform.runLater(() -> arrange(narrow)));
+        addEventFilter(KeyEvent.KEY_PRESSED, this::key);
+        clock.statusProperty().subscribe(status -> play.setGraphic(new FontIcon(status == Animation.Status.RUNNING ? "mdi2p-pause" : "mdi2p-play")));
+        playthrough.listen(this::show);
+        show();
+    }
+
+    /// Becomes lower than usual by so many pixels, as long as some lanes stay in view.
+    public void giveWay(double pixels) {
+        setPrefHeight(Math.clamp(HEIGHT - Math.ceil(pixels), LEAST_HEIGHT, HEIGHT));
+    }
+
+    private void arrange(boolean narrow) {
+        pseudoClassStateChanged(PseudoClass.getPseudoClass("narrow"), narrow);
+        getChildren().remove(ownRow);
+        if (narrow) {
+            Region twoLines = new Region();
+            twoLines.getStyleClass().add("timeline-two-lines");
+            ownRow.getChildren().setAll(twoLines, words);
+            getChildren().add(1, ownRow);
+        } else if (!told.getChildren().contains(words)) {
+            told.getChildren().addFirst(words);
+        }
+    }
+
+    /// Puts something where the steps would be that are kept from view: behind the others, or in the place of all.
+    public void cover(Optional<Region> cover) {
+        body.getChildren().setAll(lanes);
+        cover.ifPresent(region -> {
+            HBox.setHgrow(region, Priority.ALWAYS);
+            body.getChildren().add(region);
+        });
+        show();
+    }
+
+    private void key(KeyEvent event) {
+        switch (event.getCode()) {
+            case HOME -> playthrough.look(0);
+            case END -> end();
+            case SPACE -> {
+                if (!lanes.isFocused()) {
+                    return;
+                }
+                playOrPause();
+            }
+            default -> {
+                return;
+            }
+        }
+        event.consume();
+    }
+
+    /// The present step, and after the last one the answer.
+    @Override
+    public Caption caption() {
+        if (!hasSteps() && playthrough.isBusy() && !playthrough.instants().isEmpty()) {
+            return new Caption("Simulating…", "");
+        }
+        if (!hasSteps()) {
+            return new Caption("What-if: click an object to fail it, or type its name and press Enter.", "The design is not changed.");
+        }
+        return playthrough.summary().filter(_ -> isAtEnd()).map(summary -> new Caption(summary.verdict(), presentStep()))
+                .orElseGet(() -> new Caption(words.getText(), position() + "."));
+    }
+
+    /// Returns the number, the time and the words of the present step.
+    public String presentStep() {
+        return position() + ": " + words.getText();
+    }
+
+    private String position() {
+        return "%s, at about %s".formatted(number(), time.getText());
+    }
+
+    private String number() {
+        return "Step " + (playthrough.now() + 1) + (body.getChildren().size() == 1 ? " of " + playthrough.moments().size() : "");
+    }
+
+    @Override
+    public boolean hasSteps() {
+        return !playthrough.moments().isEmpty();
+    }
+
+    public boolean isAtEnd() {
+        return playthrough.isAtEnd();
+    }
+
+    @Override
+    public boolean isPlaying() {
+        return clock.getStatus() == Animation.Status.RUNNING;
+    }
+
+    @Override
+    public void start() {
+        playthrough.look(0);
+    }
+
+    @Override
+    public void step(int by) {
+        playthrough.look(playthrough.now() + by);
+    }
+
+    @Override
+    public void end() {
+        playthrough.look(playthrough.moments().size() - 1);
+    }
+
+    public void replay() {
+        playthrough.look(0);
+        clock.playFromStart();
+    }
+
+    @Override
+    public void playOrPause() {
+        if (isPlaying()) {
+            clock.stop();
+        } else if (playthrough.isAtEnd()) {
+            replay();
+        } else {
+            clock.playFromStart();
+        }
+    }
+
+    public void stop() {
+        clock.stop();
+    }
+
+    static Duration readingTime(String caption) {
+        return PACE.add(PER_WORD.multiply(caption.split(" ", -1).length));
+    }
+
+    private void tick() {
+        step(1);
+        if (playthrough.isAtEnd()) {
+            clock.stop();
+        }
+    }
+
+    private void show() {
+        if (playthrough.moments().isEmpty()) {
+            time.setText(StandingsReading.clock(0));
+            words.setText("No events yet. The cluster is in its initial state.");
+            detail.setText("Simulate a failure to see its timeline here.");
+        } else {
+            Playthrough.Moment moment = playthrough.moments().get(playthrough.now());
+            time.setText(StandingsReading.clock(moment.time()));
+            Outcome outcome = playthrough.outcomes().get(moment.outcome());
+            // "continues unchanged" would hide an outage that the cluster does not notice
+            boolean isUnnoticed = outcome.timeline().size() == 1 && !outcome.unavailable().isEmpty();
+            words.setText(playthrough.summary().filter(_ -> isUnnoticed).map(ImpactSummary::verdict)
+                    .orElseGet(() -> moment.step().text()));
+            detail.setText(detail(moment));
+        }
+        // An audience, which follows from the first step, reads each caption.
+        clock.setRate(playthrough.startsAtFirstStep() ? PACE.toMillis() / readingTime(words.getText()).toMillis() : 1);
+        words.setTooltip(new Tooltip(words.getText()));
+        lanes.setAccessibleText("%s %s %s".formatted(time.getText(), words.getText(), detail.getText()));
+        lanes.setVisible(body.getChildren().size() == 1 || playthrough.moments().size() > 1);
+        boolean kept = body.getChildren().size() > 1 && playthrough.isAtEnd();
+        step.setDisable(kept);
+        last.setDisable(kept);
+        play.setDisable(!lanes.isVisible());
+        lanes.setManaged(lanes.isVisible());
+        lanes.show();
+    }
+
+    private String detail(Playthrough.Moment moment) {
+        List<String> parts = new ArrayList<>(List.of(number()));
+        if (moment.step().kind() != TimelineStep.Kind.EVENT) {
+            parts.add("Ends at about %s, at the latest at %s".formatted(StandingsReading.clock(moment.time()),
+                    StandingsReading.clock(moment.bound())));
+        }
+        if (!moment.step().origin().isEmpty()) {
+            parts.add("Duration of this step: " + moment.step().origin());
+        }
+        return String.join(" · ", parts);
+    }
+}

@@ -1,5 +1,0 @@
-/// The predicted output of `crm_mon`.
-@NullMarked
-package org.quorate.app.monitor;
-
-import org.jspecify.annotations.NullMarked;

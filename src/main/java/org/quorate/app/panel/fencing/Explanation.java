@@ -1,0 +1,55 @@
+package org.quorate.app.panel.fencing;
+
+import java.util.Optional;
+import javafx.scene.control.Label;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+import org.quorate.analysis.FencingMatrix;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Verdict;
+import org.quorate.app.widget.control.Cards;
+import org.quorate.app.widget.control.Labels;
+
+/// A card beside a cell of the matrix: each device of the try with all that speaks against it, where the cell names the worst alone.
+final class Explanation {
+
+    private static final double WIDTH = 340;
+
+    private Explanation() {
+    }
+
+    static void show(Region cell, Node node, FencingMatrix.Way way) {
+        Cards.show(cell, content(node, way));
+    }
+
+    /// What a question mark stands for, and how it is answered.
+    static Optional<String> of(Verdict.Cause cause) {
+        return Optional.ofNullable(switch (cause) {
+            case NETWORK_UNKNOWN ->
+                    "Fencing works if the device is reachable. To check this, add a switch and connect the BMC or PDU to it.";
+            case WATCHDOG_UNKNOWN -> "The design specifies no watchdog for the host. Select the host and set Watchdog in the inspector.";
+            case TARGETS_UNKNOWN ->
+                    "Pacemaker queries the fence device for its targets at run time. To check the targets, set a host list.";
+            case POWER_UNKNOWN ->
+                    "The power source of the host or fence device is unknown. To check it, connect each node's host to a PDU.";
+            default -> null;
+        });
+    }
+
+    static VBox content(Node node, FencingMatrix.Way way) {
+        VBox content = new VBox(Labels.of(
+                way.level().map(level -> "Fencing level %s for node %s".formatted(level.index(), node.name()))
+                        .orElse("Fencing of " + node.name()),
+                "strong"));
+        content.getStyleClass().add("explanation");
+        content.setPrefWidth(WIDTH);
+        for (FencingMatrix.Cell each : way.cells()) {
+            Label device = Labels.wrapped(each.device() + " " + each.verdict().kind().label());
+            device.setGraphic(FencingPanel.icon(each.verdict()));
+            content.getChildren().add(device);
+            each.verdict().reasons().stream().map(Verdict.Reason::text)
+                    .forEach(reason -> content.getChildren().add(Labels.wrapped(reason, "explanation-reason")));
+        }
+        return content;
+    }
+}

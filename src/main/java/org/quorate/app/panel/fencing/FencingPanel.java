@@ -1,0 +1,241 @@
+package org.quorate.app.panel.fencing;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javafx.geometry.Insets;
+import javafx.geometry.Pos;
+import javafx.scene.AccessibleRole;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.control.Tooltip;
+import javafx.scene.input.KeyCode;
+import javafx.scene.layout.ColumnConstraints;
+import javafx.scene.layout.GridPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+import javafx.scene.text.Text;
+import org.kordamp.ikonli.javafx.FontIcon;
+import org.quorate.analysis.FencingMatrix;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Verdict;
+import org.quorate.app.document.Derived;
+import org.quorate.app.shell.Panel;
+import org.quorate.app.widget.control.Buttons;
+import org.quorate.app.widget.control.Icons;
+import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.control.WhenVisible;
+import org.quorate.app.widget.finding.Mark;
+import org.quorate.app.widget.kind.Kind;
+import org.quorate.app.widget.kind.Kinds;
+import org.quorate.model.ElementId;
+import org.quorate.simulate.sweep.Fenceability;
+import org.quorate.simulate.sweep.NodeFenceability;
+
+/// The fencing matrix: a row for each cluster node and remote node, a column for each try, at last how it comes out;
+/// guest nodes in one row, since they follow their host. What is not known is never green. A click on a try explains it.
+public final class FencingPanel implements Panel {
+
+    private final Consumer<ElementId> go;
+    private final GridPane table = new GridPane(8, 5);
+    private final VBox foot = new VBox();
+    private final Label empty = new Label("No cluster or remote nodes yet.");
+    private final StackPane content = new StackPane();
+
+    /// @param go selects an element and brings it into view
+    /// @param setUp opens the "Set up fencing" dialog
+    public FencingPanel(Derived<?, Fenceability> fencing, Consumer<ElementId> go, Runnable setUp) {
+        Button edit = Buttons.of("Set up fencing…", "mdi2s-shield-edit-outline", setUp);
+        edit.setId("matrix-set-up");
+        edit.getStyleClass().add("small");
+        edit.visibleProperty().bind(table.visibleProperty());
+        StackPane.setAlignment(edit, Pos.TOP_RIGHT);
+        StackPane.setMargin(edit, new Insets(2, 14, 0, 0));
+        this.go = go;
+        table.getStyleClass().add("matrix");
+        ScrollPane scroll = new ScrollPane(table);
+        scroll.setFitToWidth(true);
+        empty.getStyleClass().addAll("muted", "empty-state");
+        content.setId("fencing");
+        VBox.setVgrow(scroll, Priority.ALWAYS);
+        content.getChildren().addAll(new VBox(scroll, foot), empty, edit);
+        Runnable show = WhenVisible.by(content, () -> fencing.value().ifPresent(this::show));
+        fencing.listen(show);
+        show.run();
+    }
+
+    @Override
+    public String id() {
+        return "fencing";
+    }
+
+    @Override
+    public String title() {
+        return "Fencing matrix";
+    }
+
+    @Override
+    public String icon() {
+        return "mdi2s-shield-outline";
+    }
+
+    @Override
+    public Region content() {
+        return content;
+    }
+
+    private void show(Fenceability fencing) {
+        FencingMatrix matrix = fencing.matrix();
+        Map<Node, NodeFenceability> results = new HashMap<>();
+        fencing.nodes().forEach(node -> results.put(node.row().node(), node));
+        List<FencingMatrix.ByDevice> rows = matrix.byDevice().toList();
+        int tries = Math.max(1, rows.stream().mapToInt(row -> row.ways().size()).max().orElse(1));
+        table.getChildren().clear();
+        table.getColumnConstraints().clear();
+        table.getColumnConstraints().add(new ColumnConstraints(Region.USE_PREF_SIZE, Region.USE_COMPUTED_SIZE, 200));
+        for (int i = 0; i <= tries; i++) {
+            ColumnConstraints column = i < tries ? new ColumnConstraints() : new ColumnConstraints(80, 260, Double.MAX_VALUE);
+            column.setHgrow(Priority.ALWAYS);
+            table.getColumnConstraints().add(column);
+        }
+        table.add(Labels.of("Target", "column-title"), 0, 0);
+        for (int i = 0; i < tries; i++) {
+            table.add(Labels.of("Level " + (i + 1), "column-title"), i + 1, 0);
+        }
+        table.add(Labels.of("Result", "column-title"), tries + 1, 0);
+        rows.forEach(row -> add(row, tries, Optional.ofNullable(results.get(row.node()))));
+        List<FencingMatrix.WithHost> guests = matrix.withHost().toList();
+        if (!guests.isEmpty()) {
+            addGuests(guests, tries, results);
+        }
+        foot.getChildren().setAll(rows.stream().flatMap(row -> row.ways().stream()).flatMap(way -> way.verdict().reasons().stream())
+                .map(Verdict.Reason::cause).distinct().flatMap(cause -> Explanation.of(cause).stream()).map(FencingPanel::legend).toList());
+        matrix.openOrder().map(FencingPanel::legend).ifPresent(foot.getChildren()::add);
+        empty.setVisible(rows.isEmpty() && guests.isEmpty());
+        table.setVisible(!empty.isVisible());
+    }
+
+    private static Label legend(String text) {
+        Label legend = Labels.wrapped(text, "muted", "matrix-legend");
+        legend.setGraphic(Icons.of("mdi2h-help-circle-outline", "unknown-icon"));
+        return legend;
+    }
+
+    /// Begins a row with the line above it.
+    private int row(int tries) {
+        int at = table.getRowCount();
+        Region line = new Region();
+        line.getStyleClass().add("matrix-line");
+        line.setMouseTransparent(true);
+        table.add(line, 0, at, tries + 2, 1);
+        return at;
+    }
+
+    /// @param result empty for the only member of a cluster
+    private void add(FencingMatrix.ByDevice row, int tries, Optional<NodeFenceability> result) {
+        int at = row(tries);
+        table.add(target(row.node()), 0, at);
+        for (int i = 0; i < row.ways().size(); i++) {
+            table.add(cell(row.node(), row.ways().get(i), i + 1), i + 1, at);
+        }
+        Label verdict = result.map(node -> verdict(Mark.of(node.kind()), node.text())).orElseGet(() -> verdict(Mark.NONE, "not needed"));
+        table.add(verdict, tries + 1, at);
+    }
+
+    private void addGuests(List<FencingMatrix.WithHost> guests, int tries, Map<Node, NodeFenceability> results) {
+        int at = row(tries);
+        String names = guests.size() == 1 ? guests.getFirst().node().name() : guests.getFirst().node().name() + " to " + guests.getLast().node().name();
+        Label target = new Label(names, Kinds.icon(Kind.GUEST, 16));
+        target.setTooltip(new Tooltip(guests.stream().map(guest -> guest.node().name()).collect(Collectors.joining(", "))));
+        table.add(target, 0, at);
+        table.add(Labels.of("Fenced by stopping the VM or fencing its host", "muted"), 1, at, tries, 1);
+        Verdict worst = guests.stream().map(FencingMatrix.Row::verdict).max(java.util.Comparator.comparing(Verdict::kind)).orElse(Verdict.WORKS);
+        Stream<Verdict.Kind> ofHosts = guests.stream().flatMap(guest -> guest.hosts().stream())
+                .flatMap(host -> Stream.ofNullable(results.get(host.node()))).map(NodeFenceability::kind);
+        Verdict.Kind kind = Stream.concat(Stream.of(worst.kind()), ofHosts).max(Verdict.Kind::compareTo).orElseThrow();
+        table.add(verdict(Mark.of(kind), worst.isPossible() ? "as its host, not counted" : worst.text()), tries + 1, at);
+    }
+
+    private Button target(Node node) {
+        Kind kind = switch (node.kind()) {
+            case CLUSTER -> Kind.CLUSTER_HOST;
+            case REMOTE -> Kind.REMOTE_HOST;
+            case GUEST -> Kind.GUEST;
+        };
+        Button target = new Button(node.name(), Kinds.icon(kind, 16));
+        target.setMnemonicParsing(false);
+        target.getStyleClass().addAll("flat", "matrix-target");
+        target.setOnAction(event -> go.accept(node.machine().orElse(node.element())));
+        return target;
+    }
+
+    /// Devices of one try that must all succeed are joined by "+". A level is named where its number is not that of the try.
+    private static Region cell(Node node, FencingMatrix.Way way, int number) {
+        String devices = way.cells().stream().map(FencingMatrix.Cell::device).collect(Collectors.joining(" + "));
+        Label name = new Label(way.level().filter(level -> !level.index().equals(Integer.toString(number))).map(level -> "level " + level.index() + ": ").orElse("") + devices, icon(way.verdict()));
+        name.setMinWidth(Region.USE_PREF_SIZE);
+        HBox cell = new HBox(8, name);
+        if (!way.verdict().isPossible()) {
+            Label reason = Labels.wrapped(way.verdict().text(), "condition");
+            reason.setPrefWidth(160);
+            reason.setMaxWidth(Double.MAX_VALUE);
+            VBox lines = new VBox(name, reason);
+            lines.setAlignment(Pos.CENTER_LEFT);
+            HBox.setHgrow(lines, Priority.ALWAYS);
+            cell.getChildren().setAll(lines);
+        } else if (way.verdict().kind() != Verdict.Kind.WORKS) {
+            cell.getChildren().add(condition(way.verdict().text()));
+        }
+        Tooltip.install(cell, new Tooltip(devices + ": " + way.verdict().text()));
+        cell.setAccessibleRole(AccessibleRole.BUTTON);
+        cell.setAccessibleText("%s, %s: %s".formatted(node.name(), devices, way.verdict().text()));
+        cell.setFocusTraversable(true);
+        cell.setOnMouseClicked(_ -> Explanation.show(cell, node, way));
+        cell.setOnKeyPressed(event -> {
+            if (event.getCode() == KeyCode.ENTER || event.getCode() == KeyCode.SPACE) {
+                Explanation.show(cell, node, way);
+                event.consume();
+            }
+        });
+        Verdict.Kind kind = way.verdict().kind();
+        cell.getStyleClass().addAll("matrix-cell", kind == Verdict.Kind.UNKNOWN ? "unknown" : Mark.of(kind).style());
+        return cell;
+    }
+
+    /// Where the reason has no room, the sign stands alone. The result and a click tell the rest.
+    private static Label condition(String text) {
+        Label label = Labels.of(text, "condition");
+        label.setMinWidth(0);
+        label.setPrefWidth(0);
+        label.setMaxWidth(Double.MAX_VALUE);
+        HBox.setHgrow(label, Priority.ALWAYS);
+        label.widthProperty().subscribe((_, width) -> label.setText(width(text, label) <= width.doubleValue() ? text : ""));
+        return label;
+    }
+
+    private static double width(String words, Label label) {
+        Text text = new Text(words);
+        text.setFont(label.getFont());
+        return Math.ceil(text.getLayoutBounds().getWidth());
+    }
+
+    private static Label verdict(Mark mark, String text) {
+        Label label = new Label(text, mark.icon());
+        label.setWrapText(true);
+        label.setMinHeight(Region.USE_PREF_SIZE);
+        label.getStyleClass().add("matrix-verdict");
+        return label;
+    }
+
+    public static FontIcon icon(Verdict verdict) {
+        return Mark.of(verdict.kind()).icon();
+    }
+}

@@ -1,0 +1,133 @@
+package org.quorate.app.panel.inspector;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.quorate.app.panel.inspector.editor.Field;
+import org.quorate.app.panel.inspector.editor.Form;
+import org.quorate.app.panel.inspector.form.Forms;
+import org.quorate.compose.Verdict;
+import org.quorate.compose.drop.NeededType;
+import org.quorate.compose.naming.Naming;
+import org.quorate.compose.services.AgentChange;
+import org.quorate.compose.services.AgentPaths;
+import org.quorate.model.AgentName;
+import org.quorate.model.Cluster;
+import org.quorate.model.Components;
+import org.quorate.model.Design;
+import org.quorate.model.Element;
+import org.quorate.model.Info;
+import org.quorate.model.Machine;
+import org.quorate.model.Primitive;
+import org.quorate.model.Template;
+import org.quorate.model.Topology;
+import org.quorate.model.edit.Edit;
+import org.quorate.text.Count;
+
+/// What a change in a form means as an edit.
+final class ElementEdits {
+
+    private ElementEdits() {
+    }
+
+    /// The same change of one element or of several, as one step.
+    ///
+    /// @throws IllegalArgumentException if the new name cannot be given, or several would have it
+    static <R extends Record> Edit of(Form<R> form, List<R> records, UnaryOperator<R> change, Design design) {
+        Edit edit = changing(form, records, change, design);
+        return edit.assuming(AgentChange.assumed(design, edit.apply(design))).completed(NeededType::complete)
+                .completed(AgentPaths::complete);
+    }
+
+    private static <R extends Record> Edit changing(Form<R> form, List<R> records, UnaryOperator<R> change, Design design) {
+        if (records.size() == 1) {
+            return of(form, (Element) records.getFirst(), (Element) change.apply(records.getFirst()), design);
+        }
+        List<Element> changed = new ArrayList<>();
+        Set<String> what = new LinkedHashSet<>();
+        for (R before : records) {
+            R after = change.apply(before);
+            if (!((Element) before).name().equals(((Element) after).name())) {
+                throw new IllegalArgumentException("Each object needs a unique name.");
+            }
+            if (!before.equals(after)) {
+                what.add(what(form, before, after));
+                changed.add(withAgent((Element) before, (Element) after, design.topology()));
+            }
+        }
+        return Edit.put("Change %s of %s".formatted(what.stream().findFirst().orElse("a field"), Count.of(changed.size(), "object")), changed);
+    }
+
+    private static <R extends Record> Edit of(Form<R> form, Element before, Element after, Design design) {
+        if (!before.name().equals(after.name())) {
+            return switch (before instanceof Machine ? Naming.of(design, before.id(), after.name()) : Naming.alone(design, before.id(), after.name())) {
+                case Verdict.Offers offers -> offers.best().edit();
+                case Verdict.Refusal(String reason) -> throw new IllegalArgumentException(reason + ".");
+            };
+        }
+        return Edit.put("Change %s of %s".formatted(what(form, (Record) before, (Record) after), after.name()), withAgent(before, after, design.topology()));
+    }
+
+    /// A primitive that is made from a template has the template's agent and none of its own; on its own it keeps that agent.
+    private static Element withAgent(Element before, Element after, Topology topology) {
+        if (!(before instanceof Primitive old && after instanceof Primitive now)) {
+            return after;
+        } else if (old.template().isPresent() == now.template().isPresent()) {
+            return old.agent().equals(now.agent()) ? now : AgentChange.of(now.withAgent(old.agent()), now.agent());
+        }
+        AgentName agent = now.template().isPresent() ? AgentName.OF_TEMPLATE
+                : topology.all(Template.class).filter(template -> old.template().equals(Optional.of(template.name()))).map(Template::agent).findFirst().orElse(now.agent());
+        return now.withAgent(agent);
+    }
+
+    /// The design's own properties; its elements and picture stay as they are then.
+    static Edit of(Forms forms, Design before, Design after) {
+        return Edit.of("Change " + what(forms, before, after) + " of the design", design -> design.withInfo(after.info()).withSettings(after.settings())
+                .withScenarios(after.scenarios()).withGoals(after.goals())
+                .withTopology(new Topology(design.topology().elements(), after.topology().cluster(), after.topology().intentions())));
+    }
+
+    /// The field itself, not the part of the design that has it.
+    private static String what(Forms forms, Design before, Design after) {
+        Topology old = before.topology();
+        Topology now = after.topology();
+        if (!before.info().equals(after.info())) {
+            return what(forms.of(Info.class), before.info(), after.info());
+        } else if (!old.intentions().equals(now.intentions())) {
+            return "availability goals";
+        }
+        return old.cluster().equals(now.cluster()) ? what(forms.design(), before, after) : what(forms.of(Cluster.class), old.cluster(), now.cluster());
+    }
+
+    private static <R extends Record> String what(Form<R> form, Record before, Record after) {
+        return Arrays.stream(before.getClass().getRecordComponents())
+                .map(java.lang.reflect.RecordComponent::getName)
+                .filter(name -> !Components.get(before, name).equals(Components.get(after, name)))
+                .findFirst().map(name -> label(form, name)).orElse("a field");
+    }
+
+    static String inSentence(String label) {
+        return label.matches("[A-Z]{2}.*") ? label : label.substring(0, 1).toLowerCase(Locale.ROOT) + label.substring(1);
+    }
+
+    private static <R extends Record> String label(Form<R> form, String component) {
+        for (Form.Section section : form.sections()) {
+            for (Field field : section.fields()) {
+                if (field.component().equals(component)) {
+                    String label = field.label().isEmpty() ? section.title().isEmpty() ? words(component) : section.title() : field.label();
+                    return inSentence(label);
+                }
+            }
+        }
+        return words(component);
+    }
+
+    private static String words(String component) {
+        return component.equals("instanceAttributes") ? "parameters" : component.replaceAll("([A-Z])", " $1").toLowerCase(Locale.ROOT);
+    }
+}

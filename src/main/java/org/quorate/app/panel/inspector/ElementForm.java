@@ -1,0 +1,50 @@
+package org.quorate.app.panel.inspector;
+
+import java.util.List;
+import javafx.scene.layout.Region;
+import org.quorate.app.document.DesignSession;
+import org.quorate.app.panel.inspector.editor.Editor;
+import org.quorate.app.panel.inspector.editor.Form;
+import org.quorate.app.panel.inspector.editor.FormContext;
+import org.quorate.app.panel.inspector.editor.RecordEditor;
+import org.quorate.compose.addresses.UnitAddresses;
+import org.quorate.compose.naming.Naming;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+
+/// The form of one element, or of several of one kind, in step with the session.
+final class ElementForm<R extends Record> {
+
+    private final Form<R> form;
+    private final DesignSession session;
+    private final List<ElementId> ids;
+    private final Editor<R> editor;
+
+    private ElementForm(Form<R> form, List<Element> elements, FormContext context, DesignSession session) {
+        this.form = form;
+        this.session = session;
+        ids = elements.stream().map(Element::id).toList();
+        editor = RecordEditor.of(form).create(context.editing(ids),
+                change -> session.commit(Naming.keptDescriptive(UnitAddresses.keptTogether(ElementEdits.of(form, present(), change, session.design())),
+                        ids.stream().filter(session::isNew).toList())));
+        editor.node().getStyleClass().add("element-form");
+        show();
+    }
+
+    static <R extends Record> ElementForm<R> of(Form<R> form, List<Element> elements, FormContext context, DesignSession session) {
+        return new ElementForm<>(form, elements, context, session);
+    }
+
+    Region node() {
+        return editor.node();
+    }
+
+    void show() {
+        editor.showAll(present());
+    }
+
+    private List<R> present() {
+        return ids.stream().flatMap(id -> session.design().topology().find(id).stream()).filter(form.type()::isInstance)
+                .map(form.type()::cast).toList();
+    }
+}

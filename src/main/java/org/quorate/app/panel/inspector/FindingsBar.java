@@ -1,0 +1,89 @@
+package org.quorate.app.panel.inspector;
+
+import java.util.List;
+import java.util.function.Consumer;
+import javafx.geometry.Pos;
+import javafx.scene.control.Button;
+import javafx.scene.control.ContentDisplay;
+import javafx.scene.control.Hyperlink;
+import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import org.quorate.app.widget.control.Buttons;
+import org.quorate.app.widget.control.Hints;
+import org.quorate.app.widget.control.Icons;
+import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.finding.FindingCard;
+import org.quorate.app.widget.finding.Severities;
+import org.quorate.finding.Finding;
+import org.quorate.finding.Fix;
+import org.quorate.text.Count;
+
+/// The findings of the selected object, below the inspector's fields, where a new finding moves no field. One line until it is opened.
+final class FindingsBar extends VBox {
+
+    private static final int CARDS = 3;
+
+    private final Consumer<Fix> fix;
+    private final Consumer<Finding> explain;
+    private final Label message = new Label();
+    private final Label count = Labels.of("", "muted");
+    private final VBox cards = new VBox();
+    private final ScrollPane details = new ScrollPane(cards);
+    private List<Finding> findings = List.of();
+    private boolean isOpen;
+
+    FindingsBar(Consumer<Fix> fix, Consumer<Finding> explain) {
+        this.fix = fix;
+        this.explain = explain;
+        setId("inspector-findings");
+        message.setMaxWidth(Double.MAX_VALUE);
+        HBox.setHgrow(message, Priority.ALWAYS);
+        count.setMinWidth(USE_PREF_SIZE);
+        count.setContentDisplay(ContentDisplay.RIGHT);
+        HBox words = new HBox(message, count);
+        words.setAlignment(Pos.CENTER_LEFT);
+        words.setSpacing(8);
+        Button line = Buttons.of("", () -> {
+            isOpen = !isOpen;
+            show(findings);
+        });
+        line.setId("inspector-findings-line");
+        line.setGraphic(words);
+        line.setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
+        line.setMinWidth(0);
+        line.setMaxWidth(Double.MAX_VALUE);
+        line.accessibleTextProperty().bind(message.textProperty());
+        Hints.on(line, message::getText);
+        cards.getStyleClass().add("cards");
+        details.setFitToWidth(true);
+        getChildren().addAll(line, details);
+        setMinHeight(USE_PREF_SIZE);
+        show(findings);
+    }
+
+    /// @param present the worst first
+    void show(List<Finding> present) {
+        findings = present;
+        setVisible(!present.isEmpty());
+        setManaged(isVisible());
+        details.setVisible(isOpen);
+        details.setManaged(isOpen);
+        cards.getChildren().setAll(present.stream().limit(isOpen ? CARDS : 0)
+                .map(finding -> new FindingCard(finding, fix, () -> explain.accept(finding))).toList());
+        if (isOpen && present.size() > CARDS) {
+            Hyperlink more = new Hyperlink((present.size() - CARDS) + " more");
+            more.setOnAction(_ -> explain.accept(present.get(CARDS)));
+            cards.getChildren().add(more);
+        }
+        present.stream().findFirst().ifPresent(worst -> {
+            getStyleClass().setAll("findings-bar", worst.severity().word());
+            message.setText(worst.message());
+            message.setGraphic(Severities.icon(worst.severity(), 16));
+            count.setText(Count.of(present.size(), "finding"));
+            count.setGraphic(Icons.of(isOpen ? "mdi2c-chevron-down" : "mdi2c-chevron-up"));
+        });
+    }
+}

@@ -1,0 +1,117 @@
+package org.quorate.app.panel.inspector.editor;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The fields of a record type, in sections.
+///
+/// @param type     the record
+/// @param words    says of a record what its row does not show; empty: nothing
+public record Form<R extends Record>(Class<R> type, List<Section> sections, Function<R, String> words) {
+
+    public Form {
+        sections = List.copyOf(sections);
+    }
+
+    public Form(Class<R> type, List<Section> sections) {
+        this(type, sections, record -> "");
+    }
+
+    /// The same with words above its row.
+    public Form<R> saying(Function<R, String> newWords) {
+        return new Form<>(type, sections, newWords);
+    }
+
+    /// @param title    empty: no heading
+    /// @param applies  whether the section says something of a record
+    /// @param isFolded whether it is folded at first
+    /// @param count    the number of a record's entries, for the heading; 0 is not shown
+    public record Section(Kind kind, String title, List<Field> fields, Predicate<Record> applies, boolean isFolded,
+            ToIntFunction<Record> count) {
+
+        public Section {
+            fields = List.copyOf(fields);
+        }
+
+        Section(Kind kind, String title, List<Field> fields) {
+            this(kind, title, fields, _ -> true, false, _ -> 0);
+        }
+
+        public Section when(Predicate<Record> newApplies) {
+            return new Section(kind, title, fields, newApplies, isFolded, count);
+        }
+
+        /// Marks the parameters of an agent, which the inspector shows right after it.
+        public Section asParameters() {
+            return new Section(Kind.PARAMETERS, title, fields, applies, isFolded, count);
+        }
+
+        public Section folded() {
+            return new Section(kind, title, fields, applies, true, count);
+        }
+
+        public Section counting(ToIntFunction<Record> newCount) {
+            return new Section(kind, title, fields, applies, isFolded, newCount);
+        }
+    }
+
+    public static <R extends Record> Form<R> of(Class<R> type, Field... fields) {
+        return new Form<>(type, List.of(new Section(Kind.OTHER, "", List.of(fields))));
+    }
+
+    public enum Kind { GENERAL, PARAMETERS, ADVANCED, OTHER }
+
+    public static Section general(Field... fields) {
+        return new Section(Kind.GENERAL, "General", List.of(fields));
+    }
+
+    public static Section advanced(Field... fields) {
+        return new Section(Kind.ADVANCED, "Advanced", List.of(fields));
+    }
+
+    public static Section section(String title, Field... fields) {
+        return new Section(Kind.OTHER, title, List.of(fields));
+    }
+
+    /// The form of an object that is shown below another one. Only the first object has a "General" section with a name; this object's name
+    /// moves to "Advanced".
+    public Form<R> asPart() {
+        List<Field> rare = new ArrayList<>();
+        List<Section> rest = new ArrayList<>();
+        for (Section section : sections) {
+            if (section.kind() == Kind.GENERAL) {
+                Map<Boolean, List<Field>> fields = section.fields().stream()
+                        .collect(Collectors.partitioningBy(field -> field.component().equals("name")));
+                rare.addAll(fields.get(true));
+                if (!fields.get(false).isEmpty()) {
+                    rest.add(new Section(Kind.GENERAL, "", fields.get(false)).when(section.applies()));
+                }
+            } else if (section.kind() == Kind.ADVANCED) {
+                rare.addAll(section.fields());
+            } else {
+                rest.add(section);
+            }
+        }
+        rest.add(advanced(rare.toArray(Field[]::new)).folded());
+        return new Form<>(type, rest, words);
+    }
+
+    /// The sections of some kinds. "General" loses its heading, because it opens the inspector.
+    public Form<R> only(Set<Kind> kinds) {
+        List<Section> kept = sections.stream().filter(section -> kinds.contains(section.kind()))
+                .map(section -> section.kind() == Kind.GENERAL ? new Section(Kind.GENERAL, "", section.fields()).when(section.applies()) : section)
+                .toList();
+        return new Form<>(type, kept, words);
+    }
+
+    public Stream<Field> fields() {
+        return sections.stream().flatMap(section -> section.fields().stream());
+    }
+}

@@ -1,0 +1,126 @@
+package org.quorate.app.panel.inspector.node;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.quorate.address.IpAddress;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Fencing;
+import org.quorate.analysis.FencingMatrix;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.Part;
+import org.quorate.analysis.Verdict;
+import org.quorate.app.document.Meaning;
+import org.quorate.compose.fencing.FencingMethod;
+import org.quorate.model.ElementId;
+import org.quorate.model.FencingLevel;
+import org.quorate.model.Primitive;
+import org.quorate.simulate.sizing.Connection;
+import org.quorate.simulate.sizing.Connections;
+import org.quorate.simulate.sweep.NodeFenceability;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.impact.ServiceImpact;
+import org.quorate.simulate.whatif.membership.PartitionOutcome;
+import org.quorate.text.Count;
+
+/// The content of a node's sections. Computing it runs the scheduler.
+///
+/// @param note the number of connections and the origin of their placement
+record NodeSummary(String name, String note, List<Peer> peers, List<Level> levels, String fencing, List<Effect> effects) {
+
+    /// The node at the other end of a connection.
+    record Peer(String name, ElementId element, String detail) {
+    }
+
+    record Level(String index, String method, String devices, Verdict verdict) {
+    }
+
+    record Effect(String icon, String text) {
+    }
+
+    static NodeSummary of(Meaning meaning, Node node) {
+        Facts facts = meaning.facts();
+        Connections connections = Connections.of(facts);
+        List<Peer> peers = peers(facts, connections, node);
+        String source = connections.source() == Connections.Source.IMPORTED ? "imported" : "predicted";
+        String count = node.isClusterNode() ? peers.size() + ", " : peers.isEmpty() ? "not connected, " : "";
+        FencingMatrix.Row row = facts.fencingMatrix().row(node.name()).orElseThrow();
+        return new NodeSummary(node.name(), facts.origins().cib() ? count + source : "Unknown", peers,
+                row instanceof FencingMatrix.ByDevice own && own.enabled() ? own.ways().stream().map(way -> level(facts, way)).toList()
+                        : List.of(),
+                row instanceof FencingMatrix.WithHost guest && guest.verdict().isPossible() ? "Fenced by stopping %s.".formatted(guest.vm())
+                        : row instanceof FencingMatrix.ByDevice own ? node.name() + " " + NodeFenceability.of(facts, own).text() + "."
+                        : row.verdict().text(),
+                effects(facts, WhatIf.of(facts), node));
+    }
+
+    private static List<Peer> peers(Facts facts, Connections connections, Node node) {
+        if (!node.isClusterNode()) {
+            return connections.find(node.name()).flatMap(Connection::holder).flatMap(facts.nodes()::find)
+                    .map(holder -> new Peer(holder.name(), holder.element(), "holds the connection")).stream().toList();
+        }
+        Map<String, String> addresses = new HashMap<>();
+        facts.remotes().forEach(remote -> {
+            String host = remote.writtenAddress().orElse(remote.node().name());
+            addresses.put(remote.node().name(), (IpAddress.isV6(host) ? "[" + host + "]" : host) + ":" + remote.port());
+        });
+        return connections.heldBy(node.name()).stream()
+                .map(each -> new Peer(each.node(), each.element(), addresses.getOrDefault(each.node(), "bundle replica"))).toList();
+    }
+
+    private static Level level(Facts facts, FencingMatrix.Way way) {
+        List<String> devices = way.cells().stream().map(FencingMatrix.Cell::device).toList();
+        List<FencingMethod> methods = devices.stream().map(name -> facts.resources().find(name).orElse(null) instanceof Primitive device
+                ? FencingMethod.of(facts.agent(device)) : name.equals(Fencing.WATCHDOG) ? FencingMethod.WATCHDOG : FencingMethod.OTHER)
+                .distinct().toList();
+        return new Level(way.level().map(FencingLevel::index).orElse("–"),
+                (methods.size() == 1 ? methods.getFirst() : FencingMethod.OTHER).title(),
+                String.join(", ", devices), way.verdict());
+    }
+
+    private static List<Effect> effects(Facts facts, WhatIf whatIf, Node node) {
+        if (whatIf.refusal().isPresent()) {
+            return List.of(new Effect("mdi2a-alert-octagon", whatIf.refusal().get() + "."));
+        }
+        Outcome outcome = whatIf.next(whatIf.running(), List.of(new Event.Fail(Part.of(node.machine().orElse(node.element())))));
+        List<Effect> effects = new ArrayList<>();
+        if (node.isClusterNode()) {
+            effects.add(new Effect("mdi2s-scale-balance", quorum(facts, outcome)));
+        }
+        if (!facts.origins().cib()) {
+            effects.add(new Effect("mdi2h-help-circle-outline", "The impact on resources is unknown without the CIB."));
+            return effects;
+        }
+        outcome.fenced().stream().filter(each -> !each.possible() && each.node().equals(node.name()))
+                .forEach(each -> effects.add(new Effect("mdi2a-alert-octagon", each.node() + " cannot be fenced.")));
+        Connections after = Connections.in(facts, outcome.after());
+        List<Connection> held = Connections.in(facts, whatIf.running()).heldBy(node.name()).stream()
+                .flatMap(each -> after.find(each.node()).stream()).toList();
+        effect(held, each -> each.holder().isPresent() && each.kind() != Connection.Kind.REMOTE, "mdi2r-restart",
+                "restarts on another node.", "guest nodes restart on other nodes.").ifPresent(effects::add);
+        effect(held, each -> each.holder().isPresent() && each.kind() == Connection.Kind.REMOTE, "mdi2s-swap-horizontal",
+                "reconnects to another node.", "remote nodes reconnect to other nodes.").ifPresent(effects::add);
+        effect(held, each -> each.holder().isEmpty(), "mdi2a-alert-octagon", "stays unconnected.", "nodes stay unconnected.")
+                .ifPresent(effects::add);
+        effects.add(new Effect("mdi2c-cog-outline", "Impact: " + ServiceImpact.of(whatIf, outcome).result() + "."));
+        return effects;
+    }
+
+    private static String quorum(Facts facts, Outcome outcome) {
+        int votes = outcome.partitions().stream().mapToInt(PartitionOutcome::votes).max().orElse(0);
+        return !facts.origins().corosync() ? "Quorum is unknown without corosync.conf. The impact assumes default options."
+                : "Quorum is %s: %d of %s.".formatted(outcome.isQuorate() ? "kept" : "lost", votes,
+                        Count.of(facts.votes().expected(), "vote"));
+    }
+
+    private static Optional<Effect> effect(List<Connection> held, Predicate<Connection> which, String icon, String one, String many) {
+        List<Connection> some = held.stream().filter(which).toList();
+        return some.stream().findFirst()
+                .map(first -> new Effect(icon, some.size() == 1 ? first.node() + " " + one : some.size() + " " + many));
+    }
+}

@@ -1,0 +1,137 @@
+package org.quorate.app.panel.preview;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+import org.quorate.agents.RuntimeValues;
+import org.quorate.diff.Hazard;
+import org.quorate.diff.Hazards;
+import org.quorate.diff.Interruptions;
+import org.quorate.export.ExportOptions;
+import org.quorate.export.ExportResult;
+import org.quorate.export.Needs;
+import org.quorate.export.change.Differences;
+import org.quorate.export.change.ObjectChange;
+import org.quorate.export.deployment.Deployment;
+import org.quorate.export.deployment.DeploymentExporter;
+import org.quorate.export.pcs.ChangeScript;
+import org.quorate.model.Design;
+import org.quorate.model.ElementId;
+
+/// Holds the choices of the Export panel, and creates the export from them on any thread.
+///
+/// @param target   empty: the version that the design specifies
+/// @param part     the objects to export; empty: all
+/// @param baseline the design that a change script starts from; empty: there is none
+@NullMarked
+record ExportRequest(Format format, Optional<String> target, Optional<Style> style, List<ElementId> part, Optional<Design> baseline) {
+
+    /// The result of a request.
+    ///
+    /// @param whole   the text to save or copy
+    /// @param shown   the same text with passwords hidden
+    /// @param hazards the risks of a change script
+    /// @param caution the exporter's advice on applying the text
+    /// @param interruptions the services that a change script interrupts, as sentences
+    record Exported(ExportResult whole, ExportResult shown, List<Hazard> hazards, Optional<String> caution,
+            Optional<Deployment> deployment, List<String> interruptions) {}
+
+    /// A call of pcs, or of the function through which a script calls it.
+    private static final Pattern COMMAND = Pattern.compile("\\s+(pcs |new\\(\\)|new |new_cib).*");
+
+    /// Says what a main export is and does; empty for the other formats.
+    String explanation() {
+        if (format.isDeployment()) {
+            return "Numbered steps and their scripts, from freshly installed machines to a running cluster.";
+        }
+        return style.filter(_ -> part.isEmpty()).map(Style::explanation).orElse("");
+    }
+
+    boolean lacksSelection() {
+        return format.extent() == Format.Extent.SELECTION && part.isEmpty();
+    }
+
+    /// The line at which the preview opens, counted from 0: a pcs script's first command, below its header.
+    int openingLine(String text) {
+        if (style.isEmpty() || !part.isEmpty()) {
+            return 0;
+        }
+        List<String> lines = text.lines().toList();
+        return IntStream.range(0, lines.size()).filter(line -> COMMAND.matcher(lines.get(line)).matches()).findFirst().orElse(0);
+    }
+
+    boolean isChangeScript() {
+        return style.filter(Style::isChangeScript).isPresent();
+    }
+
+    boolean printsVerdict() {
+        return isChangeScript() || format.exporter().printsVerdict(ExportOptions.DEFAULT.withSelect(part));
+    }
+
+    boolean startsFromImport() {
+        return style.equals(Optional.of(Style.CHANGES_SINCE_IMPORT));
+    }
+
+    /// Creates the export.
+    ///
+    /// @param header options with the errors and the goal verdict that a script lists in its header
+    Exported export(Design design, ExportOptions header) {
+        if (lacksSelection()) {
+            ExportResult nothing = new ExportResult("", List.of(), List.of());
+            return new Exported(nothing, nothing, List.of(), Optional.empty(), Optional.empty(), List.of());
+        }
+        ExportOptions targeted = target.map(header::withTarget).orElse(header);
+        ExportOptions options = part.isEmpty() ? targeted : targeted.withSelect(Needs.of(design.topology(), part));
+        if (isChangeScript()) {
+            Design earlier = baseline.orElse(design);
+            Design before = earlier.withTopology(earlier.topology().withOwnAgents(design.topology().ownAgents()));
+            return changes(before, startsFromImport() ? RuntimeValues.deployed(design, before) : design, options);
+        }
+        if (format.exporter() instanceof DeploymentExporter exporter) {
+            Deployment deployment = exporter.deployment(design, options);
+            return new Exported(deployment.overview(), withoutPasswords(deployment.overview(), design, options), List.of(),
+                    exporter.caution(options), Optional.of(deployment), List.of());
+        }
+        ExportOptions styled = style.map(chosen -> chosen.applyTo(options)).orElse(options);
+        ExportResult whole = format.exporter().export(design, styled);
+        Optional<String> caution = whole.text().isEmpty() ? Optional.empty() : format.exporter().caution(design, options);
+        return new Exported(whole, withoutPasswords(whole, design, styled), List.of(), caution, Optional.empty(), List.of());
+    }
+
+    private ExportResult withoutPasswords(ExportResult whole, Design design, ExportOptions options) {
+        Design hidden = OpenSecrets.hidden(design);
+        return hidden.equals(design) ? whole : format.exporter().export(hidden, options);
+    }
+
+    private static Exported changes(Design before, Design after, ExportOptions header) {
+        List<ObjectChange> changes = Differences.between(before, after);
+        List<Hazard> hazards = Hazards.of(before, after, changes);
+        List<String> interruptions = changes.isEmpty() ? List.of() : Interruptions.of(before, after, changes, hazards);
+        ExportOptions options = header.withInterruptions(interruptions);
+        ExportResult whole = changeScript(before, after, options);
+        Design hiddenBefore = OpenSecrets.hidden(before);
+        Design hiddenAfter = OpenSecrets.hidden(after);
+        boolean hasPasswords = !hiddenBefore.equals(before) || !hiddenAfter.equals(after);
+        return new Exported(whole, hasPasswords ? changeScript(hiddenBefore, hiddenAfter, options) : whole,
+                hazards, Optional.empty(), Optional.empty(), interruptions);
+    }
+
+    private static ExportResult changeScript(Design before, Design after, ExportOptions options) {
+        List<ObjectChange> changes = Differences.between(before, after);
+        return changes.isEmpty() ? new ExportResult("", List.of(), List.of()) : ChangeScript.of(before, after, changes, options);
+    }
+
+    /// Proposes a name for the file or folder, which a shell accepts without quotes.
+    String fileName(Design design) {
+        if (isChangeScript()) {
+            return "change" + format.fileEnding();
+        }
+        if (!part.isEmpty()) {
+            return "selection" + format.fileEnding();
+        }
+        String name = design.topology().cluster().name().replaceAll("[^\\p{L}\\p{N}._-]+", "-").replaceAll("^[.-]+|[.-]+$", "");
+        return (name.isEmpty() ? "cluster" : name) + (format.isDeployment() ? "-deployment" : format.fileEnding());
+    }
+}

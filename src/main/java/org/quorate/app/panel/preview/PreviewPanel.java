@@ -1,0 +1,300 @@
+package org.quorate.app.panel.preview;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane.ScrollBarPolicy;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.control.Tooltip;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+import org.fxmisc.flowless.VirtualizedScrollPane;
+import org.kordamp.ikonli.javafx.FontIcon;
+import org.quorate.app.dialog.Dialogs;
+import org.quorate.app.document.Derived;
+import org.quorate.app.document.DesignSession;
+import org.quorate.app.document.GoalTask;
+import org.quorate.app.document.Meaning;
+import org.quorate.app.document.Selection;
+import org.quorate.app.files.DesignStore;
+import org.quorate.app.panel.preview.ExportRequest.Exported;
+import org.quorate.app.settings.SettingsFile;
+import org.quorate.app.shell.Painted;
+import org.quorate.app.shell.Panel;
+import org.quorate.app.task.Tasks;
+import org.quorate.app.widget.control.Buttons;
+import org.quorate.app.widget.control.Copied;
+import org.quorate.app.widget.control.Labels;
+import org.quorate.export.ExportOptions;
+import org.quorate.export.UnknownParts;
+import org.quorate.export.deployment.Deployment;
+import org.quorate.model.Design;
+import org.quorate.rules.CheckResult;
+
+/// The live text of an export: follows the design in the background, and the selection line by line.
+public final class PreviewPanel implements Panel {
+
+    private static final java.time.Duration REST = java.time.Duration.ofMillis(300);
+
+    /// What is to be saved.
+    ///
+    /// @param name   a file name
+    /// @param script whether it is to be run
+    /// @param errors what is wrong with the design that it was made from
+    public record Save(String name, String text, boolean script, List<String> errors) {
+    }
+
+    /// Asks where an export goes, and writes it.
+    public interface Saving {
+
+        void save(Save text);
+
+        /// @param errors of the design
+        void saveFolder(String name, Deployment deployment, List<String> errors);
+    }
+
+    private final DesignSession session;
+    private final Selection selection;
+    private final Derived<Meaning, CheckResult> check;
+    private final GoalTask goals;
+    private final Derived<Meaning, Exported> result;
+    private final FormatChoice format;
+    private final ExportChoices choices;
+    private final Label explanation = Labels.wrapped("", "muted");
+    private final ExportNotices notices = new ExportNotices();
+    private final ToggleButton linked = new ToggleButton(null, new FontIcon("mdi2l-link-variant"));
+    /// made when the panel is first shown
+    private Optional<ScriptView> script = Optional.empty();
+    private final StepsView steps = new StepsView();
+    private final Button saveButton = saveButton();
+    private final VBox content;
+    private final Dialogs dialogs;
+    private final Saving save;
+    private volatile ExportRequest request;
+    private volatile List<String> errors = List.of();
+    private volatile List<String> verdict = List.of();
+    private boolean saving;
+
+    /// @param formats at least one, the default first
+    /// @param check   its errors are told
+    /// @param save    asks for a file and writes the text to it
+    public PreviewPanel(DesignSession session, Selection selection, Derived<Meaning, CheckResult> check, GoalTask goals,
+            DesignStore store, List<Format> formats, Tasks tasks, Dialogs dialogs, Saving save) {
+        this.session = session;
+        this.selection = selection;
+        this.check = check;
+        this.goals = goals;
+        this.dialogs = dialogs;
+        this.save = save;
+        format = new FormatChoice(formats);
+        choices = new ExportChoices(session, selection, format.chosen(), store);
+        request = choices.request().getValue();
+        content = new VBox();
+        result = new Derived<>(session, design -> request.format().isDesignFile() ? new Meaning(design, session.facts()) : session.meaning(), this::export,
+                tasks.background(), tasks.foreground(), REST,
+                content.sceneProperty().map(Objects::nonNull).orElse(false));
+        content.getStyleClass().add("preview");
+        choices.request().subscribe((_, chosen) -> choose(chosen));
+        result.listen(this::show);
+        check.listen(this::followErrors);
+        check.listen(this::saveOnceShown);
+        goals.listen(this::followGoals);
+        content.sceneProperty().subscribe(() -> saving = false);
+        selection.listen(this::mark);
+    }
+
+    /// Opens on the format that was chosen last, also after a restart.
+    public void rememberIn(SettingsFile settings) {
+        format.rememberIn(settings);
+    }
+
+    /// An export without a verdict omits missed goals, so that it is the same before and after their search.
+    private void followErrors() {
+        check.value().map(found -> request.printsVerdict() ? found : found.withoutMissedGoals())
+                .map(found -> UnknownParts.before(found.errors(), session.design())).filter(found -> !found.equals(errors))
+                .ifPresent(this::tell);
+    }
+
+    private void followGoals() {
+        if (!goals.header().equals(verdict)) {
+            verdict = goals.header();
+            if (request.printsVerdict()) {
+                result.refresh();
+            }
+        }
+        saveOnceShown();
+    }
+
+    @Override
+    public String id() {
+        return "export";
+    }
+
+    @Override
+    public String title() {
+        return "Export";
+    }
+
+    @Override
+    public String icon() {
+        return "mdi2e-export";
+    }
+
+    /// Whether the design's own text is on the screen, where findings have their lines.
+    public boolean showsDesignFile() {
+        return content.getScene() != null && request.format().isDesignFile();
+    }
+
+    /// Whether somebody waits for the text.
+    public boolean isBusy() {
+        return content.getScene() != null && (saving || result.isStale());
+    }
+
+    @Override
+    public Region content() {
+        if (script.isEmpty()) {
+            content.getChildren().addAll(head(), notices);
+            ScriptView view = new ScriptView(ids -> selection.set(ids.stream().filter(session.design().topology().elements()::contains).toList()));
+            VirtualizedScrollPane<ScriptView> scroll = new VirtualizedScrollPane<>(view, ScrollBarPolicy.ALWAYS, ScrollBarPolicy.AS_NEEDED);
+            steps.visibleProperty().bind(choices.request().map(ExportRequest::format).map(Format::isDeployment));
+            scroll.visibleProperty().bind(steps.visibleProperty().not());
+            for (Region body : List.of(scroll, steps)) {
+                body.managedProperty().bind(body.visibleProperty());
+                VBox.setVgrow(body, Priority.ALWAYS);
+                content.getChildren().add(body);
+            }
+            script = Optional.of(view);
+        }
+        return content;
+    }
+
+    @Override
+    public double preferredWidth(double most) {
+        return Math.min(600, most);
+    }
+
+    @Override
+    public void takeFocus() {
+        if (request.format().isDeployment()) {
+            steps.requestFocus();
+        } else {
+            script.ifPresent(ScriptView::requestFocus);
+        }
+    }
+
+    /// Asks for a file and writes the text of the present design, as soon as that text and its warnings are on the screen.
+    private void save() {
+        saving = content.getScene() != null && (result.isStale() || result.failure().isEmpty());
+        saveOnceShown();
+    }
+
+    /// Nothing is painted while the desktop's file dialog is open.
+    private void saveOnceShown() {
+        if (isReadyToSave()) {
+            Painted.then(content.getScene(), () -> {
+                if (isReadyToSave()) {
+                    saving = false;
+                    result.value().ifPresent(this::write);
+                }
+            });
+        }
+    }
+
+    private void write(Exported text) {
+        if (text.deployment().isPresent()) {
+            save.saveFolder(request.fileName(session.design()), text.deployment().get(), errors);
+        } else if (Unsafe.isAllowed(text.hazards(), dialogs)) {
+            save.save(new Save(request.fileName(session.design()), text.whole().text(), request.format().isScript(), errors));
+        }
+    }
+
+    private boolean isReadyToSave() {
+        boolean lacksVerdict = request.printsVerdict() && goals.isPending();
+        return saving && content.getScene() != null && !result.isStale() && !check.isStale() && !lacksVerdict;
+    }
+
+    /// Says the errors above the text; a script says them in its head too.
+    private void tell(List<String> found) {
+        notices.showErrors(found);
+        errors = found;
+        result.refresh();
+    }
+
+    private Exported export(Meaning meaning) {
+        Design design = meaning.design().withTopology(meaning.design().topology().withOwnAgents(meaning.ownAgents()));
+        return request.export(design, ExportOptions.DEFAULT.withFindings(errors).withGoals(verdict));
+    }
+
+    private void show() {
+        script.ifPresent(view -> view.setStale(result.isStale()));
+        Optional<RuntimeException> failure = result.failure();
+        if (failure.isPresent()) {
+            notices.showFailure(failure.get());
+            steps.show(List.of());
+            saving = false;
+        } else if (!result.isStale()) {
+            result.value().ifPresent(this::show);
+            saveOnceShown();
+        }
+    }
+
+    private void show(Exported exported) {
+        script.ifPresent(view -> view.show(exported.shown(), request.format().highlight(), request.openingLine(exported.shown().text())));
+        steps.show(exported.deployment().map(Deployment::steps).orElse(List.of()));
+        notices.show(request, exported);
+        mark();
+    }
+
+    private void mark() {
+        script.ifPresent(view -> view.mark(linked.isSelected() ? selection.whole() : java.util.Set.of()));
+    }
+
+    private VBox head() {
+        linked.setSelected(true);
+        linked.getStyleClass().add("icon-button");
+        linked.setTooltip(new Tooltip("Highlight the lines of the selected objects"));
+        linked.setAccessibleText("Highlight the lines of the selected objects");
+        linked.setOnAction(event -> mark());
+        Button copy = Buttons.of("Copy", "mdi2c-content-copy", this::copy);
+        copy.setMinWidth(Region.USE_PREF_SIZE);
+        copy.setId("export-copy");
+        explanation.setId("export-explanation");
+        explanation.setMinHeight(Region.USE_PREF_SIZE);
+        explanation.textProperty().bind(choices.request().map(ExportRequest::explanation));
+        explanation.visibleProperty().bind(explanation.textProperty().isNotEmpty());
+        explanation.managedProperty().bind(explanation.visibleProperty());
+        linked.disableProperty().bind(format.chosen().map(Format::isDeployment));
+        List.of(copy, saveButton).forEach(button -> button.disableProperty().bind(choices.request().map(ExportRequest::lacksSelection)));
+        HBox.setHgrow(choices, Priority.ALWAYS);
+        HBox how = new HBox(choices, linked, copy, saveButton);
+        how.getStyleClass().add("preview-line");
+        VBox head = new VBox(format, explanation, how);
+        head.getStyleClass().add("preview-head");
+        return head;
+    }
+
+    private void choose(ExportRequest chosen) {
+        if (!chosen.format().equals(request.format()) || !chosen.style().equals(request.style())) {
+            script.ifPresent(ScriptView::forgetPlace);
+        }
+        request = chosen;
+        followErrors();
+        result.refresh();
+    }
+
+    private void copy() {
+        result.value().filter(present -> Unsafe.isAllowed(present.hazards(), dialogs)).ifPresent(present -> Copied.text(present.whole().text()));
+    }
+
+    private Button saveButton() {
+        Button button = Buttons.of("Save…", "mdi2c-content-save-outline", this::save);
+        button.setMinWidth(Region.USE_PREF_SIZE);
+        button.setId("export-save");
+        button.getStyleClass().add("accent");
+        return button;
+    }
+}

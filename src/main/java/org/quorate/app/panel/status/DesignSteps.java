@@ -1,0 +1,108 @@
+package org.quorate.app.panel.status;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Part;
+import org.quorate.analysis.UncabledQnetd;
+import org.quorate.analysis.Votes;
+import org.quorate.app.action.Command;
+import org.quorate.app.widget.finding.Mark;
+import org.quorate.compose.addresses.Numbering;
+import org.quorate.layout.Cable;
+import org.quorate.model.Design;
+import org.quorate.model.Element;
+import org.quorate.model.Host;
+import org.quorate.model.SharedStorage;
+import org.quorate.model.Switch;
+import org.quorate.model.Topology;
+import org.quorate.simulate.quorum.QuorumTable;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
+
+/// The verdicts on quorum, cables and addresses. Computing them needs no JavaFX thread.
+public record DesignSteps(StepState quorum, StepState cables, StepState addresses) {
+
+    private static final int MOST_NAMES = 4;
+
+    public static DesignSteps of(Design design, Facts facts) {
+        return new DesignSteps(quorum(facts), cables(design.topology(), facts), addresses(design, facts));
+    }
+
+    private static StepState quorum(Facts facts) {
+        Destination panel = new Destination.Panel("quorum");
+        Votes votes = facts.votes();
+        if (votes.nodes().isEmpty()) {
+            return StepState.of(Mark.NONE, "no cluster nodes", panel);
+        }
+        if (!facts.origins().corosync()) {
+            return StepState.of(Mark.OPEN, "unknown", panel, "corosync.conf is missing.");
+        }
+        String share = votes.quorum() + " of " + Count.of(votes.expected(), "vote");
+        OptionalInt tolerated = QuorumTable.toleratedWithSbd(facts);
+        if (tolerated.isEmpty()) {
+            return StepState.of(Mark.FAILED, "never reached", panel, "Quorum needs " + share + ".");
+        }
+        if (tolerated.getAsInt() == 0) {
+            return StepState.of(Mark.OPEN, "no node may fail", panel, "Quorum needs " + share + ".");
+        }
+        return StepState.of(Mark.DONE, share + " needed", panel, Count.of(tolerated.getAsInt(), "cluster node") + " may fail.")
+                .withBrief(votes.quorum() + " of " + votes.expected() + " needed");
+    }
+
+    /// @param topology as it is drawn; that of the facts has inferred switches
+    private static StepState cables(Topology topology, Facts facts) {
+        Destination dialog = new Destination.Run(Command.CABLE);
+        if (topology.all(Host.class).findAny().isEmpty()) {
+            return StepState.of(Mark.NONE, "no hosts", new Destination.Run(Command.VIEW_HARDWARE));
+        }
+        List<Cable> cables = Cable.ofPorts(topology);
+        List<Cable> open = cables.stream().filter(cable -> topology.find(cable.to(), Switch.class).isEmpty()).toList();
+        List<String> bare = Stream.concat(topology.all(Host.class).filter(host -> host.ports().isEmpty()).map(Host::name),
+                topology.all(SharedStorage.class).filter(storage -> storage.ports().isEmpty()).map(SharedStorage::name)).toList();
+        if (facts.links().partitions(facts.faultTree().outage(List.<Part>of()), facts.votes()).size() > 1) {
+            return StepState.of(Mark.FAILED, "cluster nodes are not connected", dialog,
+                    "Some cluster nodes have no path to each other on any Corosync link.").withBrief("not connected");
+        }
+        if (!bare.isEmpty()) {
+            return StepState.of(Mark.OPEN, "missing for " + (bare.size() == 1 ? bare.getFirst() : bare.size() + " devices"), dialog,
+                    "The design specifies no network port for " + Names.listed(bare, MOST_NAMES) + ".").withBrief("missing");
+        }
+        Optional<UncabledQnetd> qnetd = UncabledQnetd.in(facts).filter(each -> !each.switches().isEmpty());
+        if (open.isEmpty() && qnetd.isPresent()) {
+            String name = qnetd.get().device().name();
+            return StepState.of(Mark.OPEN, "missing for " + name, new Destination.Run(Command.VIEW_HARDWARE),
+                    "The design specifies no network port for the qnetd host %s.".formatted(name),
+                    "Add a host with ports, and select it as the location of the quorum device.").withBrief("missing");
+        }
+        if (open.isEmpty()) {
+            return StepState.of(Mark.DONE, "complete", new Destination.Run(Command.VIEW_HARDWARE),
+                    Count.of(cables.size(), "port is", "ports are") + " connected to a switch.");
+        }
+        List<String> owners =
+                open.stream().flatMap(cable -> topology.find(cable.from().element()).stream()).map(Element::name).distinct().toList();
+        boolean hasSwitchToChoose = open.getFirst().to().isEmpty() && topology.all(Switch.class).findAny().isPresent();
+        Destination destination = owners.size() == 1 && hasSwitchToChoose ? new Destination.OpenPort(open.getFirst().from()) : dialog;
+        return StepState.of(Mark.OPEN, Count.of(open.size(), "port has", "ports have") + " no switch", destination,
+                "A switch is missing for " + Names.listed(owners, MOST_NAMES) + ".").withBrief(open.size() + " missing");
+    }
+
+    private static StepState addresses(Design design, Facts facts) {
+        Destination table = new Destination.Run(Command.VIEW_TABLE);
+        Numbering numbering = new Numbering(design, facts);
+        if (numbering.rows().isEmpty()) {
+            return StepState.of(Mark.NONE, "no nodes", table);
+        }
+        Destination dialog = new Destination.Run(Command.NUMBER_ADDRESSES);
+        List<String> lacking = numbering.lacking().stream().map(Element::name).toList();
+        if (!lacking.isEmpty()) {
+            return StepState.of(Mark.OPEN, "missing for " + Count.of(lacking.size(), "node"), dialog,
+                    "The design specifies no address for " + Names.listed(lacking, MOST_NAMES) + ".")
+                    .withBrief(lacking.size() + " missing");
+        }
+        return facts.origins().cib() ? StepState.of(Mark.DONE, "complete", table, "Every node has its addresses.")
+                : StepState.of(Mark.OPEN, "unknown", table, "The remote nodes and guest nodes are unknown without the CIB.");
+    }
+}

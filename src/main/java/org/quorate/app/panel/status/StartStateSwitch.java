@@ -1,0 +1,34 @@
+package org.quorate.app.panel.status;
+
+import java.util.List;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+import javafx.scene.layout.StackPane;
+import org.quorate.app.action.Action;
+import org.quorate.app.document.DesignSession;
+import org.quorate.app.widget.control.Hints;
+
+/// Names the state that all views show, and switches it. Hidden if no status was imported.
+public final class StartStateSwitch extends StackPane {
+
+    public StartStateSwitch(DesignSession session, Action toggle) {
+        MenuButton button = new MenuButton();
+        button.setId("status-start");
+        button.getStyleClass().addAll("flat", "status-item");
+        button.setMinWidth(USE_PREF_SIZE);
+        button.textProperty().bind(toggle.onProperty().map(imported -> "State: " + label(imported)));
+        button.visibleProperty().bind(toggle.enabledProperty());
+        for (boolean imported : List.of(true, false)) {
+            MenuItem item = new MenuItem(label(imported));
+            item.setOnAction(_ -> session.useStatus(imported));
+            button.getItems().add(item);
+        }
+        Hints.on(button, "The state for all views and predictions. The imported status includes its pending actions.");
+        managedProperty().bind(button.visibleProperty());
+        getChildren().add(button);
+    }
+
+    private static String label(boolean imported) {
+        return imported ? "Imported status" : "Fresh start";
+    }
+}

@@ -1,5 +1,0 @@
-/// Shows the sizing figures above the Cluster view.
-@NullMarked
-package org.quorate.app.sizing;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Which daemons run on which kind of node, and who talks to whom.
-@NullMarked
-package org.quorate.app.stack;
-
-import org.jspecify.annotations.NullMarked;

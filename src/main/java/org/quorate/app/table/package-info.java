@@ -1,5 +1,0 @@
-/// The Table view: its tabs, and the tables of the design in them.
-@NullMarked
-package org.quorate.app.table;
-
-import org.jspecify.annotations.NullMarked;

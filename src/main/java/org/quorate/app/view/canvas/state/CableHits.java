@@ -1,0 +1,82 @@
+package org.quorate.app.view.canvas.state;
+
+import java.util.Optional;
+import org.quorate.analysis.Part;
+import org.quorate.drawing.Level;
+import org.quorate.drawing.Link;
+import org.quorate.drawing.Statement;
+import org.quorate.layout.Cable;
+import org.quorate.layout.Cabling;
+import org.quorate.model.Diagram.Point;
+
+/// Finds the parts of cables at a point of the screen: ports with their labels, junction dots and question marks.
+public final class CableHits {
+
+    private static final double PORT_PX = 7;
+    private static final double DOT_PX = 6;
+    /// In world units.
+    private static final double QUESTION_RADIUS = 8;
+    private static final double LABEL_INSET = 9;
+
+    private CableHits() {
+    }
+
+    /// Returns the cable whose port, label or end is at a point. Of several, the nearest.
+    static Optional<Link> at(CanvasModel model, double x, double y) {
+        Viewport viewport = model.viewport();
+        Point at = new Point(viewport.worldX(x), viewport.worldY(y));
+        Optional<Link> nearest = Optional.empty();
+        double least = Double.POSITIVE_INFINITY;
+        for (Link link : model.links().drawn()) {
+            if (link.states() instanceof Statement.Cable(Part port)) {
+                double toPort = Math.abs(link.route().getFirst().y() - at.y());
+                if (toPort < least && isOnPort(model, link, port, at)) {
+                    least = toPort;
+                    nearest = Optional.of(link);
+                }
+                double toEnd = distance(end(link), at);
+                if (toEnd < least && toEnd <= endReach(link, viewport)) {
+                    least = toEnd;
+                    nearest = Optional.of(link);
+                }
+            }
+        }
+        return nearest;
+    }
+
+    public static boolean isOnQuestionMark(Link link, Viewport viewport, double x, double y) {
+        Point at = new Point(viewport.worldX(x), viewport.worldY(y));
+        return link.end() == Link.End.QUESTION && distance(end(link), at) <= endReach(link, viewport);
+    }
+
+    private static Point end(Link link) {
+        Point last = link.route().getLast();
+        return link.end() == Link.End.QUESTION ? new Point(last.x() + QUESTION_RADIUS, last.y()) : last;
+    }
+
+    private static double endReach(Link link, Viewport viewport) {
+        return Math.max(DOT_PX / viewport.zoom(), link.end() == Link.End.QUESTION ? QUESTION_RADIUS + 1 : DOT_PX);
+    }
+
+    private static boolean isOnPort(CanvasModel model, Link link, Part port, Point at) {
+        Point square = link.route().getFirst();
+        double reach = Math.max(PORT_PX, PORT_PX / model.viewport().zoom());
+        if (Math.abs(square.y() - at.y()) > reach || at.x() > square.x() + reach) {
+            return false;
+        }
+        boolean hasLabel = model.view().level().compareTo(Level.OVERVIEW) >= 0;
+        return at.x() >= square.x() - reach || (hasLabel && at.x() >= square.x() - LABEL_INSET - labelWidth(model, port));
+    }
+
+    /// Below 100 %, a label keeps its size on the screen as far as its column allows.
+    private static double labelWidth(CanvasModel model, Part port) {
+        Cabling cabling = model.seen().show(port.element()).map(card -> card.box().cabling()).orElse(Cabling.NONE);
+        double width = cabling.ports().stream().flatMap(lead -> lead.cables().stream()).filter(cable -> cable.from().equals(port))
+                .mapToDouble(Cable::labelWidth).max().orElse(0);
+        return Math.max(width, Math.min(width / model.viewport().zoom(), cabling.width()));
+    }
+
+    private static double distance(Point one, Point other) {
+        return Math.hypot(one.x() - other.x(), one.y() - other.y());
+    }
+}

@@ -1,0 +1,160 @@
+package org.quorate.app.view.canvas.state;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.drawing.InstanceBoxes;
+import org.quorate.drawing.View;
+import org.quorate.drawing.ZoomedArrangement;
+import org.quorate.layout.Arrangement;
+import org.quorate.layout.Box;
+import org.quorate.layout.BoxId;
+import org.quorate.layout.Containment;
+import org.quorate.layout.Packing;
+import org.quorate.layout.Placed;
+import org.quorate.layout.PreviousPositions;
+import org.quorate.layout.Rect;
+import org.quorate.model.Design;
+import org.quorate.model.ElementId;
+import org.quorate.simulate.Placement;
+import org.quorate.simulate.whatif.playback.Snapshot;
+
+/// A design with its facts and where everything stands: what can be pointed at. Immutable.
+public final class Picture {
+
+    private final Design design;
+    private final Facts facts;
+    private final Arrangement arrangement;
+    private final PreviousPositions seats;
+    private final SpatialIndex<Placed> index;
+    private final ZoomedArrangement full;
+
+    private Picture(Design design, Facts facts, Arrangement arrangement, PreviousPositions seats, Optional<Picture> before) {
+        this.design = design;
+        this.facts = facts;
+        this.arrangement = arrangement;
+        this.seats = seats;
+        this.full = before.map(earlier -> earlier.full.next(arrangement, design.topology(), facts))
+                .orElseGet(() -> ZoomedArrangement.of(arrangement, design.topology(), facts));
+        this.index = new SpatialIndex<>(arrangement.boxes().stream().filter(placed -> placed.kind() != Box.Kind.ROOT).toList(), Placed::bounds);
+    }
+
+    private static Picture arranged(Design design, Facts facts, Optional<Picture> earlier) {
+        PreviousPositions before = earlier.map(picture -> picture.seats).orElse(PreviousPositions.NONE);
+        Arrangement arrangement = Packing.arrange(Containment.of(design, facts, Placement.onceFenced(facts)), design.diagram(), before);
+        return new Picture(design, facts, arrangement, before.after(arrangement, design.diagram()), earlier);
+    }
+
+    /// @param facts of the design
+    public static Picture of(Design design, Facts facts) {
+        return arranged(design, facts, Optional.empty());
+    }
+
+    /// The picture of a design that has come out of this one: what did not change stays where it is.
+    public Picture next(Design changed, Facts changedFacts) {
+        return arranged(changed, changedFacts, Optional.of(this));
+    }
+
+    /// The same with each resource on the node that it has at a what-if step.
+    Picture at(Snapshot step) {
+        Arrangement relocated = InstanceBoxes.relocated(arrangement, step);
+        return relocated == arrangement ? this : new Picture(design, facts, relocated, seats, Optional.of(this));
+    }
+
+    /// The picture of a design that was shown before, as it was.
+    Picture again(Past.Shown shown, Facts facts) {
+        return new Picture(shown.design(), facts, shown.arrangement(), shown.seats(), Optional.of(this));
+    }
+
+    Past.Shown shown() {
+        return new Past.Shown(design, arrangement, seats);
+    }
+
+    /// The same picture, after which everything is arranged anew.
+    Picture loose() {
+        return new Picture(design, facts, arrangement, PreviousPositions.NONE, Optional.of(this));
+    }
+
+    /// Whether resources are drawn where they will run only once there is a fence device.
+    public boolean waitsForFencing() {
+        return !facts.fencing().hasMeans() && Placement.assumesFencing(facts);
+    }
+
+    public Design design() {
+        return design;
+    }
+
+    public Facts facts() {
+        return facts;
+    }
+
+    public Arrangement arrangement() {
+        return arrangement;
+    }
+
+    /// Where an element is, or what stands for it.
+    public Optional<Rect> boundsOf(ElementId id) {
+        return arrangement.bounds(id);
+    }
+
+    /// What encloses a set of elements.
+    public Optional<Rect> boundsOf(Collection<ElementId> ids) {
+        return ids.stream().flatMap(id -> boundsOf(id).stream()).reduce(Rect::union);
+    }
+
+    /// The boxes of an area, each after the one around it.
+    public List<Placed> in(Rect area) {
+        return index.in(area);
+    }
+
+    /// Where everything stands as seen at a zoom.
+    public ZoomedArrangement seen(View view) {
+        return full.at(view);
+    }
+
+    /// The elements whose boxes lie within an area altogether, without those inside of others of them.
+    public Set<ElementId> within(Rect area) {
+        Set<BoxId> inside = new LinkedHashSet<>();
+        Set<ElementId> found = new LinkedHashSet<>();
+        for (Placed placed : index.in(area)) {
+            if (area.contains(placed.bounds()) && placed.kind() != Box.Kind.FENCE_STRIP) {
+                inside.add(placed.id());
+                if (!inside.contains(placed.parent())) {
+                    placed.id().element().ifPresent(found::add);
+                }
+            }
+        }
+        return found;
+    }
+
+    /// The box around a box that stands for an element; empty where that is the whole drawing.
+    public Optional<Placed> around(Placed placed) {
+        Optional<Placed> parent = arrangement.find(placed.parent()).filter(box -> box.kind() != Box.Kind.ROOT);
+        boolean place = parent.isEmpty() || parent.get().id().element().isPresent() && parent.get().kind() != Box.Kind.FENCE_STRIP;
+        return place ? parent : around(parent.get());
+    }
+
+    /// The elements that the boxes of these show, or those within them.
+    public Set<ElementId> inside(Set<ElementId> ids) {
+        return design().topology().elements().ids().stream()
+                .filter(id -> Stream.iterate(arrangement.show(id), Optional::isPresent, placed -> placed.flatMap(this::around)).flatMap(Optional::stream)
+                        .anyMatch(placed -> placed.id().element().filter(ids::contains).isPresent()))
+                .collect(Collectors.toSet());
+    }
+
+    /// A box and everything visible inside of it, parents before children.
+    public List<Placed> tree(BoxId id) {
+        List<Placed> all = new ArrayList<>();
+        arrangement.find(id).ifPresent(placed -> {
+            all.add(placed);
+            arrangement.children(id).forEach(child -> all.addAll(tree(child.id())));
+        });
+        return all;
+    }
+}

@@ -1,5 +1,0 @@
-/// What follows at the moment that is looked at: what failed, votes, fencing, where resources run, and what would prevent the harm.
-@NullMarked
-package org.quorate.app.whatif.consequences;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The events that can be tried at a moment, in menus and forms.
-@NullMarked
-package org.quorate.app.whatif.events;
-
-import org.jspecify.annotations.NullMarked;

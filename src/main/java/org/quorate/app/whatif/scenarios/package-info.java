@@ -1,5 +1,0 @@
-/// What was tried and saved with the design, run as tests.
-@NullMarked
-package org.quorate.app.whatif.scenarios;
-
-import org.jspecify.annotations.NullMarked;

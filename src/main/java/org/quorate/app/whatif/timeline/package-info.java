@@ -1,5 +1,0 @@
-/// The steps of what happens on a time axis, stepped and played.
-@NullMarked
-package org.quorate.app.whatif.timeline;
-
-import org.jspecify.annotations.NullMarked;

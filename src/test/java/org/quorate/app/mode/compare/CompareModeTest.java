@@ -1,0 +1,241 @@
+package org.quorate.app.mode.compare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import javafx.geometry.Bounds;
+import javafx.scene.Node;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.ListView;
+import javafx.scene.control.skin.ComboBoxListViewSkin;
+import javafx.scene.control.skin.VirtualFlow;
+import javafx.scene.input.KeyCode;
+import org.fxmisc.richtext.CodeArea;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.Designs;
+import org.quorate.app.Frames;
+import org.quorate.app.TestWindow;
+import org.quorate.app.WindowExtension;
+import org.quorate.app.action.Command;
+import org.quorate.designfile.DesignFile;
+import org.quorate.designfile.yaml.Comments;
+import org.quorate.model.Components;
+import org.quorate.model.Design;
+import org.quorate.model.Diagram;
+import org.quorate.model.Primitive;
+import org.quorate.model.Scenario;
+import org.quorate.model.edit.Assumed;
+import org.quorate.model.edit.Edit;
+
+/// Two designs over each other in the window.
+@ExtendWith(WindowExtension.class)
+class CompareModeTest {
+
+    private static Design shop() {
+        return Designs.cluster().nodes(3).links(1).fenceEach().resource("web").resource("db").design();
+    }
+
+    /// Opens a design, changes it and compares it with its file.
+    private static Path changed(TestWindow window, Design after) throws Exception {
+        Path file = window.open(shop());
+        window.commit(Edit.of("Change", _ -> after));
+        window.run(Command.COMPARE);
+        window.settle();
+        return file;
+    }
+
+    @Test
+    void whatIsOnTheScreenIsComparedWithItsFile(TestWindow window) throws Exception {
+        changed(window, Designs.cluster().nodes(3).links(1).fenceEach().resource("web").design());
+        assertThat(window.labels(".difference-object .label")).contains("resource db");
+        assertThat(script(window)).contains("new resource remove db");
+        window.run(Command.COMPARE);
+        assertThat(window.lookup("#compare").tryQuery()).isEmpty();
+        assertThat(window.lookup("#canvas").tryQuery()).isPresent();
+    }
+
+    @Test
+    void aNoteCoversNoneOfItsButtons(TestWindow window) throws Exception {
+        changed(window, Designs.cluster().nodes(3).links(1).fenceEach().resource("web").design());
+        window.commit(Edit.rename(window.design().topology().named(Primitive.class, "web").orElseThrow().id(), "www")
+                .assuming(List.of(new Assumed("Name", "www"))));
+        // The note disappears after a few seconds, which a comparison can take on a busy machine.
+        Node notes = window.lookup(".notes").query();
+        assertThat(notes.lookupAll(".label")).isNotEmpty();
+        Bounds covered = notes.localToScene(notes.getBoundsInLocal());
+        window.settle();
+
+        assertThat(List.of("#take-back", "#compare-report")).map(id -> window.lookup(id).queryAs(Node.class))
+                .noneMatch(button -> button.localToScene(button.getBoundsInLocal()).intersects(covered));
+    }
+
+    @Test
+    void aDifferenceIsTakenBackInOneStep(TestWindow window) throws Exception {
+        changed(window, Designs.cluster().nodes(3).links(1).fenceEach().resource("web").design());
+        Design without = window.design();
+        window.press(KeyCode.F8).release(KeyCode.F8);
+        window.fire("#take-back");
+        window.settle();
+        assertThat(window.labels("#compare-same")).singleElement().asString().startsWith("No configuration differences.");
+        window.run(Command.UNDO);
+        assertThat(window.design()).isSameAs(without);
+    }
+
+    @Test
+    void notesAndScenariosAreListedAndTakenBack(TestWindow window) throws Exception {
+        Scenario scenario = new Scenario("lose one", "", List.of(List.of("node1")), Scenario.Expectation.NONE);
+        changed(window, shop().withScenarios(List.of(scenario)).withInfo(Components.with(shop().info(), "notes", "Not before March")));
+        assertThat(window.labels("#compare-same"))
+                .containsExactly("The cluster is the same, but the designs differ in description and scenario lose one.");
+        assertThat(window.labels("#by-consequence .label")).contains("Not before March", "scenario lose one");
+        window.type(KeyCode.F8);
+        window.fire("#take-back");
+        window.settle();
+        assertThat(window.design().info().notes()).isEmpty();
+        window.fire("#take-back");
+        window.settle();
+        assertThat(window.design().scenarios()).isEmpty();
+        assertThat(window.labels("#compare-same")).containsExactly("No configuration differences.");
+    }
+
+    @Test
+    void anotherFileIsCompared(TestWindow window) throws Exception {
+        changed(window, Designs.cluster().nodes(3).links(1).fenceEach().resource("web").design());
+        Path other = window.home().resolve("other.yaml");
+        DesignFile.write(other, Designs.cluster().nodes(3).links(1).fenceEach().resource("mail").design(), Comments.NONE);
+        window.dialogs().willChoose(other);
+        ComboBox<?> before = window.lookup("#compare-before").queryComboBox();
+        clickItem(window, before, "Another file…");
+        assertThat(before.getValue()).hasToString("other.yaml");
+        assertThat(List.of(script(window))).singleElement().asString().contains("new resource remove mail", "new resource create");
+        clickItem(window, before, "current design");
+        assertThat(window.labels("#compare-same")).containsExactly("No configuration differences.");
+    }
+
+    /// Selects as a mouse press in the open list does.
+    private static void clickItem(TestWindow window, ComboBox<?> choice, String item) throws Exception {
+        ListView<?> list = (ListView<?>) ((ComboBoxListViewSkin<?>) choice.getSkin()).getPopupContent();
+        int index = choice.getItems().stream().map(String::valueOf).toList().indexOf(item);
+        Frames.after(() -> list.getSelectionModel().clearAndSelect(index));
+        window.settle();
+    }
+
+    @Test
+    void aPasswordIsWrittenAndNotShown(TestWindow window) throws Exception {
+        changed(window, Designs.cluster().nodes(3).links(1).fenceEach().resource("web").param("web", "password", "geheim42").design());
+        assertThat(script(window)).contains("web").doesNotContain("geheim42");
+        assertThat(window.labels(".difference-change .label")).noneMatch(text -> text.contains("geheim42"));
+        Path file = window.home().resolve("change.sh");
+        window.dialogs().willChoose(file);
+        window.fire("#compare-save");
+        assertThat(file).isExecutable().content().contains("geheim42");
+    }
+
+    @Test
+    void keysGoThroughTheDifferencesAndLeave(TestWindow window) throws Exception {
+        changed(window, Designs.cluster().nodes(3).links(1).fenceEach().resource("web").resource("mail").design());
+        ListView<?> list = window.lookup("#by-consequence").queryListView();
+        window.type(KeyCode.F8);
+        Object first = list.getSelectionModel().getSelectedItem();
+        window.type(KeyCode.F8);
+        assertThat(list.getSelectionModel().getSelectedItem()).isNotNull().isNotEqualTo(first);
+        window.press(KeyCode.SHIFT).type(KeyCode.F8).release(KeyCode.SHIFT);
+        assertThat(list.getSelectionModel().getSelectedItem()).isEqualTo(first);
+        window.type(KeyCode.ESCAPE);
+        assertThat(window.lookup("#compare").tryQuery()).isEmpty();
+    }
+
+    @Test
+    void theListStandsStillWhileTheDifferenceIsInSight(TestWindow window) throws Exception {
+        changed(window, shop().withScenarios(IntStream.range(0, 60)
+                .mapToObj(i -> new Scenario("case " + i, "", List.of(List.of("node1")), Scenario.Expectation.NONE)).toList()));
+        window.clickOn("By object");
+        ListView<?> list = window.lookup("#by-object").queryListView();
+        for (int i = 0; i < 6; i++) {
+            window.type(KeyCode.F8);
+        }
+        Frames.pass();
+        assertThat(list.getSelectionModel().getSelectedIndex()).isGreaterThan(4);
+        assertThat(((VirtualFlow<?>) list.lookup(".virtual-flow")).getFirstVisibleCell().getIndex()).isZero();
+    }
+
+    @Test
+    void linesOfTheFileAreNamedInTheirOrder(TestWindow window) throws Exception {
+        Path file = changed(window,
+                Designs.cluster().nodes(3).links(1).fenceEach().resource("mail").resource("web").property("no-quorum-policy", "freeze")
+                        .design());
+        window.clickOn("By file line");
+        List<Integer> numbers = window.labels(".difference-line").stream().map(Integer::valueOf).toList();
+        window.run(Command.SAVE);
+        window.settle();
+        List<String> saved = Files.readAllLines(file);
+        assertThat(numbers).hasSize(3);
+        assertThat(saved.get(numbers.getFirst() - 1)).contains("no-quorum-policy");
+        assertThat(saved.get(numbers.get(1) - 1)).contains("mail");
+    }
+
+    @Test
+    void theReportSaysWhatHasChanged(TestWindow window) throws Exception {
+        changed(window, Designs.cluster().nodes(3).links(1).fenceEach().resource("web").votes("node1", 2).design());
+        assertThat(window.labels(".difference-tried .label")).containsSequence("causes loss of quorum", "none", "→", "node1");
+        Path file = window.home().resolve("review.html");
+        window.dialogs().willChoose(file);
+        window.dialogs().willAnswer("Save…");
+        window.fire("#compare-report");
+        window.settle();
+        assertThat(file).content().contains("Changed since", "corosync.conf");
+    }
+
+    private static String script(TestWindow window) {
+        return window.lookup("#compare-script").queryAs(CodeArea.class).getText();
+    }
+
+    @Test
+    void sideBySideEachSideSaysWhichItIs(TestWindow window) throws Exception {
+        changed(window, Designs.cluster().nodes(3).links(1).fenceEach().resource("web").design());
+        window.fire("#compare-beside");
+        assertThat(window.labels(".compare-caption")).containsExactly("Before", "Now");
+        window.fire("#compare-over");
+        assertThat(window.labels(".compare-caption")).isEmpty();
+    }
+
+    @Test
+    void filesWithTheSameNameAreComparedWithEachOther(TestWindow window) throws Exception {
+        changed(window, shop());
+        for (String side : List.of("before", "now")) {
+            Path file = Files.createDirectory(window.home().resolve(side)).resolve("cluster.yaml");
+            DesignFile.write(file, Designs.cluster().nodes(3).links(1).fenceEach().resource("web-" + side).design(), Comments.NONE);
+            window.dialogs().willChoose(file);
+            ComboBox<?> choice = window.lookup("#compare-" + side).queryComboBox();
+            Frames.after(() -> choice.getSelectionModel().selectLast());
+            window.settle();
+        }
+        assertThat(script(window)).contains("new resource remove web-before", "web-now");
+    }
+
+    @Test
+    void theCloseButtonEnablesTheViewsAgain(TestWindow window) throws Exception {
+        changed(window, Designs.cluster().nodes(3).links(1).fenceEach().resource("web").design());
+        assertThat(window.actions().get(Command.VIEW_TABLE).enabledProperty().get()).isFalse();
+
+        window.fire("#compare-leave");
+
+        assertThat(window.actions().get(Command.VIEW_TABLE).enabledProperty().get()).isTrue();
+    }
+
+    @Test
+    void sideBySideShowsWhatWasAddedBeyondTheOldDrawing(TestWindow window) throws Exception {
+        Design grown = Designs.cluster().nodes(3).site("far").design();
+        changed(window, grown.withDiagram(new Diagram(Map.of(Designs.id("far"), Diagram.Spot.at(2000, 0)))));
+
+        window.fire("#compare-beside");
+
+        assertThat(window.lookup("#compare-canvas-now").queryAs(ComparedCanvas.class).viewport().visible().right()).isGreaterThan(2000);
+        window.fire("#compare-over");
+    }
+}

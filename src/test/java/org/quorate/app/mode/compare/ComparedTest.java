@@ -1,0 +1,48 @@
+package org.quorate.app.mode.compare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.RuntimeCases;
+import org.quorate.agents.RuntimeValues;
+import org.quorate.app.files.FileReading;
+import org.quorate.app.files.Opened;
+import org.quorate.finding.UnusableFileException;
+import org.quorate.model.Design;
+import org.quorate.model.Primitive;
+import org.quorate.rules.Checker;
+import org.quorate.rules.Rules;
+
+class ComparedTest {
+
+    private static Opened opened(String name) throws IOException, UnusableFileException {
+        return FileReading.read(List.of(Path.of(RuntimeCases.path(name))));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"paf-running.xml, paf-copied.yaml", "drbd-fenced.xml, drbd-copied.yaml"})
+    void whatAgentsWriteIsNoDifference(String cib, String copied) throws IOException, UnusableFileException {
+        Design design = opened(copied).design();
+        Opened clean = Opened.fresh(design.withTopology(RuntimeValues.initial(design.topology())), List.of());
+        Checker checker = new Checker(Rules.standard());
+
+        assertThat(Compared.of(opened(cib), clean, checker).comparison().changes()).isEmpty();
+        assertThat(Compared.of(clean, opened(cib), checker).comparison().changes()).isEmpty();
+    }
+
+    @Test
+    void revertingToTheClusterCopiesNoState() throws IOException, UnusableFileException {
+        var comparison = Compared.of(opened("paf-running.xml"), Opened.fresh(Design.EMPTY, List.of()), new Checker(Rules.standard()))
+                .comparison();
+
+        Design reverted = comparison.takingBack(comparison.changes()).apply(Design.EMPTY);
+
+        assertThat(reverted.topology().named(Primitive.class, "pgsqld")).isPresent();
+        assertThat(RuntimeValues.copies(reverted.topology())).isEmpty();
+    }
+}

@@ -1,0 +1,79 @@
+package org.quorate.app.view.goals.remedy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import javafx.scene.control.Button;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.app.TestWindow;
+import org.quorate.app.WindowExtension;
+import org.quorate.app.document.DesignSession;
+import org.quorate.app.task.Tasks;
+import org.quorate.model.Design;
+import org.quorate.model.FailureKind;
+import org.quorate.model.SharedStorage;
+import org.quorate.model.edit.Edit;
+import org.quorate.rules.Checker;
+import org.quorate.rules.Rules;
+import org.quorate.simulate.goal.GoalMatrix;
+import org.quorate.simulate.goal.WeakDesigns;
+
+@ExtendWith(WindowExtension.class)
+class RemedyPaneTest {
+
+    private final Design design = WeakDesigns.requiring(WeakDesigns.read("san-one-switch"), FailureKind.STORAGE);
+    private final DesignSession session = new DesignSession(design, InstantSource.system());
+    private final Queue<Runnable> background = new ArrayDeque<>();
+    private final List<Edit> previewed = new ArrayList<>();
+
+    private RemedyPane show() {
+        RemedyPane pane = new RemedyPane(session, new Tasks(background::add, Runnable::run), _ -> new Checker(Rules.standard()),
+                (edit, _) -> previewed.add(edit));
+        GoalMatrix matrix = WeakDesigns.matrix(design);
+        pane.show(matrix, matrix.cell("shop", FailureKind.STORAGE).orElseThrow());
+        return pane;
+    }
+
+    private void fire(RemedyPane pane, String id) {
+        ((Button) pane.lookup(id)).fire();
+        Optional.ofNullable(background.poll()).ifPresent(Runnable::run);
+    }
+
+    @Test
+    void aCancelledSearchCanBeRepeatedAndAnOutdatedResultIsNotPreviewed(TestWindow window) {
+        window.interact(() -> {
+            RemedyPane pane = show();
+            fire(pane, "#goal-fix-cancel");
+            assertThat(pane.lookup("#goal-fix-preview")).isNull();
+
+            fire(pane, "#goal-fix-search");
+            session.commit(Edit.rename(design.topology().named(SharedStorage.class, "array").orElseThrow().id(), "vault"));
+            fire(pane, "#goal-fix-preview");
+            assertThat(previewed).isEmpty();
+
+            fire(pane, "#goal-fix-preview");
+            assertThat(previewed).extracting(Edit::label).containsExactly("Mirror vault to a second array");
+        });
+    }
+
+    @Test
+    void aFirstStepCanBePreviewedButIsNotShownAsASolution(TestWindow window) {
+        Design rooms = WeakDesigns.read("witness-in-room");
+        GoalMatrix matrix = WeakDesigns.matrix(rooms);
+        window.interact(() -> {
+            RemedyPane pane = new RemedyPane(new DesignSession(rooms, InstantSource.system()), new Tasks(background::add, Runnable::run),
+                    _ -> new Checker(Rules.standard()), (edit, _) -> previewed.add(edit));
+            pane.show(matrix, matrix.cell("pacs", FailureKind.SITE).orElseThrow());
+            background.remove().run();
+            assertThat(pane.lookup(".found")).isNull();
+            fire(pane, "#goal-fix-preview");
+            assertThat(previewed).extracting(Edit::label).singleElement().asString().contains("witness to gatehouse");
+        });
+    }
+}
