@@ -24,7 +24,7 @@ import org.quorate.app.panel.stack.StackPanel;
 import org.quorate.app.shell.Notices;
 import org.quorate.app.shell.Panel;
 import org.quorate.app.task.Newest;
-import org.quorate.drawing.PathTrace;
+import org.quorate.drawing.state.PathTrace;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
 import org.quorate.model.ElementId;

@@ -26,8 +26,8 @@ import org.quorate.app.view.Views;
 import org.quorate.app.view.canvas.paint.Colours;
 import org.quorate.app.widget.control.AltGraph;
 import org.quorate.app.widget.theme.Themes;
-import org.quorate.drawing.Link;
-import org.quorate.drawing.Token;
+import org.quorate.drawing.scene.Link;
+import org.quorate.drawing.shape.Token;
 import org.quorate.platform.OperatingSystem;
 
 /// Builds the scene of a window: menus, toolbar, work area and status bar.

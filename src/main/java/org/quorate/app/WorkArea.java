@@ -28,7 +28,7 @@ import org.quorate.app.view.services.ServicesView;
 import org.quorate.app.view.table.TableContext;
 import org.quorate.app.view.table.TableTabs;
 import org.quorate.app.view.table.TablesView;
-import org.quorate.drawing.Statement;
+import org.quorate.drawing.scene.Statement;
 import org.quorate.finding.Finding;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.ElementId;

@@ -9,6 +9,48 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.drawing.link.DrawnCable;
+import org.quorate.drawing.link.LinkLook;
+import org.quorate.drawing.link.Links;
+import org.quorate.drawing.link.MoveLinks;
+import org.quorate.drawing.link.PathLook;
+import org.quorate.drawing.look.Abbreviations;
+import org.quorate.drawing.look.Badge;
+import org.quorate.drawing.look.BoxNames;
+import org.quorate.drawing.look.CardPorts;
+import org.quorate.drawing.look.ContainerLook;
+import org.quorate.drawing.look.Crowns;
+import org.quorate.drawing.look.EquipmentLook;
+import org.quorate.drawing.look.HostLook;
+import org.quorate.drawing.look.Look;
+import org.quorate.drawing.look.MachineLook;
+import org.quorate.drawing.look.MapLook;
+import org.quorate.drawing.look.NetworkLook;
+import org.quorate.drawing.look.NoteLook;
+import org.quorate.drawing.look.PduLook;
+import org.quorate.drawing.look.ServiceLook;
+import org.quorate.drawing.look.StandingLook;
+import org.quorate.drawing.look.StripLook;
+import org.quorate.drawing.look.SummaryLook;
+import org.quorate.drawing.scene.Captions;
+import org.quorate.drawing.scene.Directory;
+import org.quorate.drawing.scene.Link;
+import org.quorate.drawing.scene.LinkSet;
+import org.quorate.drawing.scene.NameSizes;
+import org.quorate.drawing.scene.Overlay;
+import org.quorate.drawing.scene.Prospect;
+import org.quorate.drawing.scene.Scene;
+import org.quorate.drawing.scene.ShownDevices;
+import org.quorate.drawing.scene.Summary;
+import org.quorate.drawing.scene.ZoomedArrangement;
+import org.quorate.drawing.shape.DisplayList;
+import org.quorate.drawing.shape.Group;
+import org.quorate.drawing.shape.Pen;
+import org.quorate.drawing.shape.Shape;
+import org.quorate.drawing.shape.TextMeasure;
+import org.quorate.drawing.shape.View;
+import org.quorate.drawing.state.CableStates;
+import org.quorate.drawing.state.PathTrace;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.layout.Box;
@@ -140,6 +182,15 @@ public final class Drawing {
         return scene.found();
     }
 
+    /// The boxes that keep their colours in an overlay; empty: all.
+    public Optional<Set<BoxId>> lit(Overlay overlay) {
+        return switch (overlay) {
+            case QUORUM -> Optional.of(voters());
+            case FINDINGS -> Optional.of(found());
+            case NONE, POWER, NETWORK, FENCING, PLACEMENT, SERVICES -> Optional.empty();
+        };
+    }
+
     public Scene scene() {
         return scene;
     }
@@ -179,7 +230,7 @@ public final class Drawing {
         double found = worst(placed, view).map(worst -> Badge.room(placed, view, worst.getValue())).orElse(0.0);
         double signs = Math.max(sign, standing.room(placed, view));
         Pen pen = Badge.isCell(placed, view) ? new Pen(view, measure, placed.bounds(), signs, found)
-                : new Pen(view, measure, placed.bounds(), 0, Math.max(found, signs) + CardPorts.smallLabels(placed, view));
+                : new Pen(view, measure, placed.bounds(), 0, Math.max(found, signs) + NameSizes.smallLabels(placed, view));
         Optional<Look> chosen = Summary.is(placed) || Summary.isReduced(placed) ? Optional.of(summaries) : look(placed.kind());
         chosen.ifPresent(look -> look.draw(traces.now(placed), pen));
         ports.draw(placed, pen);
@@ -247,7 +298,7 @@ public final class Drawing {
 
     /// What a box has at its right edge itself, in pixels.
     private double inset(Placed placed, View view) {
-        return (placed.kind() == Box.Kind.HOST ? hosts.vote(placed, view) : 0) + CardPorts.smallLabels(placed, view);
+        return (placed.kind() == Box.Kind.HOST ? hosts.vote(placed, view) : 0) + NameSizes.smallLabels(placed, view);
     }
 
     private Optional<Map.Entry<Severity, Integer>> worst(Placed placed, View view) {

@@ -10,6 +10,25 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Drift;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Verdict;
+import org.quorate.drawing.link.LinkLook;
+import org.quorate.drawing.look.Badge;
+import org.quorate.drawing.look.Chips;
+import org.quorate.drawing.look.Crowns;
+import org.quorate.drawing.look.NodeShield;
+import org.quorate.drawing.scene.Link;
+import org.quorate.drawing.scene.LinkKind;
+import org.quorate.drawing.scene.Overlay;
+import org.quorate.drawing.scene.Scene;
+import org.quorate.drawing.shape.BundledFonts;
+import org.quorate.drawing.shape.DisplayList;
+import org.quorate.drawing.shape.Icon;
+import org.quorate.drawing.shape.Ink;
+import org.quorate.drawing.shape.Pen;
+import org.quorate.drawing.shape.Shape;
+import org.quorate.drawing.shape.TextMeasure;
+import org.quorate.drawing.shape.Token;
+import org.quorate.drawing.shape.View;
+import org.quorate.drawing.state.Shield;
 import org.quorate.finding.Severity;
 import org.quorate.layout.Lead;
 import org.quorate.layout.Rect;
@@ -39,6 +58,20 @@ public record Legend(String title, String remark, List<Entry> entries) {
         public Entry {
             sample = List.copyOf(sample);
         }
+    }
+
+    /// The legend of an overlay.
+    public static Legend of(Overlay overlay) {
+        return switch (overlay) {
+            case NONE -> general();
+            case POWER -> power();
+            case NETWORK -> network();
+            case FENCING -> fencing();
+            case QUORUM -> quorum();
+            case PLACEMENT -> placement();
+            case SERVICES -> services();
+            case FINDINGS -> findings();
+        };
     }
 
     /// What is drawn whatever the drawing speaks of.

@@ -6,6 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.quorate.drawing.look.Abbreviations;
+import org.quorate.drawing.scene.Directory;
+import org.quorate.drawing.scene.Scene;
+import org.quorate.drawing.scene.Summary;
+import org.quorate.drawing.shape.DisplayList;
+import org.quorate.drawing.shape.Shape;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
 
@@ -28,7 +34,7 @@ public record NamedBoxes(Set<BoxId> named, Set<BoxId> identified) {
                 if (placed.box().rows() > 0 && !isOnlyCounted) {
                     placed.box().children().forEach(member -> identified.add(member.id()));
                 }
-            } else if (text.contains(BoxNames.of(placed.box(), scene.topology(), directory))) {
+            } else if (text.contains(directory.name(placed.box()))) {
                 named.add(placed.id());
             } else if (text.contains(Abbreviations.ELLIPSIS)) {
                 identified.add(placed.id());

@@ -3,6 +3,11 @@ package org.quorate.drawing;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.quorate.drawing.scene.Link;
+import org.quorate.drawing.shape.Group;
+import org.quorate.drawing.shape.Ink;
+import org.quorate.drawing.shape.Shape;
+import org.quorate.drawing.shape.Token;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Rect;
 

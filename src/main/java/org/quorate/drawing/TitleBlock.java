@@ -1,7 +1,14 @@
 package org.quorate.drawing;
 
 import java.util.List;
-import org.quorate.drawing.Font.Weight;
+import org.quorate.drawing.shape.BundledFonts;
+import org.quorate.drawing.shape.Font;
+import org.quorate.drawing.shape.Font.Weight;
+import org.quorate.drawing.shape.Pen;
+import org.quorate.drawing.shape.Shape;
+import org.quorate.drawing.shape.TextMeasure;
+import org.quorate.drawing.shape.Token;
+import org.quorate.drawing.shape.View;
 import org.quorate.layout.Rect;
 
 /// What stands at the foot of a printed drawing: which design it is, and room for a date by hand.

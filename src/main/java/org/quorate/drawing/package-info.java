@@ -1,5 +1,5 @@
 /// How a design looks, as data: shapes with colour tokens, in world units (a pixel at 100 %). The canvas, SVG and every
-/// other picture paint the same [DisplayList].
+/// other picture paint the same `DisplayList`.
 ///
 /// ```java
 /// Containment tree = Containment.of(design, facts, Placement.estimate(facts));
@@ -9,9 +9,11 @@
 /// list.groups().forEach(group -> group.shapes().forEach(shape -> ...));  // an exhaustive switch over Shape
 /// ```
 ///
-/// Each [Level] of detail is a drawing of its own: [ZoomedArrangement] lays out the inside of places and machines for it, so that names have room.
-/// Text is cut and placed when a list is made, for the zoom of its [View]: a painter measures nothing. Line widths and dashes
+/// Each `Level` of detail is a drawing of its own: `ZoomedArrangement` lays out the inside of places and machines for it, so that names have room.
+/// Text is cut and placed when a list is made, for the zoom of its `View`: a painter measures nothing. Line widths and dashes
 /// are in screen pixels, everything else in world units.
+///
+/// This package has the entry points. Of `shape`, `state`, `scene`, `look` and `link`, each uses only those before it.
 ///
 /// Not here: where things stand (`org.quorate.layout`), selection, hover and other signs of interaction (the canvas), any toolkit.
 @NullMarked

@@ -3,8 +3,8 @@ package org.quorate.export;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Observed;
-import org.quorate.drawing.Overlay;
-import org.quorate.drawing.Palette;
+import org.quorate.drawing.scene.Overlay;
+import org.quorate.drawing.shape.Palette;
 import org.quorate.finding.Finding;
 import org.quorate.model.ElementId;
 

@@ -5,9 +5,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.quorate.drawing.DisplayList;
-import org.quorate.drawing.Group;
-import org.quorate.drawing.Shape;
+import org.quorate.drawing.shape.DisplayList;
+import org.quorate.drawing.shape.Group;
+import org.quorate.drawing.shape.Shape;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Rect;
 

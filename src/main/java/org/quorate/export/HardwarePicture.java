@@ -7,20 +7,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
-import org.quorate.drawing.BundledFonts;
-import org.quorate.drawing.DisplayList;
 import org.quorate.drawing.Drawing;
-import org.quorate.drawing.Group;
 import org.quorate.drawing.Legend;
 import org.quorate.drawing.LegendFoot;
-import org.quorate.drawing.Link;
-import org.quorate.drawing.LinkSet;
-import org.quorate.drawing.Overlay;
-import org.quorate.drawing.Prospect;
-import org.quorate.drawing.Scene;
-import org.quorate.drawing.Standings;
-import org.quorate.drawing.StandingsReading;
-import org.quorate.drawing.View;
+import org.quorate.drawing.scene.Link;
+import org.quorate.drawing.scene.LinkSet;
+import org.quorate.drawing.scene.Overlay;
+import org.quorate.drawing.scene.Prospect;
+import org.quorate.drawing.scene.Scene;
+import org.quorate.drawing.shape.BundledFonts;
+import org.quorate.drawing.shape.DisplayList;
+import org.quorate.drawing.shape.Group;
+import org.quorate.drawing.shape.View;
+import org.quorate.drawing.state.Standings;
+import org.quorate.drawing.state.StandingsReading;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Rect;
 import org.quorate.model.Design;
@@ -61,7 +61,7 @@ public record HardwarePicture(Optional<Snapshot> step, boolean hasShields) imple
         Standings standings = step.map(now -> StandingsReading.at(scene.arrangement(), now)).orElse(Standings.NONE);
         Drawing drawing = step.isEmpty() && hasShields ? new Drawing(scene, new BundledFonts())
                 : new Drawing(scene, new BundledFonts(), new Prospect(standings, Optional.empty(), true, hasShields));
-        return drawing.lighting(options.look().overlay().lit(drawing));
+        return drawing.lighting(drawing.lit(options.look().overlay()));
     }
 
     static LinkSet links(ExportOptions options) {
@@ -74,7 +74,7 @@ public record HardwarePicture(Optional<Snapshot> step, boolean hasShields) imple
             return Optional.empty();
         }
         Overlay overlay = options.look().overlay();
-        return Optional.of(overlay == Overlay.NONE ? Legend.general(scene, !options.look().marks().isEmpty()) : overlay.legend());
+        return Optional.of(overlay == Overlay.NONE ? Legend.general(scene, !options.look().marks().isEmpty()) : Legend.of(overlay));
     }
 
     /// The same for one picture. The legend of an overlay stays whole, because it also says what is absent.

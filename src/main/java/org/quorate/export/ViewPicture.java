@@ -1,7 +1,7 @@
 package org.quorate.export;
 
 import org.quorate.analysis.Facts;
-import org.quorate.drawing.DisplayList;
+import org.quorate.drawing.shape.DisplayList;
 import org.quorate.model.Design;
 
 /// Draws one view of a design for a picture. SVG, PNG, PDF and the clipboard all use it.

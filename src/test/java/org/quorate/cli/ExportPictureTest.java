@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.drawing.Palette;
-import org.quorate.drawing.Token;
+import org.quorate.drawing.shape.Palette;
+import org.quorate.drawing.shape.Token;
 
 /// How `export` passes on what a picture is to look like.
 class ExportPictureTest {

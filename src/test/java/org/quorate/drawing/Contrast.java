@@ -1,12 +1,14 @@
 package org.quorate.drawing;
 
+import org.quorate.drawing.shape.Rgb;
+
 /// The contrast ratio of WCAG 2.
-final class Contrast {
+public final class Contrast {
 
     private Contrast() {
     }
 
-    static double of(Rgb one, Rgb other) {
+    public static double of(Rgb one, Rgb other) {
         return (Math.max(luminance(one), luminance(other)) + 0.05) / (Math.min(luminance(one), luminance(other)) + 0.05);
     }
 

@@ -9,6 +9,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Designs;
+import org.quorate.drawing.scene.Link;
+import org.quorate.drawing.scene.LinkKind;
+import org.quorate.drawing.scene.LinkSet;
+import org.quorate.drawing.scene.Overlay;
+import org.quorate.drawing.scene.Scene;
+import org.quorate.drawing.shape.BundledFonts;
+import org.quorate.drawing.shape.Group;
+import org.quorate.drawing.shape.Icon;
+import org.quorate.drawing.shape.Shape;
+import org.quorate.drawing.shape.TextMeasure;
+import org.quorate.drawing.shape.Token;
+import org.quorate.drawing.shape.View;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
 import org.quorate.model.ColocationConstraint;
@@ -16,7 +28,7 @@ import org.quorate.model.LocationConstraint;
 import org.quorate.model.OrderConstraint;
 
 /// Checks the lines and marks of clone instances.
-class InstanceDrawingTest {
+public class InstanceDrawingTest {
 
     private static final TextMeasure FONTS = new BundledFonts();
 
@@ -25,7 +37,7 @@ class InstanceDrawingTest {
                 .location("ip", address, "100");
     }
 
-    static Designs promoted(String node, String address) {
+    public static Designs promoted(String node, String address) {
         return clone(address).meta("db-clone", "promotable", "true").location("db-clone", node, "INFINITY").change(LocationConstraint.class,
                 "loc-db-clone-" + node, each -> org.quorate.model.Components.with(each, "role", Optional.of("Promoted")));
     }

@@ -6,12 +6,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.quorate.drawing.shape.DisplayList;
+import org.quorate.drawing.shape.Group;
+import org.quorate.drawing.shape.Level;
+import org.quorate.drawing.shape.Palette;
+import org.quorate.drawing.shape.Shape;
+import org.quorate.drawing.shape.TextMeasure;
 import org.quorate.layout.Rect;
 
 /// What a reader would stumble over in a drawing: texts that are too small, lie over each other, are cut, have a line through them,
 /// or touch a frame as thick as high contrast draws it.
 /// A box that covers a text wholly hides it, and that is no fault.
-final class Legibility {
+public final class Legibility {
 
     private record Written(String text, Rect area) {
 
@@ -34,7 +40,7 @@ final class Legibility {
         this.measure = measure;
     }
 
-    static Set<String> faults(DisplayList list, TextMeasure measure) {
+    public static Set<String> faults(DisplayList list, TextMeasure measure) {
         Legibility legibility = new Legibility(list, measure);
         list.groups().forEach(group -> {
             group.shapes().forEach(legibility::paint);

@@ -5,6 +5,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jgrapht.alg.util.UnionFind;
+import org.quorate.drawing.shape.DisplayList;
+import org.quorate.drawing.shape.Group;
+import org.quorate.drawing.shape.Shape;
 import org.quorate.layout.Rect;
 
 /// Follows the lines of a display list as a reader does, who knows nothing but their shapes.

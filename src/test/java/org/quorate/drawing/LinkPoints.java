@@ -1,6 +1,7 @@
 package org.quorate.drawing;
 
 import java.util.List;
+import org.quorate.drawing.scene.Link;
 import org.quorate.model.Diagram.Point;
 
 /// Finds a point at which a test can click a link.

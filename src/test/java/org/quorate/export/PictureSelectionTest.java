@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.analysis.CabledDesigns;
-import org.quorate.drawing.BundledFonts;
-import org.quorate.drawing.DisplayList;
 import org.quorate.drawing.Drawing;
-import org.quorate.drawing.Group;
-import org.quorate.drawing.LinkSet;
-import org.quorate.drawing.Scene;
-import org.quorate.drawing.View;
+import org.quorate.drawing.scene.LinkSet;
+import org.quorate.drawing.scene.Scene;
+import org.quorate.drawing.shape.BundledFonts;
+import org.quorate.drawing.shape.DisplayList;
+import org.quorate.drawing.shape.Group;
+import org.quorate.drawing.shape.View;
 import org.quorate.model.ElementId;
 
 class PictureSelectionTest {

@@ -9,7 +9,7 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
 import org.jspecify.annotations.Nullable;
 import org.quorate.app.view.canvas.state.Viewport;
-import org.quorate.drawing.Shape;
+import org.quorate.drawing.shape.Shape;
 import org.quorate.layout.BoxId;
 import org.quorate.model.Diagram.Point;
 import org.quorate.model.ElementId;

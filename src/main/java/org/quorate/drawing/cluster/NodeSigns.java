@@ -2,12 +2,12 @@ package org.quorate.drawing.cluster;
 
 import java.util.List;
 import org.quorate.analysis.Node;
-import org.quorate.drawing.Icon;
-import org.quorate.drawing.Ink;
-import org.quorate.drawing.Shape;
-import org.quorate.drawing.Shield;
-import org.quorate.drawing.Token;
+import org.quorate.drawing.shape.Icon;
+import org.quorate.drawing.shape.Ink;
+import org.quorate.drawing.shape.Shape;
+import org.quorate.drawing.shape.Token;
 import org.quorate.drawing.sketch.Sketch;
+import org.quorate.drawing.state.Shield;
 import org.quorate.layout.Rect;
 import org.quorate.layout.cluster.NodeActivity;
 import org.quorate.model.Diagram.Point;

@@ -2,12 +2,12 @@ package org.quorate.drawing.goals;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.quorate.drawing.DisplayList;
-import org.quorate.drawing.Font;
-import org.quorate.drawing.Group;
-import org.quorate.drawing.Shape;
-import org.quorate.drawing.Token;
-import org.quorate.drawing.View;
+import org.quorate.drawing.shape.DisplayList;
+import org.quorate.drawing.shape.Font;
+import org.quorate.drawing.shape.Group;
+import org.quorate.drawing.shape.Shape;
+import org.quorate.drawing.shape.Token;
+import org.quorate.drawing.shape.View;
 import org.quorate.drawing.sketch.Sketch;
 import org.quorate.layout.Rect;
 import org.quorate.simulate.goal.AlikeConditions;

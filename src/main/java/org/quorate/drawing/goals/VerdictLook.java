@@ -1,7 +1,7 @@
 package org.quorate.drawing.goals;
 
-import org.quorate.drawing.Icon;
-import org.quorate.drawing.Token;
+import org.quorate.drawing.shape.Icon;
+import org.quorate.drawing.shape.Token;
 import org.quorate.simulate.goal.GoalVerdict;
 
 /// The icon and colours of a verdict. The icons differ in shape, so the colours are not needed.

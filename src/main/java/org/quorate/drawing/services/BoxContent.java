@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
-import org.quorate.drawing.Icon;
+import org.quorate.drawing.shape.Icon;
 import org.quorate.drawing.sketch.Sketch;
 import org.quorate.layout.Rect;
 import org.quorate.layout.services.Vertex;

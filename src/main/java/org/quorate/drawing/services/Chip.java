@@ -1,8 +1,8 @@
 package org.quorate.drawing.services;
 
 import java.util.Optional;
-import org.quorate.drawing.Icon;
-import org.quorate.drawing.Token;
+import org.quorate.drawing.shape.Icon;
+import org.quorate.drawing.shape.Token;
 import org.quorate.drawing.sketch.Sketch;
 import org.quorate.layout.Rect;
 

@@ -1,8 +1,8 @@
 package org.quorate.drawing.services;
 
 import java.util.List;
-import org.quorate.drawing.Group;
-import org.quorate.drawing.Token;
+import org.quorate.drawing.shape.Group;
+import org.quorate.drawing.shape.Token;
 import org.quorate.drawing.sketch.Sketch;
 import org.quorate.layout.Rect;
 import org.quorate.layout.services.Fold;

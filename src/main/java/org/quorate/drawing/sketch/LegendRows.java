@@ -2,10 +2,10 @@ package org.quorate.drawing.sketch;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.quorate.drawing.DisplayList;
-import org.quorate.drawing.Group;
-import org.quorate.drawing.Icon;
-import org.quorate.drawing.Token;
+import org.quorate.drawing.shape.DisplayList;
+import org.quorate.drawing.shape.Group;
+import org.quorate.drawing.shape.Icon;
+import org.quorate.drawing.shape.Token;
 import org.quorate.layout.Rect;
 
 /// Arranges the entries of a legend in as many rows as a width requires.

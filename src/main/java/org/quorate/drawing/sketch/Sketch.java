@@ -2,15 +2,15 @@ package org.quorate.drawing.sketch;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.quorate.drawing.BundledFonts;
-import org.quorate.drawing.Font;
-import org.quorate.drawing.Font.Weight;
-import org.quorate.drawing.Group;
-import org.quorate.drawing.Icon;
-import org.quorate.drawing.Ink;
-import org.quorate.drawing.Shape;
-import org.quorate.drawing.Shape.Anchor;
-import org.quorate.drawing.TextMeasure;
+import org.quorate.drawing.shape.BundledFonts;
+import org.quorate.drawing.shape.Font;
+import org.quorate.drawing.shape.Font.Weight;
+import org.quorate.drawing.shape.Group;
+import org.quorate.drawing.shape.Icon;
+import org.quorate.drawing.shape.Ink;
+import org.quorate.drawing.shape.Shape;
+import org.quorate.drawing.shape.Shape.Anchor;
+import org.quorate.drawing.shape.TextMeasure;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Rect;
 

@@ -6,14 +6,14 @@ import java.util.Set;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
-import org.quorate.drawing.BundledFonts;
 import org.quorate.drawing.Drawing;
-import org.quorate.drawing.Link;
-import org.quorate.drawing.LinkSet;
-import org.quorate.drawing.Overlay;
-import org.quorate.drawing.Scene;
-import org.quorate.drawing.Token;
-import org.quorate.drawing.View;
+import org.quorate.drawing.scene.Link;
+import org.quorate.drawing.scene.LinkSet;
+import org.quorate.drawing.scene.Overlay;
+import org.quorate.drawing.scene.Scene;
+import org.quorate.drawing.shape.BundledFonts;
+import org.quorate.drawing.shape.Token;
+import org.quorate.drawing.shape.View;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.Exporter;
@@ -38,7 +38,7 @@ public final class DrawioExporter implements Exporter {
         StringWriter text = new StringWriter();
         try {
             XMLStreamWriter xml = XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(text);
-            write(new Cells(xml, options.look().palette()), drawing.lighting(options.look().overlay().lit(drawing)), scene, options);
+            write(new Cells(xml, options.look().palette()), drawing.lighting(drawing.lit(options.look().overlay())), scene, options);
             xml.close();
         } catch (XMLStreamException impossible) {
             throw new IllegalStateException(impossible);

@@ -1,7 +1,7 @@
 package org.quorate.export.drawio;
 
-import org.quorate.drawing.LinkKind;
-import org.quorate.drawing.Overlay;
+import org.quorate.drawing.scene.LinkKind;
+import org.quorate.drawing.scene.Overlay;
 
 /// The links that are shown and hidden together.
 enum Layer {

@@ -33,9 +33,9 @@ import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.font.PDFont;
 import org.apache.pdfbox.pdmodel.font.PDType0Font;
 import org.jspecify.annotations.Nullable;
-import org.quorate.drawing.BundledFonts;
-import org.quorate.drawing.Font.Face;
-import org.quorate.drawing.Font.Weight;
+import org.quorate.drawing.shape.BundledFonts;
+import org.quorate.drawing.shape.Font.Face;
+import org.quorate.drawing.shape.Font.Weight;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
@@ -88,9 +88,9 @@ public final class PdfWriter implements AutoCloseable {
                 .useDefaultPageSize(210, 297, BaseRendererBuilder.PageSizeUnits.MM)
                 .useSVGDrawer(new Drawer());
         for (Weight weight : Weight.values()) {
-            use(builder, new org.quorate.drawing.Font(Face.TEXT, weight, 1));
+            use(builder, new org.quorate.drawing.shape.Font(Face.TEXT, weight, 1));
         }
-        use(builder, new org.quorate.drawing.Font(Face.MONO, Weight.REGULAR, 1));
+        use(builder, new org.quorate.drawing.shape.Font(Face.MONO, Weight.REGULAR, 1));
         try (PdfBoxRenderer renderer = builder.buildPdfRenderer()) {
             renderer.createPDFWithoutClosing();
             document.getDocumentInformation().setCreationDate(null);
@@ -100,7 +100,7 @@ public final class PdfWriter implements AutoCloseable {
         }
     }
 
-    private void use(PdfRendererBuilder builder, org.quorate.drawing.Font font) {
+    private void use(PdfRendererBuilder builder, org.quorate.drawing.shape.Font font) {
         builder.useFont(new PDFontSupplier(null) {
             @Override
             public PDFont supply() {

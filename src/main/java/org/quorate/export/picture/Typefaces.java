@@ -8,9 +8,9 @@ import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.quorate.drawing.BundledFonts;
-import org.quorate.drawing.Font.Face;
-import org.quorate.drawing.Font.Weight;
+import org.quorate.drawing.shape.BundledFonts;
+import org.quorate.drawing.shape.Font.Face;
+import org.quorate.drawing.shape.Font.Weight;
 
 /// The bundled fonts for Java 2D: a picture looks the same on a machine that has none of them.
 final class Typefaces {
@@ -31,14 +31,14 @@ final class Typefaces {
         return Optional.of("/fonts/%s.ttf".formatted(font.getPSName())).filter(file -> BundledFonts.class.getResource(file) != null);
     }
 
-    private static org.quorate.drawing.Font drawn(String families, int weight) {
+    private static org.quorate.drawing.shape.Font drawn(String families, int weight) {
         Face face = families.startsWith(Face.MONO.family()) ? Face.MONO : Face.TEXT;
         for (Weight each : Weight.values()) {
             if (each.number() >= weight) {
-                return new org.quorate.drawing.Font(face, each, 1);
+                return new org.quorate.drawing.shape.Font(face, each, 1);
             }
         }
-        return new org.quorate.drawing.Font(face, Weight.BOLD, 1);
+        return new org.quorate.drawing.shape.Font(face, Weight.BOLD, 1);
     }
 
     private static Font read(String file) {

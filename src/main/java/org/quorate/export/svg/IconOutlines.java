@@ -7,7 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Properties;
-import org.quorate.drawing.Icon;
+import org.quorate.drawing.shape.Icon;
 
 /// The outlines of icons, for painters that have no icon font.
 public final class IconOutlines {

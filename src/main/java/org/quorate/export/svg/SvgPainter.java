@@ -6,13 +6,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
-import org.quorate.drawing.BundledFonts;
-import org.quorate.drawing.DisplayList;
-import org.quorate.drawing.Font;
-import org.quorate.drawing.Group;
-import org.quorate.drawing.Icon;
-import org.quorate.drawing.Palette;
-import org.quorate.drawing.Shape;
+import org.quorate.drawing.shape.BundledFonts;
+import org.quorate.drawing.shape.DisplayList;
+import org.quorate.drawing.shape.Font;
+import org.quorate.drawing.shape.Group;
+import org.quorate.drawing.shape.Icon;
+import org.quorate.drawing.shape.Palette;
+import org.quorate.drawing.shape.Shape;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Rect;
 
@@ -62,7 +62,7 @@ public final class SvgPainter {
         xml.line("title", title);
         xml.line("desc", description);
         defineIcons(xml, list);
-        rect(xml, page, "fill", palette.color(org.quorate.drawing.Token.CANVAS).hex());
+        rect(xml, page, "fill", palette.color(org.quorate.drawing.shape.Token.CANVAS).hex());
         for (Group group : list.groups()) {
             xml.open("g", "id", prefix + id(group.id()));
             xml.line("title", group.name());

@@ -12,7 +12,7 @@ import org.quorate.FixedDesigns;
 import org.quorate.analysis.CabledDesigns;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
-import org.quorate.drawing.Shield;
+import org.quorate.drawing.state.Shield;
 import org.quorate.layout.cluster.ClusterChoices;
 import org.quorate.layout.cluster.NodeActivity;
 import org.quorate.layout.cluster.NodeBox;

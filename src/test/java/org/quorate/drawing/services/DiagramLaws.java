@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Set;
 import org.quorate.analysis.Facts;
-import org.quorate.drawing.Group;
+import org.quorate.drawing.shape.Group;
 import org.quorate.layout.Rect;
 import org.quorate.layout.services.Route;
 import org.quorate.layout.services.RowCache;

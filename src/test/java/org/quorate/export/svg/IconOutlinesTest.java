@@ -3,7 +3,7 @@ package org.quorate.export.svg;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import org.quorate.drawing.Icon;
+import org.quorate.drawing.shape.Icon;
 
 class IconOutlinesTest {
 

@@ -14,7 +14,7 @@ import org.quorate.compose.fencing.Coverage;
 import org.quorate.compose.fencing.FencingSetup;
 import org.quorate.compose.fencing.Setups;
 import org.quorate.designfile.DesignFile;
-import org.quorate.drawing.Shield;
+import org.quorate.drawing.state.Shield;
 import org.quorate.model.Design;
 
 class FenceabilityTest {

@@ -7,7 +7,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.blueprint.Addition;
 import org.quorate.blueprint.Distributions;
 import org.quorate.blueprint.Growth;
-import org.quorate.drawing.DisplayList;
+import org.quorate.drawing.shape.DisplayList;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.change.Differences;
 import org.quorate.export.pcs.ChangeScript;

@@ -7,7 +7,7 @@ import org.quorate.app.view.canvas.paint.Colours;
 import org.quorate.app.view.canvas.paint.ListCanvas;
 import org.quorate.app.view.canvas.state.Viewport;
 import org.quorate.app.widget.theme.Theme;
-import org.quorate.drawing.DisplayList;
+import org.quorate.drawing.shape.DisplayList;
 
 /// Shows a whole display list in the available room.
 final class FittedDrawing extends Region {

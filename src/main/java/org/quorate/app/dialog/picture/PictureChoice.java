@@ -8,8 +8,9 @@ import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.layout.GridPane;
 import org.quorate.app.widget.control.ChoiceWords;
-import org.quorate.drawing.Overlay;
-import org.quorate.drawing.Palette;
+import org.quorate.drawing.Legend;
+import org.quorate.drawing.scene.Overlay;
+import org.quorate.drawing.shape.Palette;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportOptions.Look;
 import org.quorate.finding.Finding;
@@ -109,7 +110,7 @@ final class PictureChoice extends GridPane {
     }
 
     private static String title(Overlay overlay) {
-        return overlay == Overlay.NONE ? "None" : overlay.legend().title();
+        return overlay == Overlay.NONE ? "None" : Legend.of(overlay).title();
     }
 
     private static String words(Palette palette) {

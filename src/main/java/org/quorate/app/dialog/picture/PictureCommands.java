@@ -20,7 +20,7 @@ import org.quorate.app.mode.Caption;
 import org.quorate.app.mode.present.Presentation;
 import org.quorate.app.shell.Notices;
 import org.quorate.app.task.Tasks;
-import org.quorate.drawing.Overlay;
+import org.quorate.drawing.scene.Overlay;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportOptions.Look;
 import org.quorate.export.HardwarePicture;

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.quorate.diff.Comparison;
-import org.quorate.drawing.Difference;
+import org.quorate.drawing.state.Difference;
 import org.quorate.export.ExportResult;
 import org.quorate.export.ExportResult.Origin;
 import org.quorate.export.change.ObjectChange;

@@ -18,7 +18,7 @@ import org.controlsfx.control.SegmentedButton;
 import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
 import org.quorate.diff.Survival;
-import org.quorate.drawing.Difference;
+import org.quorate.drawing.state.Difference;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.ValueChange;
 import org.quorate.export.change.ValueKey;

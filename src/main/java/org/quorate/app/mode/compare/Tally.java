@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.quorate.app.panel.status.StatusItems.Line;
 import org.quorate.app.widget.finding.Severities;
 import org.quorate.diff.Comparison;
-import org.quorate.drawing.Difference;
+import org.quorate.drawing.state.Difference;
 import org.quorate.finding.Severity;
 import org.quorate.text.Count;
 

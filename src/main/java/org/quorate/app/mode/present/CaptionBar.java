@@ -8,7 +8,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.quorate.app.mode.Caption;
 import org.quorate.app.widget.control.Labels;
-import org.quorate.drawing.Font;
+import org.quorate.drawing.shape.Font;
 import org.quorate.drawing.sketch.Sketch;
 import org.quorate.layout.Rect;
 

@@ -7,9 +7,9 @@ import org.quorate.app.view.canvas.paint.Colours;
 import org.quorate.app.view.canvas.paint.ListCanvas;
 import org.quorate.app.view.canvas.state.Viewport;
 import org.quorate.app.widget.theme.Themes;
-import org.quorate.drawing.Group;
-import org.quorate.drawing.Shape;
-import org.quorate.drawing.Token;
+import org.quorate.drawing.shape.Group;
+import org.quorate.drawing.shape.Shape;
+import org.quorate.drawing.shape.Token;
 import org.quorate.export.PictureArea;
 import org.quorate.layout.Rect;
 

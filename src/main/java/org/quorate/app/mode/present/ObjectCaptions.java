@@ -9,7 +9,7 @@ import org.quorate.analysis.Node;
 import org.quorate.app.mode.Caption;
 import org.quorate.app.widget.words.RoleWords;
 import org.quorate.app.widget.words.Summary;
-import org.quorate.drawing.Shield;
+import org.quorate.drawing.state.Shield;
 import org.quorate.model.Element;
 import org.quorate.model.Machine;
 import org.quorate.model.Primitive;

@@ -9,7 +9,7 @@ import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.view.canvas.CanvasView;
 import org.quorate.app.view.canvas.state.Feedback;
-import org.quorate.drawing.Standings;
+import org.quorate.drawing.state.Standings;
 import org.quorate.layout.Arrangement;
 import org.quorate.layout.BoxId;
 import org.quorate.simulate.whatif.Outcome;

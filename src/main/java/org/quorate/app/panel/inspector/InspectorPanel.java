@@ -60,7 +60,7 @@ import org.quorate.app.widget.kind.Kind;
 import org.quorate.app.widget.kind.Kinds;
 import org.quorate.compose.drop.NewFeed;
 import org.quorate.compose.services.ResourceType;
-import org.quorate.drawing.PathTrace;
+import org.quorate.drawing.state.PathTrace;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
 import org.quorate.model.ClusterNode;

@@ -20,7 +20,7 @@ import org.quorate.compose.Connected;
 import org.quorate.compose.Offer;
 import org.quorate.compose.copying.Copying;
 import org.quorate.compose.drop.Gathering;
-import org.quorate.drawing.Overlay;
+import org.quorate.drawing.scene.Overlay;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;

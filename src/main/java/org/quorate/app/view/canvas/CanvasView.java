@@ -39,17 +39,17 @@ import org.quorate.app.widget.theme.Theme;
 import org.quorate.app.widget.theme.Themes;
 import org.quorate.compose.Offer;
 import org.quorate.compose.drop.PaletteItem;
-import org.quorate.drawing.BundledFonts;
 import org.quorate.drawing.Drawing;
-import org.quorate.drawing.Link;
-import org.quorate.drawing.LinkKind;
-import org.quorate.drawing.LinkSet;
-import org.quorate.drawing.Overlay;
-import org.quorate.drawing.Palette;
-import org.quorate.drawing.Scene;
-import org.quorate.drawing.TextMeasure;
 import org.quorate.drawing.TitleBlock;
-import org.quorate.drawing.View;
+import org.quorate.drawing.scene.Link;
+import org.quorate.drawing.scene.LinkKind;
+import org.quorate.drawing.scene.LinkSet;
+import org.quorate.drawing.scene.Overlay;
+import org.quorate.drawing.scene.Scene;
+import org.quorate.drawing.shape.BundledFonts;
+import org.quorate.drawing.shape.Palette;
+import org.quorate.drawing.shape.TextMeasure;
+import org.quorate.drawing.shape.View;
 import org.quorate.export.HardwarePicture;
 import org.quorate.export.ViewPicture;
 import org.quorate.finding.Finding;
@@ -404,7 +404,7 @@ public final class CanvasView extends Region implements DesignView {
 
     /// What is not looked for steps back, else what the overlay does not speak of.
     private void light() {
-        Optional<Set<BoxId>> wanted = model.sought().isEmpty() ? model.overlay().lit(drawing) : Optional.of(drawing.inside(model.sought()));
+        Optional<Set<BoxId>> wanted = model.sought().isEmpty() ? drawing.lit(model.overlay()) : Optional.of(drawing.inside(model.sought()));
         if (!model.highlighted().isEmpty()) {
             wanted = Optional.of(drawing.along(model.highlighted()));
         }
@@ -464,7 +464,7 @@ public final class CanvasView extends Region implements DesignView {
     @Override
     public void print(Dialogs dialogs, TitleBlock title) {
         Drawing whole = draw(model.picture()).showing(new LinkSet(Set.of(), model.overlay().kinds()));
-        new Printing(whole.lighting(model.overlay().lit(whole)), new LinkSet(Set.of(), model.overlay().kinds()), title)
+        new Printing(whole.lighting(whole.lit(model.overlay())), new LinkSet(Set.of(), model.overlay().kinds()), title)
                 .print(dialogs, getScene() == null ? null : getScene().getWindow());
     }
 

@@ -18,8 +18,8 @@ import org.quorate.app.view.canvas.paint.ShapePainter;
 import org.quorate.app.view.canvas.state.CanvasModel;
 import org.quorate.app.view.canvas.state.Viewport;
 import org.quorate.drawing.Legend;
-import org.quorate.drawing.Level;
-import org.quorate.drawing.Overlay;
+import org.quorate.drawing.scene.Overlay;
+import org.quorate.drawing.shape.Level;
 
 /// Says below the drawing what its signs mean. Without an overlay it also says what each zoom shows, and leads there.
 final class LegendCard extends HBox {
@@ -91,7 +91,7 @@ final class LegendCard extends HBox {
         if (!model.hasLegend()) {
             return 0;
         }
-        Legend legend = legends.computeIfAbsent(model.overlay(), Overlay::legend);
+        Legend legend = legends.computeIfAbsent(model.overlay(), Legend::of);
         zooms.setVisible(model.overlay() == Overlay.NONE);
         zooms.getChildren().forEach(button -> ((ToggleButton) button).setSelected(button.getUserData() == model.view().level()));
         if (shown != legend || painted != colours) {

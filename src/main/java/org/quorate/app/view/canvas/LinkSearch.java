@@ -18,8 +18,8 @@ import org.quorate.app.widget.control.SearchList.Row;
 import org.quorate.app.widget.kind.Kinds;
 import org.quorate.compose.Offer;
 import org.quorate.compose.drop.Linking;
-import org.quorate.drawing.Link;
-import org.quorate.drawing.Statement;
+import org.quorate.drawing.scene.Link;
+import org.quorate.drawing.scene.Statement;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 

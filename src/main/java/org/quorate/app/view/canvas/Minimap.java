@@ -10,7 +10,7 @@ import org.quorate.app.view.canvas.paint.ShapePainter;
 import org.quorate.app.view.canvas.state.CanvasModel;
 import org.quorate.app.view.canvas.state.Viewport;
 import org.quorate.drawing.Drawing;
-import org.quorate.drawing.Token;
+import org.quorate.drawing.shape.Token;
 import org.quorate.layout.Rect;
 
 /// A small picture of the whole, with a frame around what is in view, while not all of it is. Click to go there, or drag the frame.

@@ -6,8 +6,8 @@ import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.view.canvas.state.CanvasModel;
 import org.quorate.app.view.canvas.state.Picture;
-import org.quorate.drawing.ShownDevices;
-import org.quorate.drawing.View;
+import org.quorate.drawing.scene.ShownDevices;
+import org.quorate.drawing.shape.View;
 import org.quorate.model.Design;
 
 /// Keeps the canvas' picture in step with the design: at once for what people draw by hand, in the background for large

@@ -18,12 +18,12 @@ import org.quorate.app.view.canvas.paint.DrawingPainter;
 import org.quorate.app.view.canvas.paint.ListPainter;
 import org.quorate.app.view.canvas.paint.ShapePainter;
 import org.quorate.app.view.canvas.state.Viewport;
-import org.quorate.drawing.DisplayList;
 import org.quorate.drawing.Drawing;
-import org.quorate.drawing.LinkSet;
-import org.quorate.drawing.Palette;
 import org.quorate.drawing.TitleBlock;
-import org.quorate.drawing.View;
+import org.quorate.drawing.scene.LinkSet;
+import org.quorate.drawing.shape.DisplayList;
+import org.quorate.drawing.shape.Palette;
+import org.quorate.drawing.shape.View;
 import org.quorate.layout.Rect;
 
 /// Puts the whole drawing on one page of paper with its title, in dark writing on white whatever the window has.

@@ -4,8 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.quorate.drawing.Palette;
-import org.quorate.drawing.Token;
+import org.quorate.drawing.shape.Palette;
+import org.quorate.drawing.shape.Token;
 import org.quorate.text.Identifiers;
 
 /// The colours of a palette as looked-up colours of a style sheet: `-q-field-line` for the token `fieldLine`, and

@@ -2,7 +2,7 @@ package org.quorate.app.widget.theme;
 
 import java.util.Arrays;
 import java.util.Optional;
-import org.quorate.drawing.Palette;
+import org.quorate.drawing.shape.Palette;
 
 /// A look of the window.
 public enum Theme {

@@ -13,7 +13,7 @@ import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
 import org.quorate.app.view.canvas.CanvasView;
-import org.quorate.drawing.LinkKind;
+import org.quorate.drawing.scene.LinkKind;
 import org.quorate.lesson.LessonFolder;
 import org.quorate.lesson.Lessons;
 import org.quorate.model.Element;

@@ -25,7 +25,7 @@ import org.quorate.app.mode.Playback;
 import org.quorate.app.mode.lesson.LessonRoom;
 import org.quorate.app.view.canvas.CanvasView;
 import org.quorate.app.view.canvas.state.Viewport;
-import org.quorate.drawing.Shape;
+import org.quorate.drawing.shape.Shape;
 import org.quorate.layout.Rect;
 import org.quorate.model.Design;
 import org.quorate.model.Host;

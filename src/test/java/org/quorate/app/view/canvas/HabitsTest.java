@@ -28,7 +28,7 @@ import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
 import org.quorate.app.panel.inspector.editor.FoldingSection;
-import org.quorate.drawing.Level;
+import org.quorate.drawing.shape.Level;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.Diagram;

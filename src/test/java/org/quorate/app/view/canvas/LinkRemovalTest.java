@@ -8,7 +8,7 @@ import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
-import org.quorate.drawing.Link;
+import org.quorate.drawing.scene.Link;
 import org.quorate.model.Host;
 import org.quorate.model.Rack;
 

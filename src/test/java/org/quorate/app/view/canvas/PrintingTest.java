@@ -18,12 +18,12 @@ import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
 import org.quorate.app.view.canvas.state.Picture;
-import org.quorate.drawing.BundledFonts;
 import org.quorate.drawing.Drawing;
-import org.quorate.drawing.LinkSet;
-import org.quorate.drawing.Scene;
-import org.quorate.drawing.Shape;
 import org.quorate.drawing.TitleBlock;
+import org.quorate.drawing.scene.LinkSet;
+import org.quorate.drawing.scene.Scene;
+import org.quorate.drawing.shape.BundledFonts;
+import org.quorate.drawing.shape.Shape;
 import org.quorate.model.Design;
 
 /// The drawing on paper.

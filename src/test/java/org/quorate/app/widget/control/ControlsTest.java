@@ -17,7 +17,7 @@ import org.quorate.app.Frames;
 import org.quorate.app.Stages;
 import org.quorate.app.widget.theme.Theme;
 import org.quorate.app.widget.theme.Themes;
-import org.quorate.drawing.Token;
+import org.quorate.drawing.shape.Token;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.quorate.app.mode.whatif.consequences.Row.Sign;
 import org.quorate.app.mode.whatif.consequences.Row.Verdict;
-import org.quorate.drawing.StandingsReading;
+import org.quorate.drawing.state.StandingsReading;
 import org.quorate.simulate.quorum.Margin;
 import org.quorate.simulate.quorum.Reason;
 import org.quorate.simulate.quorum.Tally;

@@ -7,7 +7,7 @@ import java.util.Set;
 import org.quorate.app.mode.whatif.consequences.Row.Sign;
 import org.quorate.app.mode.whatif.consequences.Row.Verdict;
 import org.quorate.app.mode.whatif.play.ImpactSummary;
-import org.quorate.drawing.StandingsReading;
+import org.quorate.drawing.state.StandingsReading;
 import org.quorate.simulate.whatif.playback.Snapshot;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
 

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.quorate.app.mode.whatif.consequences.Row.Sign;
 import org.quorate.app.mode.whatif.consequences.Row.Verdict;
-import org.quorate.drawing.StandingsReading;
+import org.quorate.drawing.state.StandingsReading;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.playback.Snapshot;
 import org.quorate.simulate.whatif.playback.Snapshot.Progress;

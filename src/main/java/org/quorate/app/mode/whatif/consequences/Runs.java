@@ -12,7 +12,7 @@ import org.quorate.app.mode.whatif.consequences.Row.Instance;
 import org.quorate.app.mode.whatif.consequences.Row.Sign;
 import org.quorate.app.widget.kind.Kind;
 import org.quorate.app.widget.kind.Kinds;
-import org.quorate.drawing.StandingsReading;
+import org.quorate.drawing.state.StandingsReading;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.BundleReplica;
 import org.quorate.simulate.whatif.placement.Fate;

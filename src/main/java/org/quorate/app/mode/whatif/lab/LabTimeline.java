@@ -10,7 +10,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.quorate.app.widget.control.Labels;
 import org.quorate.app.widget.control.WrappedCell;
-import org.quorate.drawing.StandingsReading;
+import org.quorate.drawing.state.StandingsReading;
 import org.quorate.lab.Observation;
 import org.quorate.lab.compare.Agreement;
 import org.quorate.lab.compare.StepComparison;

@@ -7,7 +7,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 import org.quorate.app.mode.whatif.play.Playthrough;
-import org.quorate.drawing.StandingsReading;
+import org.quorate.drawing.state.StandingsReading;
 
 /// The axis with its times, a mark for each step, and the head of the playhead.
 final class AxisPane extends Region {

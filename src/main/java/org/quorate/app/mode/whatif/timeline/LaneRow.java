@@ -12,7 +12,7 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.Region;
 import org.quorate.app.mode.whatif.play.Playthrough;
 import org.quorate.app.mode.whatif.timeline.LaneChart.Bar;
-import org.quorate.drawing.StandingsReading;
+import org.quorate.drawing.state.StandingsReading;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
 import org.quorate.text.Identifiers;
 

@@ -25,7 +25,7 @@ import org.quorate.app.mode.Playback;
 import org.quorate.app.mode.whatif.play.ImpactSummary;
 import org.quorate.app.mode.whatif.play.Playthrough;
 import org.quorate.app.widget.control.Buttons;
-import org.quorate.drawing.StandingsReading;
+import org.quorate.drawing.state.StandingsReading;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
 

@@ -19,7 +19,7 @@ import org.quorate.app.panel.inspector.editor.FoldingSection;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.widget.control.Labels;
-import org.quorate.drawing.PathTrace;
+import org.quorate.drawing.state.PathTrace;
 import org.quorate.model.Element;
 import org.quorate.simulate.goal.AlikeConditions;
 import org.quorate.simulate.goal.Assumption;

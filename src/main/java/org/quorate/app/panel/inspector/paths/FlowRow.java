@@ -16,7 +16,7 @@ import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.PathAssumption;
 import org.quorate.analysis.Route;
-import org.quorate.drawing.PathTrace;
+import org.quorate.drawing.state.PathTrace;
 import org.quorate.model.Element;
 import org.quorate.model.Network;
 import org.quorate.text.Names;

@@ -12,10 +12,10 @@ import org.quorate.app.view.canvas.state.LinkPick.Grip;
 import org.quorate.compose.Offer;
 import org.quorate.compose.Verdict;
 import org.quorate.compose.cabling.Patching;
-import org.quorate.drawing.Lanes;
-import org.quorate.drawing.Link;
-import org.quorate.drawing.LinkKind;
-import org.quorate.drawing.Statement;
+import org.quorate.drawing.link.Lanes;
+import org.quorate.drawing.scene.Link;
+import org.quorate.drawing.scene.LinkKind;
+import org.quorate.drawing.scene.Statement;
 import org.quorate.layout.Placed;
 import org.quorate.model.Diagram.Point;
 

@@ -3,8 +3,8 @@ package org.quorate.app.view.canvas.gesture;
 import java.util.Optional;
 import org.quorate.app.view.canvas.state.CanvasModel;
 import org.quorate.app.view.canvas.state.Handles;
-import org.quorate.drawing.Link;
-import org.quorate.drawing.Statement;
+import org.quorate.drawing.scene.Link;
+import org.quorate.drawing.scene.Statement;
 import org.quorate.model.ElementId;
 
 /// Decides what the pointer is on while the design is edited, and which gesture a press starts there.

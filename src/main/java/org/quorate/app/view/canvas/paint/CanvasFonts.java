@@ -7,9 +7,9 @@ import java.util.Objects;
 import javafx.scene.text.Font;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignAIkonHandler;
 import org.quorate.app.widget.theme.Fonts;
-import org.quorate.drawing.BundledFonts;
-import org.quorate.drawing.Font.Face;
-import org.quorate.drawing.Font.Weight;
+import org.quorate.drawing.shape.BundledFonts;
+import org.quorate.drawing.shape.Font.Face;
+import org.quorate.drawing.shape.Font.Weight;
 
 /// The drawing's fonts as JavaFX has them, by size in screen pixels. Sizes are rounded to quarters of a pixel, so that
 /// zooming does not make a font of its own for each frame.
@@ -26,7 +26,7 @@ final class CanvasFonts {
     private final Map<Integer, Font> icons = new HashMap<>();
     private final String iconFont = loaded(new MaterialDesignAIkonHandler().getFontResource());
 
-    Font text(org.quorate.drawing.Font font, double pixels) {
+    Font text(org.quorate.drawing.shape.Font font, double pixels) {
         Cut cut = new Cut(font.face(), font.weight());
         return texts.computeIfAbsent(new Key(cut, quarters(pixels)), key ->
                 new Font(names.computeIfAbsent(cut, wanted -> loaded(resource(wanted))), key.quarters / 4.0));
@@ -46,7 +46,7 @@ final class CanvasFonts {
     }
 
     private static URL resource(Cut cut) {
-        String file = BundledFonts.file(new org.quorate.drawing.Font(cut.face, cut.weight, 1));
+        String file = BundledFonts.file(new org.quorate.drawing.shape.Font(cut.face, cut.weight, 1));
         return Objects.requireNonNull(CanvasFonts.class.getResource(file), file);
     }
 }

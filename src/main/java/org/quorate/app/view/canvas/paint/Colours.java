@@ -3,9 +3,9 @@ package org.quorate.app.view.canvas.paint;
 import java.util.HashMap;
 import java.util.Map;
 import javafx.scene.paint.Color;
-import org.quorate.drawing.Ink;
-import org.quorate.drawing.Palette;
-import org.quorate.drawing.Rgb;
+import org.quorate.drawing.shape.Ink;
+import org.quorate.drawing.shape.Palette;
+import org.quorate.drawing.shape.Rgb;
 
 /// A palette's colours as JavaFX has them.
 public final class Colours {

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.app.view.canvas.state.Viewport;
-import org.quorate.drawing.Group;
-import org.quorate.drawing.Shape;
+import org.quorate.drawing.shape.Group;
+import org.quorate.drawing.shape.Shape;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Rect;
 

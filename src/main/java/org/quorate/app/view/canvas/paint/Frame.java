@@ -2,8 +2,8 @@ package org.quorate.app.view.canvas.paint;
 
 import org.quorate.app.view.canvas.state.Viewport;
 import org.quorate.drawing.Drawing;
-import org.quorate.drawing.LinkSet;
-import org.quorate.drawing.View;
+import org.quorate.drawing.scene.LinkSet;
+import org.quorate.drawing.shape.View;
 
 /// Everything that the canvas depends on: it is painted anew only when one of these is another one.
 ///

@@ -8,8 +8,8 @@ import javafx.scene.shape.Rectangle;
 import org.jspecify.annotations.Nullable;
 import org.quorate.app.view.canvas.state.SpatialIndex;
 import org.quorate.app.view.canvas.state.Viewport;
-import org.quorate.drawing.Group;
-import org.quorate.drawing.Shape;
+import org.quorate.drawing.shape.Group;
+import org.quorate.drawing.shape.Shape;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Rect;
 

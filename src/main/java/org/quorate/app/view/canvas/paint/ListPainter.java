@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import javafx.scene.canvas.Canvas;
 import org.quorate.app.view.canvas.state.Viewport;
-import org.quorate.drawing.Group;
-import org.quorate.drawing.Palette;
-import org.quorate.drawing.Shape;
-import org.quorate.drawing.Token;
+import org.quorate.drawing.shape.Group;
+import org.quorate.drawing.shape.Palette;
+import org.quorate.drawing.shape.Shape;
+import org.quorate.drawing.shape.Token;
 
 /// Paints groups of a display list that is the same at every zoom.
 public final class ListPainter {

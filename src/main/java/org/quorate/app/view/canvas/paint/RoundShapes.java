@@ -5,7 +5,7 @@ import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.shape.StrokeLineCap;
 import javafx.scene.shape.StrokeLineJoin;
 import org.quorate.app.view.canvas.state.Viewport;
-import org.quorate.drawing.Shape;
+import org.quorate.drawing.shape.Shape;
 import org.quorate.layout.Rect;
 import org.quorate.model.Diagram.Point;
 

@@ -7,8 +7,8 @@ import javafx.scene.text.Font;
 import javafx.scene.text.TextAlignment;
 import javafx.scene.transform.Affine;
 import org.quorate.app.view.canvas.state.Viewport;
-import org.quorate.drawing.Ink;
-import org.quorate.drawing.Shape;
+import org.quorate.drawing.shape.Ink;
+import org.quorate.drawing.shape.Shape;
 import org.quorate.layout.Rect;
 
 /// Paints shapes with filled rectangles and text only, all of them on whole device pixels: this is what a software
@@ -31,7 +31,7 @@ public final class ShapePainter {
     private Colours colours;
     private double scale = 1;
     private boolean inked;
-    private Ink ink = org.quorate.drawing.Token.INK;
+    private Ink ink = org.quorate.drawing.shape.Token.INK;
 
     public ShapePainter(GraphicsContext gc, Colours colours) {
         this.gc = gc;

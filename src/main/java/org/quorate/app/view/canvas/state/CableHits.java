@@ -2,9 +2,9 @@ package org.quorate.app.view.canvas.state;
 
 import java.util.Optional;
 import org.quorate.analysis.Part;
-import org.quorate.drawing.Level;
-import org.quorate.drawing.Link;
-import org.quorate.drawing.Statement;
+import org.quorate.drawing.scene.Link;
+import org.quorate.drawing.scene.Statement;
+import org.quorate.drawing.shape.Level;
 import org.quorate.layout.Cable;
 import org.quorate.layout.Cabling;
 import org.quorate.model.Diagram.Point;

@@ -5,7 +5,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.quorate.drawing.LinkKind;
+import org.quorate.drawing.scene.LinkKind;
 import org.quorate.layout.Box;
 import org.quorate.layout.Placed;
 import org.quorate.layout.Rect;

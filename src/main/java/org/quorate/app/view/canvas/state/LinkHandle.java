@@ -6,9 +6,9 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.quorate.drawing.Lanes;
-import org.quorate.drawing.Link;
-import org.quorate.drawing.LinkKind;
+import org.quorate.drawing.link.Lanes;
+import org.quorate.drawing.scene.Link;
+import org.quorate.drawing.scene.LinkKind;
 import org.quorate.model.Diagram.Point;
 
 /// What the selected link can be taken hold of by: its ends, its bends, and the middle of its longest part that can move.

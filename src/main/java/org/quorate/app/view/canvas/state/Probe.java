@@ -1,7 +1,7 @@
 package org.quorate.app.view.canvas.state;
 
 import java.util.Optional;
-import org.quorate.drawing.Prospect;
+import org.quorate.drawing.scene.Prospect;
 import org.quorate.layout.BoxId;
 import org.quorate.model.ElementId;
 import org.quorate.simulate.whatif.playback.Snapshot;

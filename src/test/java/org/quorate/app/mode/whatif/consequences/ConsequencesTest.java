@@ -20,7 +20,7 @@ import org.quorate.app.mode.whatif.consequences.Row.Sign;
 import org.quorate.app.mode.whatif.consequences.Row.Verdict;
 import org.quorate.app.mode.whatif.play.ImpactSummary;
 import org.quorate.app.mode.whatif.play.Playthrough;
-import org.quorate.drawing.StandingsReading;
+import org.quorate.drawing.state.StandingsReading;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.Importer;
 import org.quorate.importing.NamedText;

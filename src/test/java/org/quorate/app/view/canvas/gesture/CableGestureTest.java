@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.app.view.canvas.state.Handles;
 import org.quorate.compose.drop.PaletteItem;
 import org.quorate.designfile.DesignFile;
-import org.quorate.drawing.Link;
+import org.quorate.drawing.scene.Link;
 import org.quorate.layout.Rect;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.FixedDesigns;
 import org.quorate.app.view.canvas.state.Handles;
 import org.quorate.app.view.canvas.state.Viewport;
-import org.quorate.drawing.Level;
+import org.quorate.drawing.shape.Level;
 import org.quorate.layout.Rect;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
-import org.quorate.drawing.BundledFonts;
 import org.quorate.drawing.Drawing;
 import org.quorate.drawing.FencingOverlay;
-import org.quorate.drawing.Scene;
-import org.quorate.drawing.View;
+import org.quorate.drawing.scene.Scene;
+import org.quorate.drawing.shape.BundledFonts;
+import org.quorate.drawing.shape.View;
 
 class LinkHandleTest {
 

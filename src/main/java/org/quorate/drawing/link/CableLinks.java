@@ -1,0 +1,150 @@
+package org.quorate.drawing.link;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.quorate.analysis.Part;
+import org.quorate.drawing.scene.Directory;
+import org.quorate.drawing.scene.Link;
+import org.quorate.drawing.scene.LinkKind;
+import org.quorate.drawing.scene.Statement;
+import org.quorate.drawing.shape.Token;
+import org.quorate.drawing.state.CableState;
+import org.quorate.drawing.state.CableStates;
+import org.quorate.layout.BoxId;
+import org.quorate.layout.Cable;
+import org.quorate.layout.cables.CableLine;
+import org.quorate.layout.cables.LineGaps;
+import org.quorate.model.Diagram.Point;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.SiteLink;
+import org.quorate.model.Topology;
+import org.quorate.text.Count;
+
+/// Turns routed cables, trunks, uplinks and site links into the links of a drawing.
+public final class CableLinks {
+
+    private static final Statement NO_STATEMENT = new Statement.Consequence(Optional.empty());
+
+    private final Topology topology;
+    private final Directory directory;
+    private final List<CableLine> lines;
+    private final LineGaps gaps;
+    private final List<Link> links = new ArrayList<>();
+
+    CableLinks(Topology topology, Directory directory, List<CableLine> lines, CableStates states) {
+        this.topology = topology;
+        this.directory = directory;
+        this.lines = lines;
+        gaps = new LineGaps(lines);
+        lines.forEach(line -> links.add(inState(link(line), states.of(line))));
+    }
+
+    /// In a comparison, a port can have its removed cable beside its new one.
+    private static Link inState(Link link, CableState state) {
+        BoxId id = state == CableState.REMOVED ? link.id().part(link.id().part() + " removed") : link.id();
+        return state == CableState.NORMAL ? link : link.withState(state).withId(id);
+    }
+
+    public List<DrawnCable> drawn() {
+        return IntStream.range(0, lines.size()).mapToObj(i -> new DrawnCable(lines.get(i), links.get(i))).toList();
+    }
+
+    List<CableLine> lines() {
+        return lines;
+    }
+
+    List<Link> all() {
+        return links;
+    }
+
+    /// Returns the whole route to its switch of each cable that belongs to one of some boxes. Only the part up to the trunk has the
+    /// colour of its network, because other networks share the trunk.
+    List<Link> traces(Set<BoxId> selected) {
+        List<Link> traces = new ArrayList<>();
+        for (int i = 0; i < lines.size() && !selected.isEmpty(); i++) {
+            CableLine line = lines.get(i);
+            Link link = links.get(i);
+            if (line.kind() == CableLine.Kind.CABLE && !link.state().isOut() && link.ends().stream().anyMatch(selected::contains)) {
+                traces.add(trace(link, " route", line.wholeRoute(), Token.INK));
+                traces.add(trace(link, " end", line.points(), link.ink()));
+            }
+        }
+        return traces;
+    }
+
+    private Link trace(Link cable, String suffix, List<Point> route, Token colour) {
+        return new Link(cable.id().part(cable.id().part() + suffix), LinkKind.CABLE_ROUTE, cable.caption(), cable.ends(), NO_STATEMENT,
+                route,
+                Link.End.NONE, colour == Token.INK ? Link.End.NONE : Link.End.JOINT, "").asCable(colour, gaps.in(route));
+    }
+
+    private Link link(CableLine line) {
+        List<Cable> cables = line.lead().cables();
+        Cable cable = cables.getFirst();
+        List<ElementId> networks = cables.stream().flatMap(each -> each.network().stream()).distinct().toList();
+        Set<BoxId> ends = new HashSet<>(Set.of(line.from()));
+        line.lead().to().ifPresent(ends::add);
+        Link link = switch (line.kind()) {
+            case CABLE, OPEN -> {
+                networks.forEach(network -> ends.add(BoxId.of(network)));
+                cables.forEach(each -> ends.add(BoxId.of(each.from().element())));
+                yield ofPort(line, ends, networks.stream().anyMatch(network -> directory.ring(network).isPresent()));
+            }
+            case TRUNK -> {
+                BoxId target = line.lead().to().orElseThrow();
+                BoxId id = target.part("trunk to " + line.from());
+                yield new Link(id, LinkKind.TRUNK, "cables of " + name(target.element()), Set.of(target),
+                        new Statement.Consequence(target.element()), line.points(), Link.End.NONE, end(line, Link.End.NONE), "");
+            }
+            case UPLINK -> {
+                ElementId to = cable.to().orElseThrow();
+                String caption = "uplink from " + name(cable.from()) + " to " + name(cable.to());
+                yield new Link(line.from().part("uplink " + to), LinkKind.UPLINK, caption, ends,
+                        new Statement.Uplink(cable.from().element(), to), line.points(), Link.End.NONE, end(line, Link.End.TRIANGLE), "");
+            }
+            case SITE_LINK -> {
+                String caption = "site link " + name(cable.from()) + " to " + name(cable.to());
+                yield new Link(line.from().part("to " + cable.to().orElseThrow()), LinkKind.SITES, caption, ends,
+                        new Statement.Whole(cable.from().element()), line.points(), Link.End.NONE, Link.End.JOINT, "");
+            }
+        };
+        List<ElementId> carried = topology.find(cable.from().element(), SiteLink.class).map(SiteLink::networks).orElse(networks);
+        return link.asCable(line.kind() == CableLine.Kind.TRUNK ? Token.TRUNK : directory.colours().ofAll(carried), gaps.in(line.points()));
+    }
+
+    private static Link.End end(CableLine line, Link.End atBox) {
+        // A line that continues a riser ends at the dot of a cable.
+        return line.joined().map(joined -> joined.points().getFirst().equals(line.points().getLast()) ? Link.End.NONE : Link.End.JOINT)
+                .orElse(atBox);
+    }
+
+    private Link ofPort(CableLine line, Set<BoxId> ends, boolean isRing) {
+        List<Cable> cables = line.lead().cables();
+        Cable first = cables.getFirst();
+        boolean isOpen = line.kind() == CableLine.Kind.OPEN;
+        boolean isBundle = line.lead().isBundle(line.from());
+        String source = isBundle
+                ? Count.of(cables.size(), "cable") + line.from().element().map(place -> " of " + name(Optional.of(place))).orElse("")
+                : name(first.from()) + first.from().suffix()
+                        + first.network().map(network -> " on " + name(Optional.of(network))).orElse("");
+        String caption = source + (isOpen ? ": switch not stated" : " to " + name(first.to()));
+        LinkKind kind = isOpen ? LinkKind.OPEN_PORT : isRing ? LinkKind.RING : LinkKind.CABLE;
+        BoxId id = line.from()
+                .part(isBundle ? "cables to " + line.lead().to().map(BoxId::toString).orElse("") : "cable" + first.from().suffix());
+        return new Link(id, kind, caption, ends, isBundle ? NO_STATEMENT : new Statement.Cable(first.from()), line.points(), Link.End.NONE,
+                isOpen ? Link.End.QUESTION : Link.End.JOINT, "");
+    }
+
+    private String name(Part part) {
+        return name(Optional.of(part.element()));
+    }
+
+    private String name(Optional<ElementId> id) {
+        return topology.find(id, Element.class).map(Element::name).orElse("");
+    }
+}

@@ -1,0 +1,105 @@
+package org.quorate.drawing.look;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.analysis.MachineRole;
+import org.quorate.analysis.Node;
+import org.quorate.drawing.scene.Directory;
+import org.quorate.drawing.scene.Prospect;
+import org.quorate.drawing.scene.Scene;
+import org.quorate.drawing.shape.Font;
+import org.quorate.drawing.shape.Font.Weight;
+import org.quorate.drawing.shape.Icon;
+import org.quorate.drawing.shape.Pen;
+import org.quorate.drawing.shape.Token;
+import org.quorate.drawing.shape.View;
+import org.quorate.layout.Placed;
+import org.quorate.model.ElementId;
+import org.quorate.model.Host;
+
+/// A physical machine: cluster node, remote node, hypervisor or spare, and a node of which no machine is known.
+public final class HostLook implements Look {
+
+    private final Scene scene;
+    private final Directory directory;
+    private final BoxNames names;
+    private final PortRow portRow;
+    private final boolean hasShields;
+    private final HostTile tile;
+
+    public HostLook(Scene scene, Directory directory, BoxNames names, Prospect prospect) {
+        this.scene = scene;
+        this.directory = directory;
+        this.names = names;
+        this.portRow = new PortRow(scene, directory, prospect.now().moves());
+        this.hasShields = prospect.hasShields();
+        this.tile = new HostTile(scene, directory, names, hasShields);
+    }
+
+    @Override
+    public void draw(Placed placed, Pen pen) {
+        ElementId id = placed.id().element().orElseThrow();
+        Token kind = color(directory.role(id));
+        Optional<Node> node = directory.node(id);
+        boolean aside = node.filter(present -> directory.isStandby(present) || directory.isInMaintenance(present)).isPresent();
+        pen.ground(aside ? Token.HOVER : Token.HOST, Token.HOST_LINE);
+        if (pen.view().isFull()) {
+            full(placed, id, kind, node, pen);
+        } else {
+            tile.draw(placed, kind, node, pen);
+        }
+    }
+
+    /// The width that the vote and the shield take at the right of a heading, in pixels.
+    public double vote(Placed placed, View view) {
+        return tile.signs(placed, placed.id().element().flatMap(directory::node), view);
+    }
+
+    static Token color(MachineRole role) {
+        return switch (role) {
+            case MEMBER -> Token.MEMBER;
+            case REMOTE -> Token.REMOTE;
+            case GUEST -> Token.GUEST;
+            case OPAQUE, OUTSIDE -> Token.OPAQUE;
+        };
+    }
+
+    private void full(Placed placed, ElementId id, Token kind, Optional<Node> node, Pen pen) {
+        pen.icon(11, 11, 22, kind == Token.REMOTE ? Icon.REMOTE_HOST : Icon.HOST, kind);
+        double right = pen.width() - placed.box().cabling().width() - 6;
+        double shield = node.filter(_ -> hasShields).flatMap(present -> NodeShield.of(placed, present, scene.facts(), directory::fencing))
+                .map(found -> found.draw(pen)).orElse(right);
+        names.write(placed, 40, 20, Font.text(13.5, Weight.SEMI_BOLD), shield - 4, pen);
+        // below the marks, also where it is larger to be read
+        double second = 35 + Math.max(0, pen.view().text(10.5) - 10.5) / 2;
+        pen.parts(40, second, second(id, node), Font.text(10.5, Weight.REGULAR), Token.MUTED, tag(node, right, pen));
+        if (!placed.box().folded() && placed.box().hasFoot()) {
+            portRow.draw(placed, pen);
+        }
+    }
+
+    private double tag(Optional<Node> node, double right, Pen pen) {
+        Optional<String> word = node.flatMap(present -> directory.isInMaintenance(present) ? Optional.of("maintenance")
+                : directory.isStandby(present) ? Optional.of("standby") : Optional.empty());
+        if (word.isEmpty()) {
+            return right;
+        }
+        Font font = Font.text(10, Weight.SEMI_BOLD);
+        double width = pen.textWidth(word.get(), font) + 10;
+        pen.pill(right - width, 25, width, 15, 4, Token.WARNING_SOFT);
+        pen.textMiddle(right - width / 2, 36, word.get(), font, Token.WARNING);
+        return right - width - 3;
+    }
+
+    private List<String> second(ElementId id, Optional<Node> node) {
+        Optional<String> hypervisor = scene.topology().find(id, Host.class).flatMap(Host::hypervisor);
+        if (node.isEmpty()) {
+            return hypervisor.map(kind -> List.of("hypervisor", "not in the cluster", kind)).orElse(List.of("not in the cluster"));
+        }
+        List<String> parts = new ArrayList<>(directory.roleAndVotes(node.get()));
+        directory.address(id).ifPresent(parts::add);
+        hypervisor.ifPresent(parts::add);
+        return parts;
+    }
+}

@@ -1,0 +1,201 @@
+package org.quorate.drawing.look;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.analysis.MachineRole;
+import org.quorate.analysis.Node;
+import org.quorate.drawing.scene.Directory;
+import org.quorate.drawing.scene.Prospect;
+import org.quorate.drawing.scene.Scene;
+import org.quorate.drawing.shape.Font;
+import org.quorate.drawing.shape.Font.Weight;
+import org.quorate.drawing.shape.Icon;
+import org.quorate.drawing.shape.Pen;
+import org.quorate.drawing.shape.Pixels;
+import org.quorate.drawing.shape.Token;
+import org.quorate.drawing.state.Standing;
+import org.quorate.layout.Box;
+import org.quorate.layout.Placed;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.Port;
+import org.quorate.model.Primitive;
+import org.quorate.model.VirtualMachine;
+
+/// A virtual machine. Its ports are named on its card, and have no cables.
+public final class MachineLook implements Look {
+
+    private static final double TEXT = 32;
+    private static final Font DETAIL = Font.text(10, Weight.REGULAR);
+
+    private final Scene scene;
+    private final Directory directory;
+    private final BoxNames names;
+    private final Crowns crowns;
+    private final Prospect prospect;
+
+    public MachineLook(Scene scene, Directory directory, BoxNames names, Crowns crowns, Prospect prospect) {
+        this.scene = scene;
+        this.directory = directory;
+        this.names = names;
+        this.crowns = crowns;
+        this.prospect = prospect;
+    }
+
+    @Override
+    public void draw(Placed placed, Pen pen) {
+        ElementId id = placed.id().element().orElseThrow();
+        MachineRole role = role(id);
+        boolean square = !pen.view().isFull() && pen.width() <= Pixels.SQUARE + 1;
+        boolean crowned = crowns.isOn(placed, pen.view());
+        if (square && crowned) {
+            Crowns.draw(0, 0, pen.width(), pen);
+            return;
+        }
+        if (square) {
+            pen.fill(0, 0, pen.width(), pen.height(), color(role));
+            pen.icon(2, 2, pen.width() - 4, sign(placed.box()), Token.ON_FILL);
+            return;
+        }
+        pen.ground(role == MachineRole.OUTSIDE ? Token.HOVER : Token.VM, border(placed));
+        if (pen.view().isFull()) {
+            full(placed, id, role, pen);
+        } else if (pen.height() >= Pixels.LINE - 1) {
+            double header = scene.seen(pen.view()).children(placed).stream().mapToDouble(child -> child.bounds().y() - placed.bounds().y())
+                    .min().orElse(placed.bounds().height()) / pen.view().unit();
+            double middle = Math.min(header < Pixels.GUEST_HEADER - 0.01 ? 7.5 : 9, pen.height() / 2);
+            double edge = pen.right() < pen.width() ? pen.right() : pen.right() - 4;
+            if (crowned) {
+                Crowns.draw(edge - 11, middle - 5.5, 11, pen);
+                edge -= 13;
+            }
+            double x = names.write(placed, 5, middle + 3.7, Font.text(10.5, Weight.MEDIUM), edge, pen);
+            Optional<String> resource = otherName(placed);
+            if (x > 5 && resource.isPresent()) {
+                pen.whole(x + 6, middle + 3.7, resource.get(), Font.text(10, Weight.REGULAR), Token.MUTED, edge);
+            } else if (x > 5 && scene.seen(pen.view()).children(placed).isEmpty()) {
+                content(placed.box(), x + 5, middle + 3.7, Math.min(edge, pen.right() - 4), 10, pen);
+            }
+        }
+    }
+
+    /// The name of the resource that starts a VM which is not a node, unless the VM's name is part of it. Findings use that name.
+    private Optional<String> otherName(Placed placed) {
+        return placed.id().element().filter(id -> role(id) == MachineRole.OPAQUE).flatMap(directory::maker).map(Primitive::name)
+                .filter(resource -> !resource.contains(names.of(placed)));
+    }
+
+    /// Of the first service in it; that of a machine where there is none.
+    private Icon sign(Box machine) {
+        return machine.children().stream().findFirst().flatMap(child -> child.id().element()).flatMap(scene.topology()::find)
+                .map(service -> ServiceLook.icon(service, scene.facts())).orElse(Icon.VM);
+    }
+
+    private MachineRole role(ElementId id) {
+        return scene.topology().find(id, Primitive.class).map(primitive -> primitive.guestNode().isPresent() ? MachineRole.GUEST : MachineRole.OPAQUE)
+                .orElseGet(() -> directory.role(id));
+    }
+
+    static Token color(MachineRole role) {
+        return role == MachineRole.OUTSIDE ? Token.DIM : HostLook.color(role);
+    }
+
+    private Token border(Placed placed) {
+        boolean nowhere = scene.arrangement().find(placed.parent()).filter(parent -> parent.kind() == Box.Kind.TRAY).isPresent();
+        return nowhere ? Token.WARNING : Token.VM_LINE;
+    }
+
+    private void full(Placed placed, ElementId id, MachineRole role, Pen pen) {
+        Optional<Node> voter = directory.node(id).filter(node -> node.kind() != Node.Kind.GUEST);
+        boolean hasTwoRows = !placed.compact() && (voter.isPresent() || !ports(id).isEmpty() || directory.address(id).isPresent());
+        double middle = placed.compact() ? pen.height() / 2 : hasTwoRows ? 12 : 18;
+        pen.icon(9, placed.compact() ? middle - 8 : 10, 16, role == MachineRole.OPAQUE ? Icon.OPAQUE_VM : Icon.VM, color(role));
+        Optional<NodeShield> shield = voter.filter(_ -> prospect.hasShields()).flatMap(node -> NodeShield.of(placed, node, scene.facts(), directory::fencing));
+        double right = shield.map(found -> found.draw(pen) - 4).orElseGet(() -> pin(id, pen.right() - 8, middle - 9, pen));
+        if (crowns.isOn(placed, pen.view())) {
+            Crowns.draw(right - 14, middle - 7, 14, pen);
+            right -= 18;
+        }
+        double x = names.write(placed, TEXT, middle + 4.3, Font.text(12.5, Weight.SEMI_BOLD), right, pen) + 7;
+        if (placed.compact()) {
+            content(placed.box(), x, middle + 4.3, right, 11.5, pen);
+            return;
+        }
+        double second = 29.5 + (pen.view().text(10) - 10) / 2;
+        if (voter.isPresent()) {
+            List<String> parts = Stream.concat(directory.roleAndVotes(voter.get()).stream(), directory.address(id).stream()).toList();
+            pen.parts(TEXT, second, parts, DETAIL, Token.MUTED, pen.width() - 6);
+            ports(id, 10, pen.height() - 9, pen);
+            return;
+        }
+        if (pen.textEnd(right, middle + 4, otherName(placed).map("resource "::concat).orElse(role.term()), DETAIL, Token.MUTED, x) == right) {
+            pen.textEnd(right, middle + 4, word(role), DETAIL, Token.MUTED, x);
+        }
+        double end = ports(id, TEXT, second, pen);
+        directory.address(id).ifPresent(address -> pen.whole(end, second, address, DETAIL, Token.MUTED, pen.width() - 6));
+    }
+
+    private List<Port> ports(ElementId id) {
+        return scene.topology().find(id, VirtualMachine.class).map(VirtualMachine::ports).orElse(List.of());
+    }
+
+    /// Names the network of each port, and counts those that do not fit.
+    ///
+    /// @return where they end
+    private double ports(ElementId id, double left, double baseline, Pen pen) {
+        List<Port> ports = ports(id);
+        Font font = Font.text(10, Weight.MEDIUM);
+        double x = left;
+        for (int i = 0; i < ports.size(); i++) {
+            ElementId network = ports.get(i).network();
+            Token colour = directory.colours().of(Optional.of(network));
+            String name = scene.topology().find(network).map(Element::name).orElse("?");
+            double end = pen.text(x + 9, baseline, name, font, colour, pen.width() - (i == ports.size() - 1 ? 6 : 30));
+            if (end == x + 9) {
+                return pen.whole(x, baseline, "+" + (ports.size() - i), font, Token.MUTED, pen.width()) + 7;
+            }
+            pen.fill(x, baseline - 6.5, 6, 6, colour);
+            x = end + 7;
+        }
+        return x;
+    }
+
+    private double pin(ElementId id, double right, double top, Pen pen) {
+        Optional<String> resource = directory.maker(id).map(Primitive::name);
+        boolean confined = resource.filter(directory::isConfined).isPresent();
+        if (!confined && resource.filter(directory::isPinned).isEmpty()) {
+            return right;
+        }
+        pen.icon(right - 12, top + 3, 12, confined ? Icon.CONFINED : Icon.LOCATION, Token.MUTED);
+        return right - 18;
+    }
+
+    /// What is inside of a machine that is drawn as one row: the first service and how many more, else its icon.
+    /// The services of a machine that is on its way up appear when they run.
+    private void content(Box box, double left, double baseline, double right, double size, Pen pen) {
+        int count = box.children().size();
+        boolean isPending = prospect.now().of(box.id()).map(Standing::state)
+                .filter(state -> state == Standing.State.STARTING || state == Standing.State.WAITING).isPresent();
+        if (count == 0 || isPending) {
+            return;
+        }
+        Font font = Font.text(size, Weight.REGULAR);
+        String first = box.children().getFirst().id().element().flatMap(scene.topology()::find).orElseThrow().name();
+        if (pen.whole(left, baseline, count == 1 ? first : first + "  +" + (count - 1), font, Token.INK, right) == left
+                && left + size <= right) {
+            pen.icon(left, baseline - 0.87 * size, size, sign(box), Token.SVC);
+            pen.whole(left + size + 1, baseline, count == 1 ? "" : "×" + count, font, Token.MUTED, right);
+        }
+    }
+
+    static String word(MachineRole role) {
+        return switch (role) {
+            case MEMBER -> "member";
+            case REMOTE -> "remote";
+            case GUEST -> "guest";
+            case OPAQUE -> "managed";
+            case OUTSIDE -> "not managed";
+        };
+    }
+}

@@ -1,0 +1,196 @@
+package org.quorate.drawing.look;
+
+import java.util.List;
+import java.util.Optional;
+import org.quorate.agents.AgentBehaviour;
+import org.quorate.agents.AgentTrait;
+import org.quorate.analysis.Facts;
+import org.quorate.drawing.scene.Directory;
+import org.quorate.drawing.scene.Scene;
+import org.quorate.drawing.shape.Font;
+import org.quorate.drawing.shape.Font.Weight;
+import org.quorate.drawing.shape.Icon;
+import org.quorate.drawing.shape.Level;
+import org.quorate.drawing.shape.Pen;
+import org.quorate.drawing.shape.Pixels;
+import org.quorate.drawing.shape.Token;
+import org.quorate.layout.Box;
+import org.quorate.layout.BoxId;
+import org.quorate.layout.Placed;
+import org.quorate.layout.Sizes;
+import org.quorate.model.Bundle;
+import org.quorate.model.Element;
+import org.quorate.model.Group;
+import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
+
+/// A service: a primitive, a member of a group, an instance of a clone; and the group around its members.
+public final class ServiceLook implements Look {
+
+    static final double NAME_INDENT = 28;
+    private static final double SIGN = 12;
+
+    private final Scene scene;
+    private final Directory directory;
+    private final BoxNames names;
+    private final Crowns crowns;
+
+    public ServiceLook(Scene scene, Directory directory, BoxNames names, Crowns crowns) {
+        this.scene = scene;
+        this.directory = directory;
+        this.names = names;
+        this.crowns = crowns;
+    }
+
+    @Override
+    public void draw(Placed placed, Pen pen) {
+        if (!pen.view().isFull()) {
+            row(placed, pen);
+        } else if (placed.kind() == Box.Kind.GROUP) {
+            group(placed, pen);
+        } else {
+            service(placed, pen);
+        }
+    }
+
+    /// Seen from farther away: sign and name, or the sign alone.
+    private void row(Placed placed, Pen pen) {
+        Element element = element(placed);
+        boolean inMachine = scene.arrangement().find(placed.parent()).filter(parent -> parent.kind() == Box.Kind.VM || parent.kind() == Box.Kind.GROUP).isPresent();
+        Icon icon = icon(element, scene.facts());
+        boolean crowned = crowns.isOn(placed, pen.view());
+        if (pen.width() <= Pixels.SQUARE + 1) {
+            pen.fill(0, 0, pen.width(), pen.height(), crowned ? Token.MEMBER : Token.SVC);
+            pen.icon(2, 2, pen.width() - 4, crowned ? Icon.PROMOTED : icon, Token.ON_FILL);
+            return;
+        }
+        boolean framed = !inMachine || pen.view().level() == Level.OVERVIEW;
+        if (framed) {
+            pen.ground(Token.SERVICE, border(placed));
+            pen.bar(2, Token.SVC);
+        }
+        double left = framed ? 6 : 3;
+        double middle = placed.kind() == Box.Kind.GROUP ? Math.min(pen.height() / 2, 9) : pen.height() / 2;
+        Font font = Font.text(10, placed.kind() == Box.Kind.GROUP ? Weight.SEMI_BOLD : Weight.REGULAR);
+        double right = pen.right() - 3;
+        if (crowned) {
+            Crowns.draw(left, middle - 5.5, 11, pen);
+            left += 15;
+        } else if (left + 15 + pen.textWidth(names.of(placed), font) <= right || names.fitted(placed, font, right - left, pen).isEmpty()) {
+            pen.icon(left, middle - 5.5, 11, icon, Token.SVC);
+            left += 15;
+        }
+        // In a low row, descenders would touch the frame.
+        names.write(placed, left, framed ? Math.min(middle + 3.6, pen.height() - 2.9) : middle + 3.6, font, right, pen);
+    }
+
+    private void group(Placed placed, Pen pen) {
+        pen.ground(Token.SERVICE, border(placed));
+        Element group = element(placed);
+        Optional<Bundle> bundle = Optional.of(group).filter(Bundle.class::isInstance).map(Bundle.class::cast);
+        pen.icon(9, 4, 14, bundle.isPresent() ? Icon.BUNDLE : Icon.GROUP, Token.SVC);
+        double left = signs(group.name(), names.write(placed, NAME_INDENT, 15.2, Font.text(11.5, Weight.SEMI_BOLD), pen.right() - 8, pen), 5, pen);
+        pen.textEnd(pen.right() - 8, 14.8, note(placed, pen).orElse(bundle.map(each -> each.container().engine()).orElse("group")),
+                Font.text(10, Weight.REGULAR), Token.MUTED, left + 8);
+    }
+
+    private void service(Placed placed, Pen pen) {
+        Optional<Box> group = scene.arrangement().find(placed.parent()).map(Placed::box).filter(box -> box.kind() == Box.Kind.GROUP);
+        boolean numbered = group.flatMap(box -> box.id().element()).flatMap(scene.topology()::find).filter(Bundle.class::isInstance).isEmpty();
+        if (group.isPresent()) {
+            pen.rule(2, pen.width() - 2, 0, Token.LINE);
+        } else {
+            pen.ground(Token.SERVICE, border(placed));
+        }
+        Element element = element(placed);
+        if (crowns.isOn(placed, pen.view())) {
+            Crowns.draw(8, 5, 16, pen);
+        } else if (group.isPresent() && numbered) {
+            pen.text(11, 17.2, Integer.toString(group.get().children().indexOf(placed.box()) + 1), Font.text(11.5, Weight.REGULAR), Token.MUTED, 26);
+        } else {
+            pen.icon(9, 6, 14, icon(element, scene.facts()), Token.SVC);
+        }
+        double left = names.write(placed, NAME_INDENT, Sizes.SERVICE / 2 + 4.2, Font.text(11.5, Weight.MEDIUM), pen.right() - 8, pen);
+        String instance = instance(placed.id());
+        if (!instance.isEmpty() && group.isEmpty()) {
+            left = pen.text(left, Sizes.SERVICE / 2 + 4.2, instance, Font.text(11.5, Weight.REGULAR), Token.MUTED, pen.right() - 8);
+            pen.upright(pen.width() + 2, 2, pen.height() - 2, Token.SERVICE_LINE);
+            pen.upright(pen.width() + 4, 4, pen.height() - 4, Token.SERVICE_LINE);
+        }
+        left = signs(element.name(), left, (Sizes.SERVICE - SIGN) / 2, pen);
+        String tail = note(placed, pen).orElseGet(() -> agent(element));
+        pen.textEnd(pen.right() - 8, Sizes.SERVICE / 2 + 3.8, tail, Font.text(10, Weight.REGULAR), Token.MUTED, left + 8);
+    }
+
+    /// Small signs after the name: a ticket that it needs, a tag that it has.
+    ///
+    /// @return where they end
+    private double signs(String resource, double left, double top, Pen pen) {
+        double x = left;
+        if (!directory.tickets(resource).isEmpty()) {
+            x = sign(x, top, Icon.TICKET, Token.ORDER, pen);
+        }
+        if (!directory.tags(resource).isEmpty()) {
+            x = sign(x, top, Icon.TAG, Token.MUTED, pen);
+        }
+        return x;
+    }
+
+    private static double sign(double left, double top, Icon icon, Token ink, Pen pen) {
+        if (left + 6 + SIGN > pen.right() - 8) {
+            return left;
+        }
+        pen.icon(left + 6, top, SIGN, icon, ink);
+        return left + 6 + SIGN;
+    }
+
+    private Element element(Placed placed) {
+        return scene.facts().topology().find(placed.id().element().orElseThrow()).orElseThrow();
+    }
+
+    /// `:1` of `ping:1`
+    private static String instance(BoxId id) {
+        int colon = id.part().lastIndexOf(':');
+        return colon < 0 ? "" : id.part().substring(colon);
+    }
+
+    private boolean isNowhere(Placed placed) {
+        return scene.arrangement().find(placed.parent()).filter(parent -> parent.kind() == Box.Kind.TRAY).isPresent();
+    }
+
+    private Token border(Placed placed) {
+        return isNowhere(placed) && !isStopped(element(placed)) ? Token.WARNING : Token.SERVICE_LINE;
+    }
+
+    private Optional<String> note(Placed placed, Pen pen) {
+        return !isNowhere(placed) ? Optional.of("promoted").filter(_ -> crowns.isOn(placed, pen.view())) : Optional.of(isStopped(element(placed)) ? "stopped" : "no node");
+    }
+
+    /// Whether somebody wants it not to run.
+    private boolean isStopped(Element element) {
+        return element instanceof Resource resource
+                && scene.facts().resources().inherited(resource, "target-role", List.of()).filter("Stopped"::equalsIgnoreCase).isPresent();
+    }
+
+    /// The agent without its provider; what is no OCF agent is told by its standard.
+    private static String agent(Element element) {
+        if (element instanceof Bundle bundle) {
+            return bundle.container().engine();
+        }
+        return element instanceof Primitive primitive
+                ? primitive.agent().standard().equals("ocf") ? primitive.agent().type() : primitive.agent().standard() : "";
+    }
+
+    static Icon icon(Element element, Facts facts) {
+        return switch (element) {
+            case Primitive primitive -> icon(facts.agent(primitive));
+            case Bundle _ -> Icon.BUNDLE;
+            case Group _ -> Icon.GROUP;
+            default -> Icon.CLONE;
+        };
+    }
+
+    private static Icon icon(AgentBehaviour agent) {
+        return agent.is(AgentTrait.WEB) ? Icon.WEB : agent.is(AgentTrait.DATABASE) ? Icon.DATABASE : Icon.SERVICE;
+    }
+}

@@ -1,0 +1,60 @@
+package org.quorate.drawing.scene;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.quorate.drawing.state.Standing;
+import org.quorate.drawing.state.Standings;
+import org.quorate.layout.BoxId;
+import org.quorate.simulate.StartState;
+
+/// How everything stands in a what-if, and how it would stand after one event more.
+///
+/// @param then empty: nothing is asked
+/// @param reservesRow whether hosts keep a row free for their tags, as they do in a what-if
+/// @param hasShields whether nodes show how they are fenced
+public record Prospect(Standings now, Optional<Standings> then, boolean reservesRow, boolean hasShields) {
+
+    /// nothing has happened, and nothing is asked
+    public static final Prospect NONE = new Prospect(Standings.NONE, Optional.empty());
+
+    public Prospect(Standings now, Optional<Standings> then) {
+        this(now, then, true, true);
+    }
+
+    /// The same for a lesson, in which a shield would give the answer away.
+    public Prospect withoutShields() {
+        return new Prospect(now, then, reservesRow, false);
+    }
+
+    /// Whether a drawing is as it is without a what-if.
+    public boolean isUndisturbed() {
+        return now == Standings.NONE && then.isEmpty();
+    }
+
+    /// How a box would stand, if that says something else of it than how it stands now.
+    public Optional<Standing> wouldBe(BoxId box) {
+        return then.flatMap(standings -> standings.of(box)).filter(next -> now.of(box).filter(next::tellsTheSame).isEmpty());
+    }
+
+    /// What would have come to the machine of a box, if that is something else than now.
+    public Optional<Standing> wouldArrive(BoxId box) {
+        return then.flatMap(standings -> standings.arrived(box)).filter(next -> !now.arrived(box).equals(Optional.of(next)));
+    }
+
+    /// Marks the nodes that are out of service in an imported status.
+    public static Prospect atStart(Scene scene) {
+        Map<BoxId, Standing> states = new LinkedHashMap<>();
+        BiConsumer<String, Standing> mark = (name, standing) -> scene.facts().nodes().find(name)
+                .ifPresent(node -> states.put(BoxId.of(node.machine().orElse(node.element())), standing));
+        StartState.of(scene.facts()).imported().ifPresent(live -> {
+            live.standby().forEach(name -> mark.accept(name, new Standing(Standing.State.RESTING, "standby")));
+            live.maintenance().forEach(name -> mark.accept(name, new Standing(Standing.State.RESTING, "maintenance")));
+            live.off().forEach(name -> mark.accept(name, new Standing(Standing.State.FENCED, "down")));
+        });
+        return states.isEmpty() ? NONE : new Prospect(new Standings(states, Map.of(), List.of(), Set.of()), Optional.empty(), false, true);
+    }
+}

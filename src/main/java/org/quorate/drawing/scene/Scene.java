@@ -1,0 +1,178 @@
+package org.quorate.drawing.scene;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Observed;
+import org.quorate.drawing.shape.View;
+import org.quorate.drawing.state.InstanceBoxes;
+import org.quorate.finding.Finding;
+import org.quorate.finding.Severity;
+import org.quorate.layout.Arrangement;
+import org.quorate.layout.Box;
+import org.quorate.layout.BoxId;
+import org.quorate.layout.Containment;
+import org.quorate.layout.Packing;
+import org.quorate.layout.Placed;
+import org.quorate.layout.Widening;
+import org.quorate.model.Design;
+import org.quorate.model.Topology;
+import org.quorate.simulate.Placement;
+import org.quorate.simulate.whatif.playback.Snapshot;
+
+/// What is drawn: a design with its facts, where things stand, and what was found.
+public final class Scene {
+
+    private final Design design;
+    private final Facts facts;
+    private final Map<BoxId, Optional<Map.Entry<Severity, Integer>>> worstInside = new ConcurrentHashMap<>();
+    /// with all fence devices
+    private final ZoomedArrangement whole;
+    private final Arrangement arrangement;
+    private final List<Finding> marked;
+    /// the fence devices that the viewer has asked for
+    private final ShownDevices asked;
+    private final ShownDevices devices;
+    private final Map<BoxId, List<Finding>> findings = new HashMap<>();
+    private volatile ZoomedArrangement seen;
+
+    /// @param facts    of the design's topology
+    /// @param findings to be marked, each at the visible boxes of its subjects
+    public Scene(Design design, Facts facts, Arrangement arrangement, List<Finding> findings) {
+        this(design, facts, ZoomedArrangement.of(arrangement, design.topology(), facts), findings);
+    }
+
+    /// @param whole the arrangement at 100 %, whose lines the scene shares
+    public Scene(Design design, Facts facts, ZoomedArrangement whole, List<Finding> findings) {
+        this(design, facts, whole, findings, ShownDevices.NONE);
+    }
+
+    private Scene(Design design, Facts facts, ZoomedArrangement whole, List<Finding> findings, ShownDevices asked) {
+        this.design = design;
+        this.facts = facts;
+        this.whole = whole;
+        this.marked = List.copyOf(findings);
+        this.asked = asked;
+        this.devices = asked.with(findings, facts);
+        this.seen = whole.showing(devices);
+        this.arrangement = seen.arrangement();
+        for (Finding finding : findings) {
+            finding.subjects().stream().flatMap(subject -> arrangement.show(subject).stream()).map(Placed::id).distinct()
+                    .forEach(box -> this.findings.computeIfAbsent(box, _ -> new ArrayList<>()).add(finding));
+        }
+    }
+
+    /// A design as the program arranges it, with nothing marked.
+    public static Scene of(Design design) {
+        return of(design, Optional.empty());
+    }
+
+    /// The same of a cluster that may have been seen running.
+    public static Scene of(Design design, Optional<Observed> seen) {
+        Facts facts = Facts.of(design.topology(), seen);
+        return of(design, facts, Placement.estimate(facts));
+    }
+
+    /// The same with resources where they are said to be.
+    public static Scene of(Design design, Facts facts, Placement placement) {
+        Containment containment = Containment.of(design, facts, placement);
+        return new Scene(design, facts, Packing.arrange(containment, design.diagram()), List.of());
+    }
+
+    /// The same with each resource on the node that it has at a what-if step.
+    public Scene at(Snapshot step) {
+        return new Scene(design, facts, whole.next(InstanceBoxes.relocated(whole(), step), topology(), facts), List.of());
+    }
+
+    /// The same with all boxes wider by a factor.
+    public Scene widened(double factor) {
+        return new Scene(design, facts, Widening.of(whole(), factor), marked);
+    }
+
+    /// The same with what was found marked.
+    public Scene marking(List<Finding> found) {
+        return new Scene(design, facts, whole, found, asked);
+    }
+
+    /// The same with these fence devices, beside those that have a finding or no target.
+    public Scene showing(ShownDevices wanted) {
+        return wanted.equals(asked) ? this : new Scene(design, facts, whole, marked, wanted);
+    }
+
+    /// The same with the fence devices that some links need, too.
+    public Scene showing(LinkSet links) {
+        return showing(asked.with(ShownDevices.of(links, facts)));
+    }
+
+    /// With the fence devices that are behind a shield.
+    public Arrangement whole() {
+        return whole.arrangement();
+    }
+
+    /// Whether the two differ in nothing but what was found.
+    public boolean hasBoxesOf(Scene other) {
+        return design == other.design && facts == other.facts && whole() == other.whole() && devices.equals(other.devices);
+    }
+
+    public Design design() {
+        return design;
+    }
+
+    public Topology topology() {
+        return design.topology();
+    }
+
+    public Facts facts() {
+        return facts;
+    }
+
+    /// The boxes that are drawn.
+    public Arrangement arrangement() {
+        return arrangement;
+    }
+
+    /// Where everything stands as seen at a zoom.
+    public ZoomedArrangement seen(View view) {
+        ZoomedArrangement present = seen.at(view);
+        seen = present;
+        return present;
+    }
+
+    /// The boxes at which something was found.
+    public Set<BoxId> found() {
+        return Set.copyOf(findings.keySet());
+    }
+
+    /// The worst severity found at a box and all that is inside of it.
+    public Optional<Map.Entry<Severity, Integer>> worstInside(Box box) {
+        return worstInside.computeIfAbsent(box.id(), _ -> sum(box));
+    }
+
+    /// A finding about several things inside counts once.
+    private Optional<Map.Entry<Severity, Integer>> sum(Box box) {
+        Set<Finding> inside = Collections.newSetFromMap(new IdentityHashMap<>());
+        if (!findings.isEmpty()) {
+            box.all().forEach(each -> inside.addAll(findings.getOrDefault(each.id(), List.of())));
+        }
+        return worstOf(inside);
+    }
+
+    private static Optional<Map.Entry<Severity, Integer>> worstOf(Collection<Finding> found) {
+        return found.stream().map(Finding::severity).min(Comparator.naturalOrder())
+                .map(worst -> Map.entry(worst, (int) found.stream().filter(finding -> finding.severity() == worst).count()));
+    }
+
+    /// The worst severity found at a box and how many findings of it there are, those inside a closed box included.
+    public Optional<Map.Entry<Severity, Integer>> worst(BoxId box) {
+        return Optional.ofNullable(findings.get(box)).flatMap(Scene::worstOf);
+    }
+}
