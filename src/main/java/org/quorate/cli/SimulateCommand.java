@@ -29,7 +29,7 @@ import org.quorate.rules.Checker;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.explain.Explainer;
 import org.quorate.simulate.explain.Explanation;
-import org.quorate.simulate.goal.StepGoals;
+import org.quorate.simulate.goal.search.StepGoals;
 import org.quorate.simulate.maintenance.RollingUpdate;
 import org.quorate.simulate.schedule.CrmSimulate;
 import org.quorate.simulate.whatif.ScenarioRun;

@@ -10,7 +10,7 @@ import org.quorate.report.AcceptanceTest.Line;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.Requirement;
 import org.quorate.simulate.goal.ScenarioVerdict;
-import org.quorate.simulate.goal.StepGoals;
+import org.quorate.simulate.goal.search.StepGoals;
 import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.event.UnclearEventException;

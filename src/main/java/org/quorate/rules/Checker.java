@@ -25,10 +25,10 @@ import org.quorate.model.Settings;
 import org.quorate.model.Topology;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalMiss;
-import org.quorate.simulate.goal.GoalSearch;
-import org.quorate.simulate.goal.Overloads;
 import org.quorate.simulate.goal.Requirements;
-import org.quorate.simulate.goal.SearchLimits;
+import org.quorate.simulate.goal.search.GoalSearch;
+import org.quorate.simulate.goal.search.Overloads;
+import org.quorate.simulate.goal.search.SearchLimits;
 
 /// Holds a design against the rules. How bad a problem is, is settled here: the design's settings, else the rule for this
 /// problem, else the rule's page. What settings switch off or accept is muted, not hidden.

@@ -23,8 +23,8 @@ import org.quorate.simulate.goal.GoalFinding;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalVerdict;
-import org.quorate.simulate.goal.Overloads;
 import org.quorate.simulate.goal.Requirement;
+import org.quorate.simulate.goal.search.Overloads;
 
 /// Corrects the simulated verdicts by what the rules know. A service that is proved not to fit misses its goal. Any other finding that
 /// can change a verdict makes it unknown while the finding is open, and accepted otherwise. Of the [Doubts], these findings are the

@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
-import org.quorate.simulate.goal.GoalCause;
 import org.quorate.simulate.goal.Requirements;
+import org.quorate.simulate.goal.cause.GoalCause;
 
 /// A rule that compares the design with what its goals and intentions require. It simulates nothing.
 public interface RequirementRule extends Rule {

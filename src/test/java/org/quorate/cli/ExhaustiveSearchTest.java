@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
-import org.quorate.simulate.goal.Fleets;
+import org.quorate.simulate.goal.search.Fleets;
 
 @Tag("full")
 class ExhaustiveSearchTest {

@@ -17,8 +17,8 @@ import org.quorate.rules.GoalFixes;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalVerdict;
-import org.quorate.simulate.goal.StepGoals;
-import org.quorate.simulate.goal.StepGoalsTest;
+import org.quorate.simulate.goal.search.StepGoals;
+import org.quorate.simulate.goal.search.StepGoalsTest;
 import org.quorate.simulate.prevention.GoalAdvice;
 
 /// Verdicts follow what the rules know, whether or not a finding is accepted.

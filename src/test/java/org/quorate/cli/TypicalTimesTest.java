@@ -22,8 +22,8 @@ import org.quorate.model.Design;
 import org.quorate.model.Primitive;
 import org.quorate.model.TypicalTimes;
 import org.quorate.simulate.goal.GoalVerdict;
-import org.quorate.simulate.goal.StepGoals;
-import org.quorate.simulate.goal.StepGoalsTest;
+import org.quorate.simulate.goal.search.StepGoals;
+import org.quorate.simulate.goal.search.StepGoalsTest;
 
 class TypicalTimesTest {
 

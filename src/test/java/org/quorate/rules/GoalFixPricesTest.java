@@ -1,8 +1,8 @@
 package org.quorate.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.simulate.goal.WeakDesigns.matrix;
-import static org.quorate.simulate.goal.WeakDesigns.read;
+import static org.quorate.simulate.goal.search.WeakDesigns.matrix;
+import static org.quorate.simulate.goal.search.WeakDesigns.read;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,9 +1,9 @@
 package org.quorate.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.simulate.goal.WeakDesigns.matrix;
-import static org.quorate.simulate.goal.WeakDesigns.read;
-import static org.quorate.simulate.goal.WeakDesigns.requiring;
+import static org.quorate.simulate.goal.search.WeakDesigns.matrix;
+import static org.quorate.simulate.goal.search.WeakDesigns.read;
+import static org.quorate.simulate.goal.search.WeakDesigns.requiring;
 
 import java.util.List;
 import java.util.Optional;
@@ -24,10 +24,10 @@ import org.quorate.model.Host;
 import org.quorate.model.ServiceGoal;
 import org.quorate.model.SharedStorage;
 import org.quorate.simulate.goal.Assumption;
-import org.quorate.simulate.goal.GoalCause;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.goal.cause.GoalCause;
 import org.quorate.simulate.prevention.GoalAdvice;
 
 class GoalFixesTest {

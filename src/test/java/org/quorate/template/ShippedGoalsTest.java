@@ -24,9 +24,9 @@ import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalGap;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalMiss;
-import org.quorate.simulate.goal.GoalSearch;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.goal.search.GoalSearch;
 import org.quorate.simulate.whatif.timeline.Downtime;
 
 /// Holds the samples and templates to their goals.

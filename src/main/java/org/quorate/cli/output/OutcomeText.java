@@ -11,7 +11,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.model.ElementId;
-import org.quorate.simulate.goal.StepGoals;
+import org.quorate.simulate.goal.search.StepGoals;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.ScenarioRun;

@@ -8,14 +8,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.quorate.analysis.Facts;
 import org.quorate.simulate.goal.AlikeConditions;
-import org.quorate.simulate.goal.CauseChain;
 import org.quorate.simulate.goal.GoalGap;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalMiss;
-import org.quorate.simulate.goal.GoalSearch;
 import org.quorate.simulate.goal.GoalVerdict;
-import org.quorate.simulate.goal.Premises;
 import org.quorate.simulate.goal.ScenarioVerdict;
+import org.quorate.simulate.goal.cause.CauseChain;
+import org.quorate.simulate.goal.search.GoalSearch;
+import org.quorate.simulate.goal.search.Premises;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 

@@ -17,9 +17,9 @@ import org.quorate.rules.OutageRule;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.RequirementRule;
-import org.quorate.simulate.goal.CauseChain;
-import org.quorate.simulate.goal.GoalCause;
 import org.quorate.simulate.goal.Requirements;
+import org.quorate.simulate.goal.cause.CauseChain;
+import org.quorate.simulate.goal.cause.GoalCause;
 import org.quorate.simulate.quorum.QuorumOutlook;
 
 final class Dom03TwoSitesNeedThird implements RequirementRule, OutageRule {

@@ -23,14 +23,14 @@ import org.quorate.rules.Problem;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.goal.AlikeConditions;
 import org.quorate.simulate.goal.Assumption;
-import org.quorate.simulate.goal.CauseChain;
-import org.quorate.simulate.goal.GoalCause;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalGap;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.Requirement;
+import org.quorate.simulate.goal.cause.CauseChain;
+import org.quorate.simulate.goal.cause.GoalCause;
 import org.quorate.text.Ranges;
 
 final class Goal01ServicesMeetGoals implements GoalRule {

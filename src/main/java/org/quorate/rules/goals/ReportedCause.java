@@ -19,7 +19,7 @@ import org.quorate.rules.Harm;
 import org.quorate.rules.RequirementRule;
 import org.quorate.rules.Rule;
 import org.quorate.rules.Rules;
-import org.quorate.simulate.goal.GoalCause;
+import org.quorate.simulate.goal.cause.GoalCause;
 
 /// Finds the finding of another rule that already reports the cause of a missed goal.
 record ReportedCause(Facts facts, GoalCause cause) {

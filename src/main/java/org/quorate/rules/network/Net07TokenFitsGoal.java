@@ -16,9 +16,9 @@ import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequirementRule;
-import org.quorate.simulate.goal.GoalCause;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.Requirements;
+import org.quorate.simulate.goal.cause.GoalCause;
 
 final class Net07TokenFitsGoal implements RequirementRule {
 

@@ -12,9 +12,9 @@ import org.quorate.rules.Coverage;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequirementRule;
-import org.quorate.simulate.goal.CauseChain;
-import org.quorate.simulate.goal.GoalCause;
 import org.quorate.simulate.goal.Requirements;
+import org.quorate.simulate.goal.cause.CauseChain;
+import org.quorate.simulate.goal.cause.GoalCause;
 import org.quorate.simulate.quorum.QuorumTable;
 import org.quorate.text.Count;
 

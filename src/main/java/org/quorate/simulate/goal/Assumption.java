@@ -27,7 +27,7 @@ public record Assumption(MissingFact fact, Optional<Part> part, String name, Lis
     }
 
     /// Creates an assumption that makes no verdict conditional.
-    static Assumption note(String sentence) {
+    public static Assumption note(String sentence) {
         return new Assumption(MissingFact.OTHER, Optional.empty(), "", List.of(), List.of(), sentence, Optional.empty());
     }
 
@@ -59,13 +59,13 @@ public record Assumption(MissingFact fact, Optional<Part> part, String name, Lis
     }
 
     /// Attaches the first of some waivers that accepts it.
-    Assumption acceptedBy(List<Settings.Waiver> waivers) {
+    public Assumption acceptedBy(List<Settings.Waiver> waivers) {
         Optional<Settings.Waiver> found = waivers.stream().filter(each -> each.rule().equals(GoalMiss.RULE)
                 && each.failure().equals(Optional.of(waiverName())) && object().filter(each::covers).isPresent()).findFirst();
         return with(found);
     }
 
-    Assumption with(Optional<Settings.Waiver> acceptance) {
+    public Assumption with(Optional<Settings.Waiver> acceptance) {
         return new Assumption(fact, part, name, kinds, avoided, condition, acceptance, seconds);
     }
 

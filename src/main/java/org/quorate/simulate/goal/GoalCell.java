@@ -1,5 +1,6 @@
 package org.quorate.simulate.goal;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +23,12 @@ import org.quorate.simulate.whatif.timeline.Downtime;
 public record GoalCell(GoalService service, FailureKind kind, Optional<Requirement> requirement, Optional<GoalVerdict> verdict,
         Optional<GoalTrial> worst, List<GoalMiss> misses, List<GoalTrial> trials, Optional<GoalGap> gap, List<Assumption> conditions,
         Optional<GoalFinding> finding) {
+
+    /// All lasting outages miss a goal in the same way, so the one with the least preparation is the best counterexample.
+    public static final Comparator<GoalMiss> WORST_FIRST = Comparator.comparing(GoalMiss::isOpen)
+            .thenComparing(miss -> miss.trial().effect().state() == ServiceEffect.State.TWO_WRITERS)
+            .thenComparingInt(miss -> miss.trial().effect().isDown() ? -miss.trial().preparation().size() : Integer.MIN_VALUE)
+            .thenComparing(GoalMiss::trial, GoalTrial.BY_IMPACT).reversed();
 
     public GoalCell(GoalService service, FailureKind kind, Optional<Requirement> requirement, Optional<GoalVerdict> verdict,
             Optional<GoalTrial> worst, List<GoalMiss> misses, List<GoalTrial> trials, Optional<GoalGap> gap, List<Assumption> conditions) {
@@ -54,7 +61,7 @@ public record GoalCell(GoalService service, FailureKind kind, Optional<Requireme
         }
         Set<GoalFailure> replaced = proved.stream().map(miss -> miss.trial().failure()).collect(Collectors.toSet());
         List<GoalMiss> all = Stream.concat(proved.stream(), misses.stream().filter(miss -> !replaced.contains(miss.trial().failure())))
-                .sorted(ColumnVerdicts.WORST_FIRST).toList();
+                .sorted(WORST_FIRST).toList();
         List<GoalTrial> results =
                 Stream.concat(proved.stream().map(GoalMiss::trial), trials.stream().filter(trial -> !replaced.contains(trial.failure())))
                         .sorted(GoalTrial.BY_IMPACT.reversed()).toList();

@@ -17,7 +17,7 @@ import org.quorate.simulate.whatif.event.Event;
 /// @param returns the events that follow once the cluster is stable, in the words of `simulate`; only [FailureKind#RETURN] has some
 public record GoalFailure(List<Event> events, List<String> words, String phrase, Map<Event, String> returns) {
 
-    static final GoalFailure NONE = new GoalFailure(List.of(), List.of(), "nothing fails");
+    public static final GoalFailure NONE = new GoalFailure(List.of(), List.of(), "nothing fails");
 
     /// Equal for the failures that differ only in the node on which a resource crashes.
     public record Key(List<Part> parts, Optional<FailureKind> restart) {
@@ -61,7 +61,7 @@ public record GoalFailure(List<Event> events, List<String> words, String phrase,
     }
 
     /// Whether a waiver accepts that this failure makes the service miss its goals.
-    boolean isAccepted(GoalService service, Settings.Waiver waiver) {
+    public boolean isAccepted(GoalService service, Settings.Waiver waiver) {
         return waiver.rule().equals(GoalMiss.RULE) && waiver.covers(service.resource().id())
                 && waiver.failure().map(written -> written.equals(name()) || written.equals(label())).orElse(true);
     }

@@ -22,7 +22,7 @@ public record GoalTrial(String service, List<String> preparation, String conditi
     public static final Comparator<GoalTrial> BY_IMPACT = Comparator.comparing(GoalTrial::effect, ServiceEffect.BY_IMPACT)
             .thenComparingInt(each -> -each.preparation.size() - each.failure.events().size());
 
-    GoalTrial needing(int instances) {
+    public GoalTrial needing(int instances) {
         return new GoalTrial(service, preparation, condition, failure, effect.needing(instances));
     }
 

@@ -41,7 +41,7 @@ public record Requirement(Optional<Integer> entry, boolean mustSurvive, Optional
         return !loseData && effect.dataRisk() == ServiceEffect.DataRisk.POSSIBLE;
     }
 
-    boolean isDataUnverified(ServiceEffect effect) {
+    public boolean isDataUnverified(ServiceEffect effect) {
         return !loseData && effect.dataRisk() == ServiceEffect.DataRisk.UNKNOWN;
     }
 

@@ -74,7 +74,7 @@ public final class Requirements {
     }
 
     /// Returns the kinds that need a verdict.
-    List<FailureKind> kinds() {
+    public List<FailureKind> kinds() {
         return Stream.of(FailureKind.values())
                 .filter(kind -> intended(kind).isPresent() || goals.stream().anyMatch(goal -> goal.survive().contains(kind))).toList();
     }
@@ -98,7 +98,7 @@ public final class Requirements {
     }
 
     /// Returns the limit for each recovery that succeeds, whatever the events.
-    Optional<Requirement> anyFailover() {
+    public Optional<Requirement> anyFailover() {
         return intentions.failOver().map(seconds -> new Requirement(Optional.empty(), false, Optional.of(seconds), 1, false));
     }
 
@@ -111,7 +111,7 @@ public final class Requirements {
         return goals.get(entry).services().isEmpty() ? !isNamed(service) : named.get(entry).contains(service);
     }
 
-    boolean isNamed(String service) {
+    public boolean isNamed(String service) {
         return named.stream().anyMatch(names -> names.contains(service));
     }
 

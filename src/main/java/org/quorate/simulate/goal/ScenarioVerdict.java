@@ -17,7 +17,7 @@ public record ScenarioVerdict(Scenario scenario, GoalVerdict verdict, List<Strin
     /// The rule that reports a failed scenario. The `failure` of its waivers is the scenario's name.
     public static final String RULE = "GOAL-02";
 
-    static ScenarioVerdict of(WhatIf whatIf, Scenario scenario, List<Settings.Waiver> waivers) {
+    public static ScenarioVerdict of(WhatIf whatIf, Scenario scenario, List<Settings.Waiver> waivers) {
         List<ScenarioRun.Check> open;
         try {
             open = ScenarioRun.of(whatIf, scenario).checks().stream().filter(check -> !check.isMet()).toList();

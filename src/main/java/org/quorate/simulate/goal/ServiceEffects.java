@@ -53,12 +53,12 @@ public final class ServiceEffects {
     }
 
     /// Whether the administrator has stopped the whole service.
-    boolean isDisabled(GoalService service) {
+    public boolean isDisabled(GoalService service) {
         return facts.resources().primitives(service.resource()).limit(1).anyMatch(first -> reader.isDisabled(first.name()));
     }
 
     /// Returns the first disabled member of a group that runs in part.
-    Optional<String> disabledMember(GoalService service) {
+    public Optional<String> disabledMember(GoalService service) {
         return facts.resources().primitives(service.resource()).map(Primitive::name).filter(reader::isDisabled).findFirst()
                 .filter(_ -> !isDisabled(service));
     }
@@ -89,13 +89,13 @@ public final class ServiceEffects {
     }
 
     /// Simulates a failure, and the return if it has one.
-    Map<String, ServiceEffect> of(ClusterCondition state, GoalFailure failure) {
+    public Map<String, ServiceEffect> of(ClusterCondition state, GoalFailure failure) {
         Outcome first = whatIf.next(state, failure.events());
         return failure.returns().isEmpty() ? of(first)
                 : after(List.of(first, whatIf.next(first.after(), List.copyOf(failure.returns().keySet()))));
     }
 
-    static boolean endsWithReturn(List<Outcome> steps) {
+    public static boolean endsWithReturn(List<Outcome> steps) {
         return steps.size() > 1 && consistsOf(steps.getLast(), Event.Return.class)
                 && consistsOf(steps.get(steps.size() - 2), Event.Fail.class);
     }

@@ -1,4 +1,4 @@
-/// Decides which service survives which kind of failure, and compares the result with the goals of the design.
+/// The requirements that goals state, and the results of checking them.
 @NullMarked
 package org.quorate.simulate.goal;
 

@@ -1,7 +1,7 @@
 package org.quorate.simulate.prevention;
 
 import java.util.List;
-import org.quorate.simulate.goal.CauseChain;
+import org.quorate.simulate.goal.cause.CauseChain;
 
 /// A kind of change that may take harm away. Whether a change does is tried out afterwards; here it only has to make sense.
 interface Countermeasure {

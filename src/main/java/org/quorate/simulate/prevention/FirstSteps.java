@@ -6,8 +6,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.quorate.simulate.goal.GoalCause;
-import org.quorate.simulate.goal.ReplayedMiss;
+import org.quorate.simulate.goal.cause.GoalCause;
+import org.quorate.simulate.goal.cause.ReplayedMiss;
 import org.quorate.simulate.safety.ChangeGuard;
 import org.quorate.simulate.safety.CheckedDesign;
 

@@ -15,7 +15,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.PhysicalElement;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Resource;
-import org.quorate.simulate.goal.CauseChain;
+import org.quorate.simulate.goal.cause.CauseChain;
 import org.quorate.simulate.safety.CheckedDesign;
 
 /// Tries the fixes of the design's findings that change only the configuration.

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.LongWork;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalMiss;
-import org.quorate.simulate.goal.ReplayedMiss;
+import org.quorate.simulate.goal.cause.ReplayedMiss;
 import org.quorate.simulate.safety.ChangeGuard;
 import org.quorate.simulate.safety.CheckedDesign;
 import org.quorate.simulate.safety.Price;

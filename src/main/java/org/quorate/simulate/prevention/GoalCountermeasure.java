@@ -1,7 +1,7 @@
 package org.quorate.simulate.prevention;
 
 import java.util.List;
-import org.quorate.simulate.goal.CauseChain;
+import org.quorate.simulate.goal.cause.CauseChain;
 
 /// A countermeasure that needs the cause of a missed goal.
 interface GoalCountermeasure extends Countermeasure {

@@ -13,8 +13,8 @@ import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.MissingFact;
-import org.quorate.simulate.goal.Premises;
 import org.quorate.simulate.goal.Requirement;
+import org.quorate.simulate.goal.search.Premises;
 import org.quorate.simulate.safety.GoalChanges;
 import org.quorate.text.Ranges;
 

@@ -20,7 +20,7 @@ import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
-import org.quorate.simulate.goal.CauseChain;
+import org.quorate.simulate.goal.cause.CauseChain;
 import org.quorate.simulate.prevention.Candidate.Effort;
 
 /// Moves a qnetd host that is down because of its location. No location helps if the host itself fails.

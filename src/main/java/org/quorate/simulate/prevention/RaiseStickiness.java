@@ -10,7 +10,7 @@ import org.quorate.model.Resource;
 import org.quorate.model.Score;
 import org.quorate.model.Value;
 import org.quorate.model.edit.Changes;
-import org.quorate.simulate.goal.CauseChain;
+import org.quorate.simulate.goal.cause.CauseChain;
 
 /// Keeps resources where they are when a host returns. No stickiness is offered against a score of INFINITY.
 final class RaiseStickiness implements GoalCountermeasure {

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.edit.Edit;
-import org.quorate.simulate.goal.CauseChain;
+import org.quorate.simulate.goal.cause.CauseChain;
 
 /// Removes a ban of the promoted role, such as one that `pcs resource ban` has left.
 final class RemoveBan implements GoalCountermeasure {

@@ -12,7 +12,7 @@ import org.quorate.analysis.Durations;
 import org.quorate.model.Operation;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
-import org.quorate.simulate.goal.CauseChain;
+import org.quorate.simulate.goal.cause.CauseChain;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
 import org.quorate.text.Names;
 

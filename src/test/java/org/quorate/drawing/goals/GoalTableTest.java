@@ -12,7 +12,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.designfile.DesignText;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
-import org.quorate.simulate.goal.GoalSearch;
+import org.quorate.simulate.goal.search.GoalSearch;
 import org.quorate.simulate.whatif.Workloads;
 
 class GoalTableTest {

@@ -8,7 +8,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.cli.GoalCases;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
-import org.quorate.simulate.goal.GoalSearch;
+import org.quorate.simulate.goal.search.GoalSearch;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.UnclearEventException;

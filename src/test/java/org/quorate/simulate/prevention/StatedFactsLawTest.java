@@ -24,7 +24,7 @@ import org.quorate.model.Site;
 import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
 import org.quorate.rules.Rules;
-import org.quorate.simulate.goal.WeakDesigns;
+import org.quorate.simulate.goal.search.WeakDesigns;
 import org.quorate.simulate.safety.ChangeGuard;
 import org.quorate.simulate.safety.CheckedDesign;
 import org.quorate.simulate.safety.Price;

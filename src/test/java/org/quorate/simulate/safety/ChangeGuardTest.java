@@ -21,7 +21,7 @@ import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.rules.DesignCheck;
 import org.quorate.rules.Rules;
-import org.quorate.simulate.goal.WeakDesigns;
+import org.quorate.simulate.goal.search.WeakDesigns;
 import org.quorate.simulate.safety.Price.Kind;
 
 class ChangeGuardTest {

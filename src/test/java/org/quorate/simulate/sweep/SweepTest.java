@@ -12,8 +12,8 @@ import org.quorate.FixedDesigns;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
-import org.quorate.simulate.goal.GoalSearch;
 import org.quorate.simulate.goal.GoalTrial;
+import org.quorate.simulate.goal.search.GoalSearch;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 

@@ -16,7 +16,7 @@ import org.quorate.model.Design;
 import org.quorate.model.Host;
 import org.quorate.model.Network;
 import org.quorate.model.Port;
-import org.quorate.simulate.goal.WeakDesigns;
+import org.quorate.simulate.goal.search.WeakDesigns;
 import org.quorate.simulate.sweep.Fenceability;
 
 class StepsTest {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
-import org.quorate.simulate.goal.Fleets;
+import org.quorate.simulate.goal.search.Fleets;
 
 @Tag("full")
 @ExtendWith(WindowExtension.class)

@@ -12,7 +12,7 @@ import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
 import org.quorate.designfile.DesignText;
-import org.quorate.simulate.goal.WeakDesigns;
+import org.quorate.simulate.goal.search.WeakDesigns;
 
 @ExtendWith(WindowExtension.class)
 class MissingTimeTest {

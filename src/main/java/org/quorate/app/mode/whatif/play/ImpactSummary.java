@@ -2,7 +2,7 @@ package org.quorate.app.mode.whatif.play;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.quorate.simulate.goal.StepGoals;
+import org.quorate.simulate.goal.search.StepGoals;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.impact.ServiceImpact;

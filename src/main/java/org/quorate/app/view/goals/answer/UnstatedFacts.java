@@ -21,8 +21,8 @@ import org.quorate.model.VirtualMachine;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.MissingFact;
-import org.quorate.simulate.goal.Premises;
 import org.quorate.simulate.goal.Requirement;
+import org.quorate.simulate.goal.search.Premises;
 import org.quorate.simulate.whatif.timeline.Downtime;
 
 /// Finds the first facts to ask for when a cell has no result, and therefore no conditions: for example, in a design without racks.

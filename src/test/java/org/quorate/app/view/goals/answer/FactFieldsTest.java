@@ -18,9 +18,9 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.goal.GoalCell;
-import org.quorate.simulate.goal.GoalSearch;
 import org.quorate.simulate.goal.MissingFact;
-import org.quorate.simulate.goal.WeakDesigns;
+import org.quorate.simulate.goal.search.GoalSearch;
+import org.quorate.simulate.goal.search.WeakDesigns;
 
 class FactFieldsTest {
 

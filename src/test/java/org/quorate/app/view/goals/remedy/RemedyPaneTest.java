@@ -22,7 +22,7 @@ import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.goal.GoalMatrix;
-import org.quorate.simulate.goal.WeakDesigns;
+import org.quorate.simulate.goal.search.WeakDesigns;
 
 @ExtendWith(WindowExtension.class)
 class RemedyPaneTest {

@@ -1,0 +1,60 @@
+package org.quorate.simulate.goal.cause;
+
+import java.util.List;
+import java.util.Optional;
+import org.quorate.model.ElementId;
+import org.quorate.simulate.goal.GoalMiss;
+import org.quorate.simulate.goal.GoalTrial;
+import org.quorate.simulate.whatif.WhatIf;
+
+/// Explains the result of a trial, from the service to the failed part.
+///
+/// @param links  the service first; never empty
+/// @param root   equal for the misses that have one cause
+/// @param clause the cause without a full stop, for use inside a sentence: `array-a has the only copy of lun-shop`
+/// @param summary the same as one sentence
+public record CauseChain(List<Link> links, Root root, String clause, String summary) {
+
+    /// One object in the chain. Its name and text read as a clause: `shop-fs` `needs lun-shop on array-a`.
+    public record Link(String name, String text, Optional<ElementId> element) {}
+
+    /// Identifies a weakness of the design, whichever failure reveals it.
+    ///
+    /// @param names the values that distinguish it from others of its kind
+    public record Root(Kind kind, List<String> names) {}
+
+    public enum Kind {
+        /// the storage or server with these names is down
+        DEPENDENCY,
+        /// every path uses the named parts
+        PATH,
+        /// a node has only one port on the named network
+        PORT,
+        QUORUM, FENCING,
+        /// the named nodes, which are the only eligible ones, are unavailable
+        NODES,
+        /// the named constraints ban the promoted role from the remaining nodes
+        BAN,
+        /// the scheduler or the agent does not recover the named resource
+        RESOURCE, INSTANCES, TWO_WRITERS, TIME,
+        /// a resource moves back to a host that returns, which interrupts the service again
+        FAILBACK,
+        /// the return of a host restarts the service, although nothing moves back
+        RESTART,
+        /// the named resource promotes a replica that may lack commits
+        DATA_LOSS,
+        /// after a cold start, `wait_for_all` withholds quorum
+        WAIT_FOR_ALL,
+        /// after a cold start, the named objects wait for the cluster, which waits for them
+        START_CIRCLE
+    }
+
+    /// Simulates the trial again. For a miss, prefer [#of(WhatIf, GoalMiss)], which knows whether time or instances are lacking.
+    public static CauseChain of(WhatIf whatIf, GoalTrial trial) {
+        return DecisiveStep.of(whatIf, trial, Optional.empty(), trial.outcomes(whatIf)).trace();
+    }
+
+    public static CauseChain of(WhatIf whatIf, GoalMiss miss) {
+        return DecisiveStep.of(whatIf, miss.trial(), Optional.of(miss.requirement()), miss.trial().outcomes(whatIf)).trace();
+    }
+}

@@ -1,0 +1,223 @@
+package org.quorate.simulate.goal.cause;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.LongWork;
+import org.quorate.model.FailureKind;
+import org.quorate.model.Settings;
+import org.quorate.simulate.goal.GoalFailure;
+import org.quorate.simulate.goal.GoalMiss;
+import org.quorate.simulate.goal.GoalService;
+import org.quorate.simulate.goal.GoalTrial;
+import org.quorate.simulate.goal.search.GoalSearch;
+import org.quorate.simulate.sweep.ServiceEffect;
+import org.quorate.simulate.whatif.timeline.Downtime;
+import org.quorate.text.Count;
+import org.quorate.text.Ranges;
+
+/// Missed goals with one cause: a failure, the larger failures that include it, the same failure of alike objects, and other failures
+/// whose chain of causes has the same root. Open misses and risks that were accepted on different terms are never in one cause.
+///
+/// @param misses at least one; the first is the counterexample to show
+/// @param chain  explains that counterexample
+public record GoalCause(List<GoalMiss> misses, CauseChain chain) {
+
+    private enum Shortfall { DOWN, LOSES_DATA, TOO_FEW, TOO_SLOW }
+
+    /// Groups open and accepted misses. Causes that miss an entry of `goals` come first, then outages.
+    public static List<GoalCause> of(Facts facts, List<GoalMiss> misses) {
+        RootFailures roots = new RootFailures(facts);
+        Map<Object, List<GoalMiss>> byRoot = new LinkedHashMap<>();
+        for (List<GoalMiss> own : grouped(misses, miss -> List.of(miss.service().name(), category(miss)))) {
+            List<GoalFailure> failures = own.stream().map(miss -> miss.trial().failure()).toList();
+            for (GoalMiss miss : own) {
+                Object root = List.of(roots.root(miss.trial().failure(), failures).name(), category(miss));
+                byRoot.computeIfAbsent(root, _ -> new ArrayList<>()).add(miss);
+            }
+        }
+        List<List<GoalMiss>> single = byRoot.values().stream().map(same -> withExampleFirst(same, roots)).toList();
+        // a chain costs a simulation, so alike failures share one
+        List<GoalCause> traced = LongWork.map("explaining goals", List.copyOf(grouped(single, GoalCause::likeness)), alike -> {
+            List<GoalMiss> all = withExampleFirst(alike.stream().flatMap(List::stream).toList(), roots);
+            return new GoalCause(all, CauseChain.of(GoalSearch.of(facts).whatIf(), all.getFirst()));
+        });
+        return grouped(traced, GoalCause::weakness).stream().map(same -> merged(same, roots))
+                .sorted(Comparator.comparing((GoalCause cause) -> !cause.isGoal()).thenComparing(cause -> shortfall(cause.example())))
+                .toList();
+    }
+
+    private static GoalCause merged(List<GoalCause> same, RootFailures roots) {
+        List<GoalMiss> all = withExampleFirst(same.stream().flatMap(cause -> cause.misses.stream()).toList(), roots);
+        return new GoalCause(all, same.stream().filter(cause -> cause.example().equals(all.getFirst())).findFirst().orElseThrow().chain);
+    }
+
+    /// The example of a slow recovery is the slowest one. That of an outage is the smallest failure with the shortest replay.
+    private static List<GoalMiss> withExampleFirst(List<GoalMiss> misses, RootFailures roots) {
+        Comparator<GoalMiss> order = Comparator.comparing(miss -> !miss.requirement().isGoal());
+        if (shortfall(misses.getFirst()) == Shortfall.TOO_SLOW) {
+            order = order.thenComparing(GoalMiss::trial, GoalTrial.BY_IMPACT.reversed());
+        }
+        return misses.stream().sorted(order.thenComparingInt(miss -> miss.trial().preparation().size())
+                .thenComparingInt(miss -> roots.extent(miss.trial().failure()))).toList();
+    }
+
+    /// A switch and a rack that each cause loss of quorum need different fixes.
+    private Object weakness() {
+        return List.of(category(example()), chain.root(), chain.root().kind() == CauseChain.Kind.QUORUM ? example().kind().word() : "");
+    }
+
+    /// A cold start and a second outage have causes of their own.
+    private static Object category(GoalMiss miss) {
+        boolean isFailback = shortfall(miss) == Shortfall.TOO_SLOW && miss.trial().effect().comeback().secondOutage().isPresent();
+        return List.of(shortfall(miss), miss.kind() == FailureKind.COLD_START, isFailback,
+                miss.waiver().map(waiver -> List.of(waiver.reason(), waiver.by(), waiver.until())));
+    }
+
+    /// A service that is too slow after several failures has one problem.
+    private static Object likeness(List<GoalMiss> misses) {
+        GoalMiss example = misses.getFirst();
+        String failure = shortfall(example) == Shortfall.TOO_SLOW ? "" : withoutNumbers(example.trial().failure().name());
+        return List.of(category(example), failure, example.trial().effect().state(),
+                misses.stream().map(miss -> withoutNumbers(miss.service().name())).collect(Collectors.toSet()));
+    }
+
+    /// A single letter numbers an object too: `rack-a`.
+    private static String withoutNumbers(String name) {
+        return name.replaceAll("(?<=[-_])[a-zA-Z]\\d*\\b|\\d+", "0");
+    }
+
+    private static Shortfall shortfall(GoalMiss miss) {
+        ServiceEffect effect = miss.trial().effect();
+        if (effect.isDown()) {
+            return Shortfall.DOWN;
+        }
+        if (effect.instances() < miss.requirement().instances()) {
+            return Shortfall.TOO_FEW;
+        }
+        return miss.requirement().isDataLost(effect) ? Shortfall.LOSES_DATA : Shortfall.TOO_SLOW;
+    }
+
+    private static <T> Collection<List<T>> grouped(List<T> items, Function<T, Object> key) {
+        return items.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList())).values();
+    }
+
+    public GoalMiss example() {
+        return misses.getFirst();
+    }
+
+    /// Whether an entry of `goals` is missed, and not only an intention.
+    public boolean isGoal() {
+        return example().requirement().isGoal();
+    }
+
+    /// Whether the services recover, but later than required.
+    public boolean isTooSlow() {
+        return shortfall(example()) == Shortfall.TOO_SLOW;
+    }
+
+    /// Whether the services do not fit on the remaining nodes.
+    public boolean isOverload() {
+        return example().trial().effect().state() == ServiceEffect.State.OVERLOADED;
+    }
+
+    /// Returns one of the waivers if the risk is accepted. All have the same reason, owner and date.
+    public Optional<Settings.Waiver> waiver() {
+        return example().waiver();
+    }
+
+    public List<GoalService> services() {
+        return grouped(misses, miss -> miss.service().name()).stream().map(own -> own.getFirst().service()).toList();
+    }
+
+    public List<GoalFailure> failures() {
+        return grouped(misses, miss -> miss.trial().failure().name()).stream().map(same -> same.getFirst().trial().failure()).toList();
+    }
+
+    /// Describes the example, without a full stop: `If sw-san fails, shop and web1 to web6 stop`.
+    public String title() {
+        GoalTrial trial = example().trial();
+        String effects = grouped(inTitle(), miss -> miss.trial().effect().state()).stream().map(GoalCause::effect)
+                .collect(Collectors.joining(", and "));
+        return "%s %s%s, %s".formatted(trial.failure().events().isEmpty() ? "Even if" : "If", trial.failure().phrase(), trial.condition(),
+                effects);
+    }
+
+    /// Returns sentences that name the services and failures that the title omits.
+    public List<String> others() {
+        Set<String> services = names(misses);
+        services.removeAll(names(inTitle()));
+        List<String> sentences = new ArrayList<>();
+        if (!services.isEmpty()) {
+            sentences.add("Also affects %s.".formatted(Ranges.sorted(services)));
+        }
+        List<GoalMiss> rest = misses.stream().filter(miss -> !label(miss).equals(label(example()))).toList();
+        Set<String> direct = labels(rest.stream().filter(miss -> miss.trial().preparation().isEmpty()).toList());
+        if (!direct.isEmpty()) {
+            sentences.add("Other failures that miss the goal: %s.".formatted(Ranges.sorted(direct)));
+        }
+        List<GoalMiss> prepared = rest.stream().filter(miss -> !direct.contains(label(miss))).toList();
+        if (!prepared.isEmpty()) {
+            sentences.add("Other failures that miss the goal%s: %s.".formatted(condition(prepared), Ranges.sorted(labels(prepared))));
+        }
+        return sentences;
+    }
+
+    /// Says what precedes some failures, because they may meet the goal in the start state.
+    private static String condition(List<GoalMiss> prepared) {
+        if (prepared.stream().map(miss -> miss.trial().preparation()).distinct().count() == 1) {
+            return prepared.getFirst().trial().condition();
+        }
+        boolean hasMaintenance = prepared.stream().anyMatch(miss -> miss.requirement().duringMaintenance());
+        return hasMaintenance ? " during maintenance or after a move" : " after a move";
+    }
+
+    private static Set<String> labels(List<GoalMiss> misses) {
+        return misses.stream().map(GoalCause::label).collect(Collectors.toSet());
+    }
+
+    private static String label(GoalMiss miss) {
+        GoalFailure failure = miss.trial().failure();
+        return failure.restart().isPresent() ? failure.name() : failure.label().replace(", ", "+");
+    }
+
+    private List<GoalMiss> inTitle() {
+        GoalMiss example = example();
+        List<List<String>> steps = example.trial().steps();
+        return misses.stream().filter(miss -> miss.trial().steps().equals(steps)).filter(miss -> switch (shortfall(miss)) {
+            case DOWN, LOSES_DATA -> true;
+            case TOO_FEW -> miss.service().equals(example.service());
+            case TOO_SLOW -> miss.requirement().within().equals(example.requirement().within())
+                    && miss.trial().effect().downtime().equals(example.trial().effect().downtime());
+        }).toList();
+    }
+
+    private static Set<String> names(List<GoalMiss> misses) {
+        return misses.stream().map(miss -> miss.service().name()).collect(Collectors.toCollection(HashSet::new));
+    }
+
+    private static String effect(List<GoalMiss> same) {
+        GoalMiss first = same.getFirst();
+        ServiceEffect effect = first.trial().effect();
+        Set<String> names = names(same);
+        return Ranges.sorted(names) + " " + switch (shortfall(first)) {
+            case DOWN -> effect.state().text(names.size());
+            case LOSES_DATA -> "may lose committed data";
+            case TOO_FEW -> "has %s; the goal is %d".formatted(Count.of(effect.instances(), "instance"), first.requirement().instances());
+            case TOO_SLOW -> {
+                Downtime time = effect.downtime().orElseThrow();
+                yield "%s down for %s %d s; the goal is %d s".formatted(Count.form(names.size(), "is", "are"),
+                        time.isPartial() ? "at least" : "about", time.seconds(), first.requirement().within().orElseThrow());
+            }
+        };
+    }
+}

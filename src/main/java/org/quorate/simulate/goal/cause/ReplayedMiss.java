@@ -1,0 +1,49 @@
+package org.quorate.simulate.goal.cause;
+
+import java.util.List;
+import java.util.Optional;
+import org.quorate.simulate.goal.GoalMiss;
+import org.quorate.simulate.goal.GoalTrial;
+import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.goal.ServiceEffects;
+import org.quorate.simulate.sweep.ServiceEffect;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.event.UnclearEventException;
+
+/// A counterexample that also holds in a changed design.
+///
+/// @param miss has the effect in that design
+public record ReplayedMiss(GoalMiss miss, List<List<Event>> instants, List<Outcome> outcomes, CauseChain cause) {
+
+    /// Returns empty if the trial no longer misses the requirement, or no longer applies. Only a new search shows that the goal is met.
+    public static Optional<ReplayedMiss> in(WhatIf whatIf, GoalMiss earlier) {
+        GoalTrial trial = earlier.trial();
+        List<List<Event>> instants;
+        try {
+            instants = trial.steps().isEmpty() ? List.of(List.of()) : whatIf.words().instants(trial.steps());
+        } catch (UnclearEventException _) {
+            return Optional.empty();
+        }
+        List<Outcome> outcomes = whatIf.play(instants);
+        return Optional.ofNullable(new ServiceEffects(whatIf).after(outcomes).get(trial.service()))
+                .filter(effect -> earlier.requirement().verdict(effect) == GoalVerdict.NOT_MET)
+                .map(effect -> new GoalTrial(trial.service(), trial.preparation(), trial.condition(), trial.failure(), effect))
+                .map(again -> new GoalMiss(earlier.service(), earlier.kind(), earlier.requirement(), again, earlier.waiver()))
+                .map(miss -> untilCause(whatIf, miss, instants, outcomes));
+    }
+
+    /// Leaves out a return that is not the cause, because countermeasures read the last step.
+    private static ReplayedMiss untilCause(WhatIf whatIf, GoalMiss miss, List<List<Event>> instants, List<Outcome> outcomes) {
+        DecisiveStep decisive = DecisiveStep.of(whatIf, miss.trial(), Optional.of(miss.requirement()), outcomes);
+        int count = decisive.steps().size();
+        return new ReplayedMiss(miss, instants.subList(0, count), decisive.steps(), decisive.trace());
+    }
+
+    /// Whether the earlier cause is removed, which can reveal another one, or has less effect.
+    public boolean isProgressFrom(ReplayedMiss earlier) {
+        return !cause.root().equals(earlier.cause.root())
+                || ServiceEffect.BY_IMPACT.compare(miss.trial().effect(), earlier.miss.trial().effect()) < 0;
+    }
+}

@@ -1,0 +1,67 @@
+package org.quorate.simulate.goal.search;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.quorate.analysis.Lazy;
+import org.quorate.model.FailureKind;
+import org.quorate.model.Settings;
+import org.quorate.simulate.goal.Assumption;
+import org.quorate.simulate.goal.GoalFailure;
+import org.quorate.simulate.goal.GoalService;
+import org.quorate.simulate.goal.GoalTrial;
+import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.goal.Requirement;
+import org.quorate.simulate.whatif.timeline.Downtime;
+
+/// Finds the conditions under which a service meets a requirement that no simulated failure misses.
+///
+/// @param waivers those that have not expired
+record ColumnConditions(SearchContext context, FailureKind kind, Lazy<WorstCases> worstCases, SearchLimits limits,
+        List<Settings.Waiver> waivers) {
+
+    /// A cell that no goal requires is not worth the moves.
+    private static final SearchLimits START_STATE = new SearchLimits(0, 0);
+
+    /// @param extent how far the search with the worst answers has come
+    record Found(List<Assumption> conditions, SearchExtent extent) {
+    }
+
+    /// @param trials     those of the service, with the best answers
+    /// @param isAccepted whether the risk of a failure is accepted for the service
+    Found of(GoalService service, Requirement requirement, boolean isRequired, List<GoalTrial> trials, Predicate<GoalFailure> isAccepted) {
+        Conditions words = new Conditions(context.whatIf().facts());
+        List<Assumption> conditions = new ArrayList<>();
+        SearchExtent extent = SearchExtent.COMPLETE;
+        if (requirement.mustSurvive()) {
+            WorstCases.Result worst = worstCases.get().of(service.name(), requirement, isAccepted, isRequired ? limits : START_STATE);
+            conditions.addAll(words.against(worst.threats(), kind));
+            extent = isRequired ? worst.extent() : extent;
+        }
+        List<Downtime> partial = trials.stream().filter(trial -> requirement.verdict(trial.effect()) == GoalVerdict.UNKNOWN)
+                .flatMap(trial -> trial.effect().downtime().stream()).filter(Downtime::isPartial).toList();
+        if (!partial.isEmpty() && requirement.within().isPresent()) {
+            long left = requirement.within().get() - partial.stream().mapToLong(Downtime::seconds).max().orElseThrow();
+            conditions.addAll(words.onTimes(service.resource(), context.couplings().of(service.name()), left, kind));
+        }
+        conditions.addAll(new DataConditions(context, kind).of(service, requirement, trials));
+        boolean looksMet = conditions.isEmpty() && isRequired && requirement.mustSurvive()
+                && trials.stream().allMatch(trial -> requirement.verdict(trial.effect()) == GoalVerdict.MET);
+        return new Found(
+                looksMet ? coveredByRisks(service, requirement) : conditions.stream().map(each -> each.acceptedBy(waivers)).toList(),
+                extent);
+    }
+
+    /// Returns the conditions that matter only after failures whose risk is accepted. They make the verdict Accepted instead of Met.
+    private List<Assumption> coveredByRisks(GoalService service, Requirement requirement) {
+        for (Settings.Waiver waiver : waivers) {
+            if (worstCases.get().failures().anyMatch(failure -> failure.isAccepted(service, waiver))) {
+                List<WorstCases.Threat> threats = worstCases.get().of(service.name(), requirement, _ -> false, limits).threats();
+                return new Conditions(context.whatIf().facts()).against(threats, kind).stream()
+                        .map(each -> each.with(Optional.of(waiver))).toList();
+            }
+        }
+        return List.of();
+    }
+}

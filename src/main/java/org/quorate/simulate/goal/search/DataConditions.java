@@ -1,0 +1,99 @@
+package org.quorate.simulate.goal.search;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Flow;
+import org.quorate.analysis.Lazy;
+import org.quorate.analysis.Outage;
+import org.quorate.analysis.Part;
+import org.quorate.analysis.ReplicaSet;
+import org.quorate.model.Element;
+import org.quorate.model.FailureKind;
+import org.quorate.model.Primitive;
+import org.quorate.simulate.goal.Assumption;
+import org.quorate.simulate.goal.GoalService;
+import org.quorate.simulate.goal.GoalTrial;
+import org.quorate.simulate.goal.MissingFact;
+import org.quorate.simulate.goal.Requirement;
+import org.quorate.simulate.sweep.DataRisks;
+import org.quorate.text.Ranges;
+
+/// Finds the replicas and mirrors that must be synchronous for a goal with `loseData: false`, and are not known to be.
+record DataConditions(SearchContext context, FailureKind kind) {
+
+    /// @param trials those of the service
+    List<Assumption> of(GoalService service, Requirement requirement, List<GoalTrial> trials) {
+        if (requirement.loseData()) {
+            return List.of();
+        }
+        boolean isUnverified = trials.stream().anyMatch(trial -> requirement.isDataUnverified(trial.effect()));
+        return Stream.concat(isUnverified ? replicas(service) : Stream.empty(), mirrors(service)).distinct().toList();
+    }
+
+    /// The service can need another replicated resource after a move, so all are named if it needs none at the start.
+    private Stream<Assumption> replicas(GoalService service) {
+        List<ReplicaSet> unverified = ReplicaSet.of(facts()).stream()
+                .filter(set -> set.nodes().stream().anyMatch(node -> DataRisks.isUnverified(set, node))).toList();
+        List<ReplicaSet> needed = unverified.stream().filter(set -> needs(service, set.resource())).toList();
+        return (needed.isEmpty() ? unverified : needed).stream().map(set -> condition(set.resource(), clause(set)));
+    }
+
+    private static String clause(ReplicaSet set) {
+        String name = set.resource().name();
+        if (!set.hasKnownRules()) {
+            return name + " promotes only replicas with all commits";
+        }
+        List<String> nodes = set.nodes().stream().filter(node -> DataRisks.isUnverified(set, node)).toList();
+        return "%s replicates synchronously to %s, whose replica mode is not specified".formatted(name, Ranges.sorted(nodes));
+    }
+
+    private Stream<Assumption> mirrors(GoalService service) {
+        List<Assumption> conditions = new ArrayList<>();
+        facts().keep(LostCopies.class, kind, () -> new LostCopies(lostCopies())).byUser().forEach((user, own) -> {
+            if (needs(service, user)) {
+                conditions.addAll(own);
+            }
+        });
+        return conditions.stream();
+    }
+
+    private record LostCopies(Map<Primitive, List<Assumption>> byUser) {
+    }
+
+    /// Returns the conditions of each resource whose volume can lose one of several copies.
+    private Map<Primitive, List<Assumption>> lostCopies() {
+        Map<Primitive, List<Assumption>> byUser = new LinkedHashMap<>();
+        Lazy<List<Outage>> outages = new Lazy<>(() -> context.failures().of(kind, context.whatIf().running()).stream()
+                .map(failure -> context.runner().plan(failure).failures().outage()).toList());
+        for (Primitive user : facts().topology().all(Primitive.class).toList()) {
+            List<Flow> mirrored = facts().flows().places(user).stream().limit(1).flatMap(node -> facts().flows().of(user, node).stream())
+                    .filter(flow -> flow.purpose() == Flow.Purpose.STORAGE && flow.destinations().size() > 1).toList();
+            for (Flow flow : mirrored) {
+                List<Part> copies = flow.destinations().stream().flatMap(copy -> copy.needs().stream().limit(1)).toList();
+                copies.stream().filter(copy -> outages.get().stream().anyMatch(outage -> !outage.works(copy))).findFirst()
+                        .flatMap(_ -> facts().topology().find(copies.getFirst().element()))
+                        .map(storage -> condition(storage, "the mirroring of %s is synchronous".formatted(Conditions.volume(flow))))
+                        .ifPresent(condition -> byUser.computeIfAbsent(user, _ -> new ArrayList<>()).add(condition));
+            }
+        }
+        return byUser;
+    }
+
+    private boolean needs(GoalService service, Primitive source) {
+        return DataRisks.needs(facts(), context.whatIf().running(), service.resource(), source);
+    }
+
+    private Assumption condition(Element object, String clause) {
+        return new Assumption(MissingFact.REPLICATION, Optional.of(Part.of(object.id())), object.name(), List.of(kind), List.of(), clause,
+                Optional.empty());
+    }
+
+    private Facts facts() {
+        return context.whatIf().facts();
+    }
+}

@@ -1,0 +1,200 @@
+package org.quorate.simulate.goal.search;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Lazy;
+import org.quorate.analysis.Outage;
+import org.quorate.analysis.Part;
+import org.quorate.model.FailureKind;
+import org.quorate.simulate.goal.GoalFailure;
+import org.quorate.simulate.goal.GoalTrial;
+import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.goal.MissingFact;
+import org.quorate.simulate.goal.Requirement;
+import org.quorate.simulate.sweep.ServiceEffect;
+import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.event.UnclearEventException;
+import org.quorate.simulate.whatif.state.ClusterCondition;
+
+/// Simulates each failure of a kind as if every missing fact had its worst answer. If a service then misses its goal, it finds the
+/// facts that decide this. Safe for several threads.
+final class WorstCases {
+
+    /// Of more failures, the dependencies are named without simulating each one alone.
+    private static final int MOST_EXPLAINED = 6;
+    /// More dependencies of one sort are simulated together.
+    private static final int MOST_SEPARATE = 4;
+
+    /// Missing facts whose worst answers together make a service miss its goal after one failure.
+    ///
+    /// @param needsAll whether no part of them is enough
+    record Threat(List<PossibleDependency> dependencies, boolean needsAll, Outage outage) {
+    }
+
+    /// @param threats empty if the requirement holds whatever the answers are
+    record Result(List<Threat> threats, SearchExtent extent) {
+    }
+
+    private record Origin(GoalFailure failure, Outage outage, List<PossibleDependency> dependencies) {
+    }
+
+    private record Variant(boolean duringMaintenance, SearchLimits limits) {
+    }
+
+    private record Simulation(List<String> preparation, List<Event> events) {
+    }
+
+    private record Sort(MissingFact fact, Optional<Class<?>> type) {
+    }
+
+    private final SearchContext context;
+    private final FailureKind kind;
+    private final Map<GoalFailure, Origin> origins = new LinkedHashMap<>();
+    private final Map<Variant, Lazy<KindSearch>> searches = new ConcurrentHashMap<>();
+    private final Map<List<String>, Lazy<ClusterCondition>> states = new ConcurrentHashMap<>();
+    private final Map<Simulation, Lazy<Map<String, ServiceEffect>>> effects = new ConcurrentHashMap<>();
+
+    WorstCases(SearchContext context, FailureKind kind, List<PossibleDependency> possible) {
+        this.context = context;
+        this.kind = kind;
+        boolean isHardware = kind != FailureKind.CRASH && !possible.isEmpty();
+        for (GoalFailure failure : isHardware ? context.failures().of(kind, context.whatIf().running()) : List.<GoalFailure>of()) {
+            Outage outage = outage(failure);
+            List<PossibleDependency> following = possible.stream().filter(each -> each.mayFollow(outage)).toList();
+            if (!following.isEmpty()) {
+                origins.put(context.failures().failure(kind, events(failure, following)), new Origin(failure, outage, following));
+            }
+        }
+    }
+
+    /// The VMs that the cluster manages are still off when it starts.
+    private Outage outage(GoalFailure failure) {
+        Facts facts = context.whatIf().facts();
+        if (kind != FailureKind.COLD_START) {
+            return context.runner().plan(failure).failures().outage();
+        }
+        Stream<Part> off = PossibleDependencies.managedVms(facts).stream().map(Part::of);
+        return facts.faultTree().outage(Stream.concat(failure.parts().stream(), off).toList());
+    }
+
+    private static List<Event> events(GoalFailure failure, Collection<PossibleDependency> dependencies) {
+        return Stream.concat(failure.events().stream(), dependencies.stream().flatMap(each -> each.events().stream())).distinct().toList();
+    }
+
+    /// Returns the failures whose result a missing fact may change.
+    Stream<GoalFailure> failures() {
+        return origins.values().stream().map(Origin::failure);
+    }
+
+    /// Returns those of some failures after which no partition has quorum if the answers are the worst.
+    List<GoalFailure> withoutQuorum(Set<GoalFailure> among) {
+        return origins.entrySet().stream().filter(each -> among.contains(each.getValue().failure()))
+                .filter(each -> !context.runner().plan(each.getKey()).isQuorate()).map(each -> each.getValue().failure()).toList();
+    }
+
+    /// @param isAccepted whether the risk of a failure is accepted for the service
+    Result of(String service, Requirement requirement, Predicate<GoalFailure> isAccepted, SearchLimits limits) {
+        Map<GoalFailure, GoalTrial> misses = new LinkedHashMap<>();
+        SearchExtent extent = SearchExtent.COMPLETE;
+        Predicate<GoalFailure> isIgnored = failure -> !origins.containsKey(failure) || isAccepted.test(origins.get(failure).failure());
+        for (boolean duringMaintenance : requirement.duringMaintenance() ? List.of(false, true) : List.of(false)) {
+            if (!origins.isEmpty() && misses.isEmpty()) {
+                KindSearch search = search(new Variant(duringMaintenance, limits));
+                KindSearch.Evidence evidence = search.evidence(service, requirement, isIgnored, search.newRepeats());
+                evidence.trials().stream().filter(trial -> requirement.verdict(trial.effect()) == GoalVerdict.NOT_MET)
+                        .filter(trial -> !isIgnored.test(trial.failure())).forEach(trial -> misses.putIfAbsent(trial.failure(), trial));
+                extent = extent.min(evidence.extent());
+            }
+        }
+        List<Threat> threats = new ArrayList<>();
+        int explained = 0;
+        for (GoalTrial miss : misses.values()) {
+            Origin origin = Objects.requireNonNull(origins.get(miss.failure()));
+            threats.addAll(explained++ < MOST_EXPLAINED ? explain(miss, origin, requirement) : asBefore(origin, threats));
+        }
+        return new Result(threats, threats.isEmpty() ? extent : SearchExtent.COMPLETE);
+    }
+
+    private KindSearch search(Variant variant) {
+        KindFailures failures = new KindFailures(context, kind == FailureKind.NODES ? FailureKind.HOST : kind, variant.duringMaintenance(),
+                List.copyOf(origins.keySet()));
+        return searches.computeIfAbsent(variant, _ -> new Lazy<>(() -> new KindSearch(failures, variant.limits()))).get();
+    }
+
+    /// Names the dependencies that cause a miss alone, and then the smallest sets of the others that do.
+    private List<Threat> explain(GoalTrial miss, Origin origin, Requirement requirement) {
+        Predicate<List<List<PossibleDependency>>> misses = groups -> {
+            List<Event> events = events(origin.failure(), groups.stream().flatMap(List::stream).toList());
+            ServiceEffect effect = simulate(new Simulation(miss.preparation(), events)).get(miss.service());
+            return effect != null && requirement.verdict(effect) == GoalVerdict.NOT_MET;
+        };
+        List<Threat> threats = new ArrayList<>();
+        List<List<PossibleDependency>> rest = new ArrayList<>();
+        for (List<PossibleDependency> group : groups(origin.dependencies())) {
+            if (misses.test(List.of(group))) {
+                threats.add(new Threat(group, false, origin.outage()));
+            } else {
+                rest.add(group);
+            }
+        }
+        while (rest.size() > 1 && misses.test(rest)) {
+            List<List<PossibleDependency>> needed = new ArrayList<>(rest);
+            for (List<PossibleDependency> group : rest) {
+                needed.remove(group);
+                if (!misses.test(needed)) {
+                    needed.add(group);
+                }
+            }
+            threats.add(new Threat(needed.stream().flatMap(List::stream).toList(), true, origin.outage()));
+            rest.removeAll(needed);
+        }
+        return threats;
+    }
+
+    private List<List<PossibleDependency>> groups(List<PossibleDependency> dependencies) {
+        Map<Sort, List<PossibleDependency>> bySort = new LinkedHashMap<>();
+        for (PossibleDependency each : dependencies) {
+            Optional<Class<?>> type = context.whatIf().facts().topology().find(each.part().element()).map(Object::getClass);
+            bySort.computeIfAbsent(new Sort(each.fact(), type), _ -> new ArrayList<>()).add(each);
+        }
+        List<List<PossibleDependency>> groups = new ArrayList<>();
+        for (List<PossibleDependency> same : bySort.values()) {
+            groups.addAll(same.size() > MOST_SEPARATE ? List.of(same) : same.stream().map(List::of).toList());
+        }
+        return groups;
+    }
+
+    /// Names the dependencies that were decisive after another failure, or else all.
+    private static List<Threat> asBefore(Origin origin, List<Threat> known) {
+        List<Threat> same = known.stream().filter(threat -> origin.dependencies().containsAll(threat.dependencies()))
+                .map(threat -> new Threat(threat.dependencies(), threat.needsAll(), origin.outage())).distinct().toList();
+        return same.isEmpty() ? List.of(new Threat(origin.dependencies(), false, origin.outage())) : same;
+    }
+
+    private Map<String, ServiceEffect> simulate(Simulation simulation) {
+        ClusterCondition state = states.computeIfAbsent(simulation.preparation(), words -> new Lazy<>(() -> after(words))).get();
+        return effects.computeIfAbsent(simulation,
+                _ -> new Lazy<>(() -> context.effects().of(state, context.failures().failure(kind, simulation.events())))).get();
+    }
+
+    private ClusterCondition after(List<String> preparation) {
+        WhatIf whatIf = context.whatIf();
+        try {
+            return preparation.isEmpty() ? whatIf.running()
+                    : whatIf.play(whatIf.words().instants(preparation.stream().map(List::of).toList())).getLast().after();
+        } catch (UnclearEventException unreadable) {
+            throw new IllegalStateException("A trial does not replay.", unreadable);
+        }
+    }
+}
