@@ -21,6 +21,7 @@ import javafx.stage.WindowEvent;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.quorate.ProofSize;
 import org.quorate.app.action.Command;
 import org.quorate.app.dialog.Dialogs;
 import org.quorate.app.dialog.WindowDialogs;
@@ -47,7 +48,7 @@ class RandomInputTest {
     @Test
     @Tag("full")
     void tenMinutesOfItDisturbNothing(TestWindow window) throws Exception {
-        play(window, 12, Duration.ofMinutes(10));
+        play(window, 12, Duration.ofSeconds(ProofSize.CURRENT.of(600)));
     }
 
     private static void play(TestWindow window, long seed, Duration duration) throws Exception {

@@ -15,6 +15,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tag;
+import org.quorate.ProofSize;
 import org.quorate.designfile.yaml.Comment;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.designfile.yaml.Node;
@@ -45,7 +46,9 @@ class FormatLawTest {
     @Property(tries = 20_000, seed = "14", shrinking = ShrinkingMode.OFF)
     @Tag("full")
     void soTheyDoInTwentyThousand(@ForAll long seed) throws UnusableFileException {
-        check(seed);
+        if (ProofSize.CURRENT.includes(seed)) {
+            check(seed);
+        }
     }
 
     private static void check(long seed) throws UnusableFileException {

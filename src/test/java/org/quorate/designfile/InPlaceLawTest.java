@@ -21,6 +21,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.LongRange;
+import org.quorate.ProofSize;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.designfile.yaml.Node;
 import org.quorate.designfile.yaml.Node.Mapping;
@@ -68,7 +69,9 @@ class InPlaceLawTest {
     @Property(tries = 20_000, generation = GenerationMode.EXHAUSTIVE, shrinking = ShrinkingMode.OFF)
     @Tag("full")
     void soAreTwentyThousand(@ForAll @LongRange(max = 19_999) long seed) throws UnusableFileException {
-        edit(seed);
+        if (ProofSize.CURRENT.includes(seed)) {
+            edit(seed);
+        }
     }
 
     private static void edit(long seed) throws UnusableFileException {
@@ -90,7 +93,9 @@ class InPlaceLawTest {
     @Property(tries = 5_000, seed = "14", shrinking = ShrinkingMode.OFF)
     @Tag("full")
     void soItDoesInFiveThousand(@ForAll long seed) throws UnusableFileException {
-        merge(seed);
+        if (ProofSize.CURRENT.includes(seed)) {
+            merge(seed);
+        }
     }
 
     private static void merge(long seed) throws UnusableFileException {

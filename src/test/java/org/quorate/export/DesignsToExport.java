@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.quorate.ProofSize;
 import org.quorate.RandomShop;
 import org.quorate.cib.XmlText;
 import org.quorate.designfile.DesignFile;
@@ -31,7 +32,8 @@ public final class DesignsToExport {
     /// `-Dquorate.designs=PATTERN` takes some of them.
     public static Stream<String> names() throws IOException {
         Stream<String> examples = files(Path.of("src/test/resources/cib-examples")).filter(name -> name.matches(".*/(0\\d|10)-.*\\.xml"));
-        Stream<String> random = IntStream.rangeClosed(1, 50).boxed().flatMap(seed -> Stream.of("shop-" + seed, "cluster-" + seed));
+        Stream<String> random = IntStream.rangeClosed(1, ProofSize.CURRENT.of(50)).boxed()
+                .flatMap(seed -> Stream.of("shop-" + seed, "cluster-" + seed));
         return Stream.of(files(Path.of("samples")), examples, random).flatMap(names -> names)
                 .filter(name -> name.matches(System.getProperty("quorate.designs", ".*")));
     }

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.ProofSize;
 import org.quorate.RealTool;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.XmlText;
@@ -59,7 +60,8 @@ class CrmSequencesTest {
     }
 
     static LongStream seeds() {
-        return LongStream.range(0, Long.getLong("quorate.sequences", 100)).map(i -> i + Long.getLong("quorate.firstSeed", 101));
+        return LongStream.range(0, Long.getLong("quorate.sequences", ProofSize.CURRENT.of(100)))
+                .map(i -> i + Long.getLong("quorate.firstSeed", 101));
     }
 
     @Tag("full")

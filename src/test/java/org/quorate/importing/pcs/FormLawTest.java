@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Listings;
 import org.quorate.PreloadedPcs;
+import org.quorate.ProofSize;
 import org.quorate.RealTool;
 import org.quorate.finding.Finding;
 import org.quorate.model.Design;
@@ -85,7 +86,8 @@ class FormLawTest {
     }
 
     static IntStream seeds() {
-        return IntStream.rangeClosed(Integer.getInteger("forms.firstSeed", 3), Integer.getInteger("forms.lastSeed", 30));
+        return IntStream.rangeClosed(Integer.getInteger("forms.firstSeed", 3),
+                Integer.getInteger("forms.lastSeed", ProofSize.CURRENT.of(30)));
     }
 
     @Tag("full")

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.PreloadedPcs;
+import org.quorate.ProofSize;
 import org.quorate.RealTool;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.XmlText;
@@ -65,7 +66,7 @@ class PcsDifferentialTest {
     }
 
     static IntStream seeds() {
-        return IntStream.rangeClosed(Integer.getInteger("pcs.firstSeed", 1), Integer.getInteger("pcs.lastSeed", 40));
+        return IntStream.rangeClosed(Integer.getInteger("pcs.firstSeed", 1), Integer.getInteger("pcs.lastSeed", ProofSize.CURRENT.of(40)));
     }
 
     @Tag("full")

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.ProofSize;
 import org.quorate.RealTool;
 import org.quorate.simulate.quorum.VoteCase.Step;
 
@@ -60,7 +61,7 @@ class VotesAgainstVqsimTest {
     @Test
     @Tag("full")
     void andSoItIsInManyMoreCases() throws Exception {
-        assertThat(differences(0, 3000)).isEmpty();
+        assertThat(differences(0, ProofSize.CURRENT.of(3000))).isEmpty();
     }
 
     private List<String> differences(int from, int to) throws IOException, InterruptedException, ExecutionException {

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.ProofSize;
 import org.quorate.designfile.DesignFile;
 import org.quorate.finding.UnusableFileException;
 
@@ -30,13 +31,13 @@ class KilledTest {
     @Test
     @Tag("full")
     void aHundredAndFiftyTimes(@TempDir Path home) throws Exception {
-        kill(150, home, "three-node-remotes-guests.yaml");
+        kill(ProofSize.CURRENT.of(150), home, "three-node-remotes-guests.yaml");
     }
 
     @Test
     @Tag("full")
     void fiftyTimesWithTheReferenceDeployment(@TempDir Path home) throws Exception {
-        kill(50, home, "scale-out-16-64-64.yaml");
+        kill(ProofSize.CURRENT.of(50), home, "scale-out-16-64-64.yaml");
     }
 
     private static void kill(int times, Path home, String sample) throws Exception {

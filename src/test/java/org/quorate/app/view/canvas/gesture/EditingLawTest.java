@@ -19,6 +19,7 @@ import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.LongRange;
 import org.quorate.EveryKind;
+import org.quorate.ProofSize;
 import org.quorate.app.view.canvas.state.Picture;
 import org.quorate.designfile.DesignFile;
 import org.quorate.designfile.DesignText;
@@ -57,7 +58,9 @@ class EditingLawTest {
     @Property(tries = 250, generation = GenerationMode.EXHAUSTIVE, shrinking = ShrinkingMode.OFF)
     @Tag("full")
     void soDoTenThousand(@ForAll @LongRange(max = 249) long seed) throws IOException, UnusableFileException {
-        edit(seed, 40);
+        if (ProofSize.CURRENT.includes(seed)) {
+            edit(seed, 40);
+        }
     }
 
     private static void edit(long seed, int steps) throws IOException, UnusableFileException {
