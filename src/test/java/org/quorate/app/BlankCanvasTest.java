@@ -68,7 +68,7 @@ class BlankCanvasTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("xvfb")
     void clicksDrawEveryRoleAndTwoServices() throws Exception {
         for (String entry : List.of("cluster-node", "cluster-node", "cluster-node", "remote-node", "remote-node", "guest-node",
                 "guest-node",
@@ -96,7 +96,7 @@ class BlankCanvasTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("xvfb")
     void aNamedClusterIsCabledFencedAndExported() throws Exception {
         try (TutorialUser screen = new TutorialUser(window)) {
             Frames.after(() -> {

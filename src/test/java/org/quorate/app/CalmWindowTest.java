@@ -9,7 +9,6 @@ import java.util.Map;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.Hyperlink;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.Designs;
@@ -26,7 +25,6 @@ import org.quorate.model.ElementId;
 
 /// Checks that the window changes only what the user asks for.
 @ExtendWith(WindowExtension.class)
-@Tag("full")
 class CalmWindowTest {
 
     private static CanvasView canvas(TestWindow window) {

@@ -28,7 +28,6 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.input.PickResult;
 import javafx.stage.Window;
 import javafx.util.Subscription;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.action.Command;
@@ -70,7 +69,6 @@ class EveryKeyInTheWindowTest {
     private boolean counts = true;
 
     @Test
-    @Tag("full")
     void everyKeyIsCreatedChangedAndRemoved(TestWindow window) throws Exception {
         Set<String> all = coverage.missing().keySet();
         FormExplorer explorer = new FormExplorer(window.lookup("#inspector").queryAs(ScrollPane.class).getContent(),

@@ -18,7 +18,6 @@ import javafx.scene.control.ContextMenu;
 import javafx.scene.control.TextField;
 import javafx.stage.Stage;
 import javafx.stage.Window;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.action.Command;
@@ -48,7 +47,6 @@ class FirstClusterTest {
     private int actions;
 
     @Test
-    @Tag("full")
     void takesTwentySixActionsByHand(TestWindow shown) throws Exception {
         window = shown;
         press(Command.INSERT_RACK, Command.INSERT_RACK);

@@ -12,7 +12,6 @@ import javafx.scene.text.Text;
 import org.fxmisc.richtext.CodeArea;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.model.ClusterNode;
@@ -20,7 +19,6 @@ import org.quorate.model.Primitive;
 
 /// What the panels show on a screen of 1280 by 720.
 @ExtendWith(WindowExtension.class)
-@Tag("full")
 class SmallWindowTest {
 
     private double width;

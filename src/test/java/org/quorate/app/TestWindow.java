@@ -324,6 +324,10 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
         Frames.until(() -> !window.isBusy());
     }
 
+    public void settle(int seconds) throws TimeoutException {
+        Frames.until(seconds, () -> !window.isBusy());
+    }
+
     /// Whether the rules, asked of the present design, find something.
     public boolean finds(String rule) {
         return !window.work().check().isStale()

@@ -35,8 +35,8 @@ import org.quorate.simulate.Placement;
 /// nodes with a promotable PostgreSQL pair, its floating IP address and four web servers; an opaque VM; two pairs of remote nodes with
 /// two shared file systems each; IPMI, then PDUs. Every outlet, PDU address and first address of a range is typed.
 ///
-/// Needs the 1600 x 1000 screen of `.ci/full rooms`. On a smaller one, the fitted canvas does not show file systems as boxes to click.
-@Tag("full")
+/// Needs a screen of 1600 x 1000. On a smaller one, the fitted canvas does not show file systems as boxes to click.
+@Tag("xvfb")
 @ExtendWith(WindowExtension.class)
 class TwoRoomsTest {
 

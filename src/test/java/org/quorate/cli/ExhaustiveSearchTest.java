@@ -2,13 +2,11 @@ package org.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.simulate.goal.search.Fleets;
 
-@Tag("full")
 class ExhaustiveSearchTest {
 
     @Test

@@ -73,7 +73,6 @@ class MatrixLawTest {
     }
 
     @Test
-    @Tag("full")
     void aSearchThatIsCutShortIsNoAllClear(@TempDir Path folder) throws IOException {
         Design design = Fleets.beyondTheLimit().withGoals(List.of());
         Path before = Files.writeString(folder.resolve("before.yaml"), DesignText.write(design, Comments.NONE));

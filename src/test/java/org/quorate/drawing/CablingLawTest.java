@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.designfile.DesignText;
@@ -45,15 +44,10 @@ import org.quorate.model.Topology;
 class CablingLawTest {
 
     private static final TextMeasure FONTS = new BundledFonts();
-    private static final int QUICK_SEEDS = 60;
     private static final String OPEN = "open";
 
     static LongStream seeds() {
-        return LongStream.range(0, QUICK_SEEDS);
-    }
-
-    static LongStream moreSeeds() {
-        return LongStream.range(QUICK_SEEDS, 1000);
+        return LongStream.range(0, 1000);
     }
 
     static List<Path> samples() throws IOException {
@@ -66,13 +60,6 @@ class CablingLawTest {
     @MethodSource("seeds")
     void holdsForRandomDesigns(long seed) throws Exception {
         new Reading(DesignText.parse("random.yaml", RandomCabling.design(seed)).design()).check();
-    }
-
-    @ParameterizedTest
-    @MethodSource("moreSeeds")
-    @Tag("full")
-    void holdsForManyRandomDesigns(long seed) throws Exception {
-        holdsForRandomDesigns(seed);
     }
 
     @ParameterizedTest

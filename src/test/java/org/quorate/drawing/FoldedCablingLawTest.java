@@ -15,7 +15,6 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -51,7 +50,7 @@ class FoldedCablingLawTest {
     private static final String OPEN = "open";
 
     static LongStream seeds() {
-        return LongStream.range(0, 8);
+        return LongStream.range(0, 40);
     }
 
     static List<Path> samples() throws IOException {
@@ -67,16 +66,6 @@ class FoldedCablingLawTest {
         }
     }
 
-    @Test
-    @Tag("full")
-    void manyDesignsAreRight() throws Exception {
-        for (long seed = 8; seed < 40; seed++) {
-            whatIsDrawnOfRandomDesignsIsRight(seed);
-        }
-        largeDesignsAreCompleteWhenTheyFitTheWindow(RackRows.WITH_CORES, 50);
-        largeDesignsAreCompleteWhenTheyFitTheWindow(RackRows.SHARED_SWITCHES, 50);
-    }
-
     @ParameterizedTest
     @MethodSource("samples")
     void theSamplesAreRightAndComplete(Path file) throws Exception {
@@ -87,7 +76,7 @@ class FoldedCablingLawTest {
 
     /// The canvas is 1026 x 657 pixels in a window of 1600 x 1000.
     @ParameterizedTest
-    @CsvSource({"TOP_OF_RACK, 50", "UNPLACED_SWITCHES, 8", "WITH_CORES, 8"})
+    @CsvSource({"TOP_OF_RACK, 50", "UNPLACED_SWITCHES, 8", "WITH_CORES, 8", "WITH_CORES, 50", "SHARED_SWITCHES, 50"})
     void largeDesignsAreCompleteWhenTheyFitTheWindow(RackRows kind, int racks) {
         Scene scene = Scene.of(kind.design(racks));
         Rect all = scene.arrangement().bounds();

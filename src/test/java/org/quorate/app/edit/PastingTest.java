@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.geometry.Point2D;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -202,15 +201,8 @@ class PastingTest {
     }
 
     @ParameterizedTest
-    @Tag("full")
-    @CsvSource({"rack-n1, site, south", "feed-a-n, site, south", "pdu-n11, rack, rack-s1", "sw-1-n, place, south",
-            "san-1, place, rack-s1", "qnetd-1, place, north", "qnetd-1, place, rack-n2"})
-    void otherKindsOfObjectGoWhereTheyArePasted(String name, String component, String into, TestWindow window) throws Exception {
-        whatWasCutGoesWhereItIsPasted(name, component, into, window);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"node1, place, rack-s1", "vm, host, node2"})
+    @CsvSource({"node1, place, rack-s1", "vm, host, node2", "rack-n1, site, south", "feed-a-n, site, south", "pdu-n11, rack, rack-s1",
+            "sw-1-n, place, south", "san-1, place, rack-s1", "qnetd-1, place, north", "qnetd-1, place, rack-n2"})
     void whatWasCutGoesWhereItIsPasted(String name, String component, String into, TestWindow window) throws Exception {
         cutAndPaste(window, into, name);
         assertThat(home(window, name, component)).isEqualTo(Optional.of(id(window, into)));

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.concurrent.TimeoutException;
 import javafx.scene.control.ComboBox;
 import javafx.scene.layout.Region;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.Frames;
@@ -26,7 +25,6 @@ import org.quorate.simulate.Placement;
 
 /// *File > Report…*
 @ExtendWith(WindowExtension.class)
-@Tag("full")
 class ReportCommandTest {
 
     private static final String CLUSTER = """

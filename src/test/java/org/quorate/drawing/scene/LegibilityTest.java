@@ -83,7 +83,6 @@ public class LegibilityTest {
 
     @ParameterizedTest
     @MethodSource("samples")
-    @Tag("full")
     void linksOfAnOverlayStrikeNoTextThrough(String sample) {
         Stream.of(Set.of(LinkKind.FENCING), Set.of(LinkKind.POWER_A, LinkKind.POWER_B),
                 Set.of(LinkKind.RING, LinkKind.CABLE))
@@ -109,7 +108,6 @@ public class LegibilityTest {
 
     @ParameterizedTest
     @MethodSource("samples")
-    @Tag("full")
     void linksOfAnyObjectStrikeNoTextThrough(String sample) {
         Design design = Templates.named(sample).orElseThrow().create(Map.of());
         List<org.quorate.model.Element> all = design.topology().elements().stream().toList();

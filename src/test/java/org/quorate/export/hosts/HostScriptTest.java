@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,19 +84,13 @@ class HostScriptTest {
                 .containsExactly("SBD_PACEMAKER=yes", "SBD_WATCHDOG_TIMEOUT=\"30\"", "disabled inactive", "enabled inactive");
     }
 
-    @Tag("full")
     @ParameterizedTest
-    @ValueSource(strings = {"echo 'ring0_addr: 192.0.2.12' >>/etc/corosync/corosync.conf",
+    @ValueSource(strings = {JOINED, "echo 'cluster_name: shop' >/etc/corosync/corosync.conf",
+            "echo 'ring0_addr: 192.0.2.12' >>/etc/corosync/corosync.conf",
             "echo '<primitive/>' >/var/lib/pacemaker/cib/cib.xml",
             "echo 'Remote client connection accepted' | gzip >/var/log/pacemaker/pacemaker.log-1.gz",
             "echo PCMK_authkey_location=/srv/key >>/etc/default/pacemaker", "touch -d +1day /etc/pacemaker/authkey",
             "ln -s /bin/false /usr/local/bin/ss"})
-    void otherEvidenceOfAClusterCountsToo(String evidence) {
-        aMachineThatMayBeInAClusterKeepsItsServicesAndSettings(evidence);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {JOINED, "echo 'cluster_name: shop' >/etc/corosync/corosync.conf"})
     void aMachineThatMayBeInAClusterKeepsItsServicesAndSettings(String evidence) {
         String protectedFiles = ALL_FILES + " | grep -v -e etc/hosts -e units/pcsd";
         String before = on("remote1", "apt-get install sbd; " + evidence + "; " + protectedFiles).output();
@@ -106,9 +99,10 @@ class HostScriptTest {
         assertThat(on("remote1", protectedFiles).output()).isEqualTo(before);
     }
 
-    @Tag("full")
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            ln -sf /dev/null /dev/watchdog                        | no watchdog
+            echo enabled inactive >/etc/units/sbd_remote          | sbd_remote is not running
             rm /usr/lib/ocf/resource.d/heartbeat/IPaddr2          | IPaddr2 is not installed
             rm /etc/units/shop                                    | Service shop is not installed
             systemctl disable sbd_remote                          | sbd_remote is disabled
@@ -120,12 +114,6 @@ class HostScriptTest {
             systemctl disable --now systemd-timesyncd             | systemd-timesyncd is disabled
             iptables -A INPUT -p tcp --dport 3121 -j DROP         | 3121/tcp (pacemaker_remote) is blocked
             """)
-    void otherBrokenPreparationsAreToo(String damage, String named) {
-        eachBrokenPreparationIsTheOnlyFailure(damage, named);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"ln -sf /dev/null /dev/watchdog, no watchdog", "echo enabled inactive >/etc/units/sbd_remote, sbd_remote is not running"})
     void eachBrokenPreparationIsTheOnlyFailure(String damage, String named) {
         on("remote1", APPLY + "; systemctl enable --now sbd_remote; systemctl enable --now pacemaker_remote; " + JOINED);
         assertThat(failures(on("remote1", damage + "; " + CHECK))).singleElement().asString().contains(named);
@@ -327,15 +315,8 @@ class HostScriptTest {
         assertThat(checked.output()).contains("not checkable  /srv/vm/c.xml");
     }
 
-    @Tag("full")
     @ParameterizedTest
-    @ValueSource(strings = {"`touch ran`", "\";touch ran;\"", "\ntouch ran\n", "[$(touch ran)]", ";>ran"})
-    void otherTextDoesToo(String text) throws IOException {
-        textOfTheDesignStaysText(text);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"$(touch ran)", "';touch ran;'"})
+    @ValueSource(strings = {"$(touch ran)", "';touch ran;'", "`touch ran`", "\";touch ran;\"", "\ntouch ran\n", "[$(touch ran)]", ";>ran"})
     void textOfTheDesignStaysText(String text) throws IOException {
         String name = "a" + text;
         export(Designs.cluster().named(name).nodes(3).addresses("node1", name).addresses("node2", "1:" + text).sbd("/dev/" + name)

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -141,7 +140,6 @@ class AttributeStagesTest {
         return outcome.output();
     }
 
-    @Tag("full")
     @ParameterizedTest
     @MethodSource("changes")
     void theScriptAndThePredictionAgree(Change change) throws IOException {
@@ -158,17 +156,6 @@ class AttributeStagesTest {
         for (String text : List.of(plan, header)) {
             assertThat(text.contains(" has set " + change.awaited())).as(text).isEqualTo(!change.awaited().isEmpty());
         }
-    }
-
-    @Test
-    void aPingCloneAndItsBanInterruptNothing() throws IOException {
-        theScriptAndThePredictionAgree(added("ping", pinging(), "pingd"));
-        theScriptAndThePredictionAgree(new Change("removal", pinging(), plain(), "pingd", "", false));
-    }
-
-    @Test
-    void aRemainingStopIsSaidFirst() throws IOException {
-        theScriptAndThePredictionAgree(new Change("writer alone", pinging(), withBan(plain(), "web", "pingd"), "pingd", "", true));
     }
 
     /// The file stands for the cluster after the early stage.

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.Designs;
@@ -31,7 +30,6 @@ class StagedDeploymentTest {
     Path folder;
 
     @Test
-    @Tag("full")
     void lockingThenStorageThenGuests() throws IOException {
         RealTool.require("pcs");
         Blueprints all = Blueprints.load(List.of());

@@ -14,7 +14,6 @@ import javafx.scene.control.Label;
 import javafx.scene.image.Image;
 import javafx.scene.image.ImageView;
 import javafx.scene.input.Clipboard;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.Frames;
@@ -30,7 +29,6 @@ import org.quorate.model.ElementId;
 
 /// Pictures out of the window.
 @ExtendWith(WindowExtension.class)
-@Tag("full")
 class PictureCommandsTest {
 
     private static final ElementId NODE = ElementId.of("node1");

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.stage.Stage;
 import javafx.stage.Window;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +29,6 @@ import org.quorate.model.edit.Edit;
 
 /// Edits that are not saved, kept beside the file against a crash.
 @ExtendWith(WindowExtension.class)
-@Tag("full")
 class SideFilesTest {
 
     private static final ElementId SPARE = ElementId.of("spare");

@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.TestWindow;
@@ -20,7 +19,6 @@ import org.quorate.model.Element;
 
 /// What may be seen and done during a lesson, and what is kept of it.
 @ExtendWith(WindowExtension.class)
-@Tag("full")
 class LessonModeTest {
 
     private static boolean works(TestWindow window, Command command) {

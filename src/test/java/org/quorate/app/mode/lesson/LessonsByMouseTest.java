@@ -7,7 +7,6 @@ import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.input.KeyCode;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.Frames;
@@ -88,7 +87,6 @@ class LessonsByMouseTest {
     }
 
     @Test
-    @Tag("full")
     void readACluster(TestWindow shown) throws Exception {
         begin(shown, "01-read-a-cluster");
         click("#lesson-next");
@@ -135,7 +133,6 @@ class LessonsByMouseTest {
     }
 
     @Test
-    @Tag("full")
     void threeRolesOfAMachine(TestWindow shown) throws Exception {
         begin(shown, "09-three-roles-of-a-machine");
         click("#lesson-next");

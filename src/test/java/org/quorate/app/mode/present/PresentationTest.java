@@ -14,7 +14,6 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.text.Text;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.Frames;
@@ -31,7 +30,6 @@ import org.quorate.model.Design;
 import org.quorate.model.Host;
 
 @ExtendWith(WindowExtension.class)
-@Tag("full")
 class PresentationTest {
 
     private static final Path REFERENCE = Path.of("samples/scale-out-16-64-64.yaml");

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import javafx.scene.Group;
 import javafx.scene.image.WritableImage;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.FixedDesigns;
@@ -28,7 +27,6 @@ import org.quorate.model.Design;
 
 /// The drawing on paper.
 @ExtendWith(WindowExtension.class)
-@Tag("full")
 class PrintingTest {
 
     private static final double WIDTH = 780;

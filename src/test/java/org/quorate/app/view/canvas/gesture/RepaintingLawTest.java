@@ -10,7 +10,6 @@ import javafx.scene.canvas.Canvas;
 import javafx.scene.image.PixelFormat;
 import javafx.scene.image.WritableImage;
 import javafx.scene.paint.Color;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +38,6 @@ import org.testfx.util.WaitForAsyncUtils;
 
 /// A canvas on which only what has changed is painted looks like one that is painted whole.
 @ExtendWith(ApplicationExtension.class)
-@Tag("full")
 class RepaintingLawTest {
 
     private static final int WIDTH = 900;
