@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.MissingData.Kind;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.Site;
 import org.quorate.model.SiteLink;
 
@@ -86,7 +87,7 @@ final class CrossedLinks {
         }
         if (found.isEmpty()) {
             endpoint.attachments().stream().flatMap(port -> port.through().stream())
-                    .forEach(device -> SiteGraph.site(facts.topology(), device).ifPresent(found::add));
+                    .forEach(device -> PlaceTree.of(facts.topology()).site(device).ifPresent(found::add));
         }
         return found;
     }

@@ -19,6 +19,7 @@ import org.quorate.model.Machine;
 import org.quorate.model.ManagementController;
 import org.quorate.model.Network;
 import org.quorate.model.Pdu;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.Port;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
@@ -164,12 +165,12 @@ public final class Endpoints {
             attachments.add(Attachment.of(port, List.of(Part.port(machine.id(), attachments.size() + 1))));
         }
         return new Endpoint(machine.name(), Optional.empty(), List.of(Part.of(machine.id())), attachments,
-                SiteGraph.site(topology, machine.id()), host, Optional.ofNullable(managers.get(machine.id())));
+                PlaceTree.of(topology).site(machine.id()), host, Optional.ofNullable(managers.get(machine.id())));
     }
 
     private Endpoint appliance(String name, Part part, Stream<Port> ports) {
         return new Endpoint(name, Optional.empty(), List.of(part), ports.map(port -> Attachment.of(port, List.of())).toList(),
-                SiteGraph.site(topology, part.element()), Optional.empty(), Optional.empty());
+                PlaceTree.of(topology).site(part.element()), Optional.empty(), Optional.empty());
     }
 
     /// Whether a resource of the cluster starts this part, which is a VM.

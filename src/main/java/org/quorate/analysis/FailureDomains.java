@@ -19,6 +19,7 @@ import org.quorate.model.Host;
 import org.quorate.model.Machine;
 import org.quorate.model.Network;
 import org.quorate.model.Pdu;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.Rack;
 import org.quorate.model.SharedStorage;
@@ -31,17 +32,19 @@ import org.quorate.model.Topology;
 public final class FailureDomains {
 
     private final FaultTree tree;
+    private final PlaceTree places;
     private final Map<ElementId, FailureDomain> domains = new LinkedHashMap<>();
     private final Map<ElementId, Outage> outages = new LinkedHashMap<>();
     private final Lazy<Map<FailureDomain.Kind, List<FailureDomain>>> byKind =
             new Lazy<>(() -> domains.values().stream().collect(Collectors.groupingBy(FailureDomain::kind)));
 
-    private FailureDomains(FaultTree tree) {
+    private FailureDomains(FaultTree tree, PlaceTree places) {
         this.tree = tree;
+        this.places = places;
     }
 
     static FailureDomains of(Topology topology, FaultTree tree) {
-        FailureDomains all = new FailureDomains(tree);
+        FailureDomains all = new FailureDomains(tree, PlaceTree.of(topology));
         List<ElementId> machines = topology.all(Machine.class).map(Machine::id).toList();
         Map<Integer, Integer> positions = new HashMap<>();
         IntStream.range(0, machines.size())
@@ -105,8 +108,9 @@ public final class FailureDomains {
         return all().stream().filter(domain -> !domain.element().equals(element) && !outage(domain).works(element)).toList();
     }
 
-    /// The site that an element stands in, directly or with its rack or host. Empty: not known.
+    /// The site where an element is located, or else the first site that it fails with, as a node does with its host. Empty: not known.
     public Optional<FailureDomain> site(ElementId element) {
-        return of(FailureDomain.Kind.SITE).filter(site -> !outage(site).works(element)).findFirst();
+        return places.site(element).map(domains::get)
+                .or(() -> of(FailureDomain.Kind.SITE).filter(site -> !outage(site).works(element)).findFirst());
     }
 }

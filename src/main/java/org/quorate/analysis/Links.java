@@ -20,6 +20,7 @@ import org.quorate.model.Corosync;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
 import org.quorate.model.Numbers;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
@@ -201,8 +202,8 @@ public final class Links {
     ///
     /// @param a a site or what stands in one
     public List<SiteLink> between(Optional<ElementId> a, Optional<ElementId> b) {
-        Optional<ElementId> from = a.flatMap(place -> SiteGraph.site(topology, place));
-        Optional<ElementId> to = b.flatMap(place -> SiteGraph.site(topology, place));
+        Optional<ElementId> from = a.flatMap(place -> PlaceTree.of(topology).site(place));
+        Optional<ElementId> to = b.flatMap(place -> PlaceTree.of(topology).site(place));
         return from.isEmpty() || to.isEmpty() ? List.of() : sites.direct(from.get(), to.get());
     }
 }

@@ -10,6 +10,7 @@ import org.quorate.analysis.PathAssumption.Kind;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
@@ -156,7 +157,7 @@ final class PathBuilder {
     }
 
     private Optional<ElementId> siteOfSwitch(End end) {
-        return end.attachment().flatMap(Attachment::through).flatMap(device -> SiteGraph.site(topology, device));
+        return end.attachment().flatMap(Attachment::through).flatMap(device -> PlaceTree.of(topology).site(device));
     }
 
     private Optional<ElementId> site(End end) {

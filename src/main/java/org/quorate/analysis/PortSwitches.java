@@ -7,18 +7,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Machine;
-import org.quorate.model.ManagementController;
-import org.quorate.model.Pdu;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.Port;
+import org.quorate.model.Ports;
 import org.quorate.model.Primitive;
-import org.quorate.model.SharedStorage;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
@@ -38,7 +36,7 @@ public final class PortSwitches {
                 .collect(Collectors.toSet());
         unlisted = topology.all(Switch.class).filter(device -> device.networks().isEmpty()).map(Switch::id)
                 .collect(Collectors.toCollection(LinkedHashSet::new));
-        Set<ElementId> plugged = topology.elements().stream().flatMap(PortSwitches::ports)
+        Set<ElementId> plugged = topology.elements().stream().map(Ports::all).flatMap(List::stream)
                 .filter(port -> port.through().filter(unlisted::contains).isPresent()).map(Port::network).collect(Collectors.toSet());
         for (Switch device : topology.all(Switch.class).toList()) {
             Set<ElementId> networks = device.networks().isEmpty() ? plugged : Set.copyOf(device.networks());
@@ -72,14 +70,14 @@ public final class PortSwitches {
     /// Connects each port that has only one candidate.
     public static Topology inferredIn(Topology topology) {
         List<Element> open = topology.all(Switch.class).findAny().isEmpty() ? List.of()
-                : topology.elements().stream().filter(each -> ports(each).anyMatch(port -> port.through().isEmpty())).toList();
+                : topology.elements().stream().filter(each -> Ports.all(each).stream().anyMatch(port -> port.through().isEmpty())).toList();
         if (open.isEmpty()) {
             return topology;
         }
         PortSwitches switches = new PortSwitches(topology);
         List<Element> changed = new ArrayList<>();
         for (Element owner : open) {
-            Element connected = withPorts(owner, port -> switches.connected(owner.id(), port));
+            Element connected = Ports.changeAll(owner, port -> switches.connected(owner.id(), port));
             if (!connected.equals(owner)) {
                 changed.add(connected);
             }
@@ -100,14 +98,14 @@ public final class PortSwitches {
             return List.of();
         }
         ElementId located = topology.find(owner, Primitive.class).flatMap(Primitive::wiring).flatMap(Primitive.Wiring::unit).orElse(owner);
-        Optional<ElementId> site = SiteGraph.site(topology, located);
+        Optional<ElementId> site = PlaceTree.of(topology).site(located);
         List<ElementId> near = carriers.getOrDefault(port.network(), List.of()).stream().filter(device -> mayBeIn(device, site)).toList();
         Stream<ElementId> others = unlisted.stream().filter(device -> mayBeIn(device, site));
         return near.isEmpty() ? near : Stream.concat(near.stream(), others).distinct().toList();
     }
 
     private boolean mayBeIn(ElementId device, Optional<ElementId> site) {
-        Optional<ElementId> own = SiteGraph.site(topology, device);
+        Optional<ElementId> own = PlaceTree.of(topology).site(device);
         return site.isEmpty() || own.isEmpty() || own.equals(site);
     }
 
@@ -117,30 +115,5 @@ public final class PortSwitches {
         }
         List<Port> ofHost = topology.find(vm.host(), Machine.class).map(Machine::ports).orElse(List.of());
         return managed.contains(owner) || ofHost.stream().anyMatch(each -> each.network().equals(port.network()));
-    }
-
-    /// Returns all ports of an object, with that of its BMC.
-    static Stream<Port> ports(Element element) {
-        return switch (element) {
-            case Host host -> Stream.concat(host.ports().stream(), host.controller().flatMap(ManagementController::port).stream());
-            case Machine machine -> machine.ports().stream();
-            case SharedStorage storage -> storage.ports().stream();
-            case Pdu pdu -> pdu.port().stream();
-            case Primitive device -> device.wiring().flatMap(Primitive.Wiring::port).stream();
-            default -> Stream.empty();
-        };
-    }
-
-    private static Element withPorts(Element element, UnaryOperator<Port> change) {
-        return switch (element) {
-            case Host host -> host.withPorts(host.ports().stream().map(change).toList()).withController(
-                    host.controller().map(bmc -> new ManagementController(bmc.address(), bmc.port().map(change), bmc.power())));
-            case Machine machine -> machine.withPorts(machine.ports().stream().map(change).toList());
-            case SharedStorage storage -> storage.withPorts(storage.ports().stream().map(change).toList());
-            case Pdu pdu -> pdu.withPort(pdu.port().map(change));
-            case Primitive device ->
-                    device.withWiring(device.wiring().map(old -> new Primitive.Wiring(old.unit(), old.power(), old.port().map(change))));
-            default -> element;
-        };
     }
 }

@@ -10,15 +10,9 @@ import java.util.stream.Collectors;
 import org.jgrapht.Graph;
 import org.jgrapht.Graphs;
 import org.jgrapht.graph.SimpleGraph;
-import org.quorate.model.Element;
 import org.quorate.model.ElementId;
-import org.quorate.model.Equipment;
-import org.quorate.model.Pdu;
-import org.quorate.model.Rack;
-import org.quorate.model.Site;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Topology;
-import org.quorate.model.VirtualMachine;
 
 /// Finds the site links that traffic between two sites can use: direct links if there are any, and otherwise chains.
 final class SiteGraph {
@@ -30,22 +24,6 @@ final class SiteGraph {
 
     SiteGraph(Topology topology) {
         links = topology.all(SiteLink.class).filter(link -> !link.from().equals(link.to())).toList();
-    }
-
-    /// Returns the site where an object is located.
-    static Optional<ElementId> site(Topology topology, ElementId object) {
-        Element element = topology.find(object).orElse(null);
-        if (element instanceof Site) {
-            return Optional.of(object);
-        }
-        Optional<ElementId> place = switch (element) {
-            case Rack rack -> rack.site();
-            case Pdu pdu -> pdu.rack();
-            case Equipment equipment -> equipment.place();
-            case VirtualMachine vm -> vm.place();
-            case null, default -> Optional.empty();
-        };
-        return place.flatMap(each -> site(topology, each));
     }
 
     List<SiteLink> direct(ElementId from, ElementId to) {

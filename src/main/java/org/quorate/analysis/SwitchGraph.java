@@ -13,6 +13,7 @@ import org.jgrapht.alg.connectivity.ConnectivityInspector;
 import org.jgrapht.graph.AsSubgraph;
 import org.jgrapht.graph.SimpleGraph;
 import org.quorate.model.ElementId;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 
@@ -84,14 +85,14 @@ final class SwitchGraph {
     }
 
     private boolean areApart(ElementId one, ElementId other) {
-        Optional<ElementId> from = SiteGraph.site(topology, one);
-        Optional<ElementId> to = SiteGraph.site(topology, other);
+        Optional<ElementId> from = PlaceTree.of(topology).site(one);
+        Optional<ElementId> to = PlaceTree.of(topology).site(other);
         return from.isPresent() && to.isPresent() && !from.equals(to);
     }
 
     private Optional<Segment> crossing(ElementId one, ElementId other, ElementId network) {
-        Optional<ElementId> from = SiteGraph.site(topology, one);
-        Optional<ElementId> to = SiteGraph.site(topology, other);
+        Optional<ElementId> from = PlaceTree.of(topology).site(one);
+        Optional<ElementId> to = PlaceTree.of(topology).site(other);
         return from.isEmpty() || to.isEmpty() || from.equals(to) ? Optional.empty()
                 : sites.between(from.get(), to.get(), List.of(network));
     }

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Pdu;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Rack;
@@ -27,13 +28,13 @@ public record UncabledQnetd(QuorumDevice device, List<ElementId> switches, List<
         if (place.isEmpty()) {
             return Optional.empty();
         }
-        Optional<ElementId> site = SiteGraph.site(topology, place.get().id());
+        Optional<ElementId> site = PlaceTree.of(topology).site(place.get().id());
         Stream<ElementId> feeds = topology.all(PowerFeed.class).filter(feed -> feed.site().equals(site)).map(Element::id);
         List<ElementId> sources = Stream.concat(feeds, located(topology, Pdu.class, site)).toList();
         return Optional.of(new UncabledQnetd(device.orElseThrow(), located(topology, Switch.class, site).toList(), sources));
     }
 
     private static Stream<ElementId> located(Topology topology, Class<? extends Element> type, Optional<ElementId> site) {
-        return topology.all(type).map(Element::id).filter(id -> SiteGraph.site(topology, id).equals(site));
+        return topology.all(type).map(Element::id).filter(id -> PlaceTree.of(topology).site(id).equals(site));
     }
 }

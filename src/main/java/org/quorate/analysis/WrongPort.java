@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.quorate.model.Element;
 import org.quorate.model.Network;
 import org.quorate.model.Port;
+import org.quorate.model.Ports;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 
@@ -12,7 +13,7 @@ import org.quorate.model.Topology;
 public record WrongPort(Element owner, Switch device, Network network) {
 
     public static List<WrongPort> in(Topology topology) {
-        return topology.elements().stream().flatMap(owner -> PortSwitches.ports(owner).flatMap(port -> of(topology, owner, port).stream()))
+        return topology.elements().stream().flatMap(owner -> Ports.all(owner).stream().flatMap(port -> of(topology, owner, port).stream()))
                 .distinct().toList();
     }
 

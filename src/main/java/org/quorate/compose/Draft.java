@@ -13,6 +13,7 @@ import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
 import org.quorate.model.Pdu;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
@@ -77,11 +78,8 @@ public record Draft(Design design, Facts facts, Design spared, Optional<AgentNam
         return switch (element) {
             case Site site -> Optional.of(site);
             case Rack rack -> Optional.of(rack);
-            case Pdu pdu -> pdu.rack().flatMap(topology()::find);
-            case PowerFeed feed -> feed.site().flatMap(topology()::find);
-            case Switch device -> device.place().flatMap(topology()::find);
-            case SharedStorage storage -> storage.place().flatMap(topology()::find).flatMap(this::placeOf);
-            case QuorumDevice device -> device.place().flatMap(topology()::find).flatMap(this::placeOf);
+            case Pdu _, PowerFeed _, Switch _, SharedStorage _, QuorumDevice _ ->
+                    PlaceTree.place(element).flatMap(topology()::find).flatMap(this::placeOf);
             default -> Optional.empty();
         };
     }

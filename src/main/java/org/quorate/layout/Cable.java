@@ -10,12 +10,12 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.ManagementController;
 import org.quorate.model.Network;
-import org.quorate.model.Pdu;
 import org.quorate.model.Port;
-import org.quorate.model.SharedStorage;
+import org.quorate.model.Ports;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
+import org.quorate.model.VirtualMachine;
 
 /// One connection that the Hardware view draws: a port's cable, an uplink, or one half of a site link.
 ///
@@ -69,12 +69,7 @@ public record Cable(Part from, Optional<ElementId> network, Optional<ElementId> 
         }
 
         List<Cable> of(Element element) {
-            List<Port> ports = switch (element) {
-                case Host host -> host.ports();
-                case SharedStorage storage -> storage.ports();
-                case Pdu pdu -> pdu.port().stream().toList();
-                default -> List.of();
-            };
+            List<Port> ports = element instanceof VirtualMachine ? List.of() : Ports.of(element);
             List<Cable> cables = new ArrayList<>();
             for (Port port : ports) {
                 cables.add(cable(Part.port(element.id(), cables.size() + 1), port, networkName(port)));

@@ -3,12 +3,14 @@ package org.quorate.analysis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Network;
+import org.quorate.model.PowerFeed;
 
 class FailureDomainsTest {
 
@@ -18,6 +20,15 @@ class FailureDomainsTest {
         assertThat(domain(domains, "A").machines()).containsExactly(id("host1"), id("host2"));
         assertThat(domain(domains, "A1").machines()).containsExactly(id("host1"));
         assertThat(domains.site(id("host1"))).map(FailureDomain::name).contains("A");
+    }
+
+    @Test
+    void aHostIsInItsOwnSiteAlthoughAnotherSiteSuppliesItsPower() {
+        PowerFeed feed = new PowerFeed(id("feed"), "feed", Optional.of(id("A")), Optional.empty(), Optional.empty(), false);
+        FailureDomains domains = Designs.cluster().site("A").site("B").with(feed).hosts(1).place("host1", "B").supplies("host1", "feed")
+                .facts().failureDomains();
+        assertThat(domain(domains, "A").machines()).containsExactly(id("host1"));
+        assertThat(domains.site(id("host1"))).map(FailureDomain::name).contains("B");
     }
 
     @Test

@@ -11,11 +11,12 @@ import org.quorate.analysis.Part;
 import org.quorate.compose.Draft;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
-import org.quorate.model.Equipment;
 import org.quorate.model.Host;
 import org.quorate.model.Network;
 import org.quorate.model.Pdu;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.Port;
+import org.quorate.model.Ports;
 import org.quorate.model.Rack;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Switch;
@@ -61,7 +62,7 @@ public final class CableChanges {
         List<Element> changed = new ArrayList<>();
         for (Element card : draft.all(Element.class).filter(each -> isHostOrStorage(each) || each instanceof Pdu).toList()) {
             List<Part> parts = new ArrayList<>(List.of(Part.controller(card.id())));
-            IntStream.rangeClosed(1, PortEdits.ports(card).size()).forEach(number -> parts.add(Part.port(card.id(), number)));
+            IntStream.rangeClosed(1, Ports.of(card).size()).forEach(number -> parts.add(Part.port(card.id(), number)));
             Element cabled = card;
             for (Part part : parts) {
                 Optional<Port> open =
@@ -77,16 +78,9 @@ public final class CableChanges {
         return changed;
     }
 
-    static Optional<ElementId> place(Element element) {
-        if (element instanceof Pdu pdu) {
-            return pdu.rack();
-        }
-        return element instanceof Equipment equipment ? equipment.place() : Optional.empty();
-    }
-
     /// Returns the rack that contains all of some objects, or else the site.
     public static Optional<Element> commonPlace(Draft draft, List<Element> elements) {
-        List<Optional<ElementId>> places = elements.stream().map(CableChanges::place).distinct().toList();
+        List<Optional<ElementId>> places = elements.stream().map(PlaceTree::place).distinct().toList();
         if (places.size() > 1) {
             places = places.stream().map(place -> draft.topology().find(place, Rack.class).map(Rack::site).orElse(place)).distinct()
                     .toList();

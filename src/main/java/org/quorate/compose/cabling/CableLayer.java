@@ -19,6 +19,7 @@ import org.quorate.model.ManagementController;
 import org.quorate.model.Network;
 import org.quorate.model.Pdu;
 import org.quorate.model.Port;
+import org.quorate.model.Ports;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.text.Count;
@@ -88,7 +89,7 @@ final class CableLayer {
     private void cable(ElementId id, CableRow row) {
         int wanted = row.purpose() == Network.Purpose.MANAGEMENT ? 1 : row.switches();
         Element device = draft.get(id, Element.class);
-        boolean isNewToNetwork = PortEdits.portsOn(device, row.id()).isEmpty();
+        boolean isNewToNetwork = Ports.on(device, row.id()).isEmpty();
         int before = cables.getOrDefault(row.id(), 0);
         while (CablingDraft.switchesOn(device, row.id()).size() < wanted || hasOpenPort(device, row)) {
             device = PortEdits.plugged(device, row.id(), Optional.of(connect(row, device, leastUsed(row, device, wanted))));
@@ -99,12 +100,12 @@ final class CableLayer {
     }
 
     private static boolean hasOpenPort(Element device, CableRow row) {
-        return PortEdits.portsOn(device, row.id()).stream().anyMatch(port -> port.through().isEmpty());
+        return Ports.on(device, row.id()).stream().anyMatch(port -> port.through().isEmpty());
     }
 
     /// Returns the index of the switch to which a device has the fewest cables.
     private int leastUsed(CableRow row, Element device, int wanted) {
-        List<Optional<ElementId>> used = PortEdits.portsOn(device, row.id()).stream().map(Port::through).toList();
+        List<Optional<ElementId>> used = Ports.on(device, row.id()).stream().map(Port::through).toList();
         int first = Collections.frequency(used, Optional.of(switches.get(row, device, 0)));
         return wanted > 1 && first > 0 && Collections.frequency(used, Optional.of(switches.get(row, device, 1))) < first ? 1 : 0;
     }
@@ -118,15 +119,15 @@ final class CableLayer {
 
     /// The first port of a bond has the address: that of its node, or else a free one if the device is new to the network.
     private Element addressed(Element device, CableRow row, boolean isNewToNetwork) {
-        List<Port> own = PortEdits.portsOn(device, row.id());
+        List<Port> own = Ports.on(device, row.id());
         if (own.stream().anyMatch(port -> port.address().isPresent())) {
             return device;
         }
-        List<String> others = PortEdits.ports(device).stream().flatMap(port -> port.address().stream()).toList();
+        List<String> others = Ports.of(device).stream().flatMap(port -> port.address().stream()).toList();
         Optional<String> ofNode = rings.addressOf(device.id(), row).or(() -> devices.remoteAddress(device.id()).filter(row::contains));
         Optional<String> address = ofNode.isPresent() || !isNewToNetwork ? ofNode.filter(each -> IpAddress.parse(each).isPresent())
                 : addresses.take(row, others);
-        Part first = Part.port(device.id(), PortEdits.ports(device).indexOf(own.getFirst()) + 1);
+        Part first = Part.port(device.id(), Ports.of(device).indexOf(own.getFirst()) + 1);
         return PortEdits.with(device, first, Optional.of(new Port(row.id(), own.getFirst().through(), address)));
     }
 
@@ -168,7 +169,7 @@ final class CableLayer {
     }
 
     private void markBonded(CableRow row) {
-        List<Host> users = draft.all(Host.class).stream().filter(host -> !PortEdits.portsOn(host, row.id()).isEmpty()).toList();
+        List<Host> users = draft.all(Host.class).stream().filter(host -> !Ports.on(host, row.id()).isEmpty()).toList();
         boolean isBonded = !users.isEmpty() && users.stream().allMatch(host -> CablingDraft.switchesOn(host, row.id()).size() > 1);
         if (isBonded && cables.containsKey(row.id()) && !devices.isFibreChannel(row.network())) {
             Network network = draft.get(row.id(), Network.class);

@@ -21,6 +21,7 @@ import org.quorate.model.Machine;
 import org.quorate.model.Network;
 import org.quorate.model.Pdu;
 import org.quorate.model.Port;
+import org.quorate.model.Ports;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
@@ -135,7 +136,7 @@ final class CabledDevices {
     }
 
     private static boolean hasPort(Element device, CableRow row) {
-        return !PortEdits.portsOn(device, row.id()).isEmpty();
+        return !Ports.on(device, row.id()).isEmpty();
     }
 
     /// Returns the row of a BMC or PDU: that of its port, else that of its address, else the first management network.
@@ -154,7 +155,7 @@ final class CabledDevices {
     /// Whether a network is for Fibre Channel, which has no IP addresses and shares no switch with Ethernet.
     boolean isFibreChannel(Network network) {
         List<SharedStorage> users = topology.all(SharedStorage.class)
-                .filter(array -> array.ports().isEmpty() || !PortEdits.portsOn(array, network.id()).isEmpty()).toList();
+                .filter(array -> array.ports().isEmpty() || !Ports.on(array, network.id()).isEmpty()).toList();
         return network.purpose() == Network.Purpose.STORAGE && !users.isEmpty()
                 && users.stream().allMatch(array -> array.protocol().filter("FC"::equalsIgnoreCase).isPresent());
     }

@@ -9,9 +9,7 @@ import org.quorate.compose.Fresh;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
-import org.quorate.model.Host;
-import org.quorate.model.ManagementController;
-import org.quorate.model.Port;
+import org.quorate.model.Ports;
 import org.quorate.model.Topology;
 
 /// A topology with the elements that cabling has added or changed so far.
@@ -59,13 +57,7 @@ final class CablingDraft {
         return design.withTopology(original().withElements(original().elements().with(changed.values())));
     }
 
-    /// Returns all ports of an element, with that of its BMC.
-    static List<Port> allPorts(Element element) {
-        Optional<Port> bmc = element instanceof Host host ? host.controller().flatMap(ManagementController::port) : Optional.empty();
-        return Stream.concat(PortEdits.ports(element).stream(), bmc.stream()).toList();
-    }
-
     static List<ElementId> switchesOn(Element element, ElementId network) {
-        return PortEdits.portsOn(element, network).stream().flatMap(port -> port.through().stream()).distinct().toList();
+        return Ports.on(element, network).stream().flatMap(port -> port.through().stream()).distinct().toList();
     }
 }

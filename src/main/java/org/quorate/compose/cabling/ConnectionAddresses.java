@@ -10,6 +10,7 @@ import org.quorate.compose.DesignOrigin;
 import org.quorate.model.Machine;
 import org.quorate.model.Network;
 import org.quorate.model.Port;
+import org.quorate.model.Ports;
 import org.quorate.model.VirtualMachine;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -66,7 +67,7 @@ final class ConnectionAddresses {
                 .flatMap(network -> rows.stream().filter(each -> each.id().equals(network) && each.subnet().isPresent())).findFirst();
         Optional<String> address = row.flatMap(each -> addresses.take(each, List.of()));
         if (address.isPresent()) {
-            List<Port> own = PortEdits.portsOn(machine, row.orElseThrow().id());
+            List<Port> own = Ports.on(machine, row.orElseThrow().id());
             Port port = new Port(row.orElseThrow().id(), own.stream().findFirst().flatMap(Port::through), address);
             draft.put(own.isEmpty() ? machine.withPorts(List.of(port))
                     : PortEdits.with(machine, Part.port(machine.id(), machine.ports().indexOf(own.getFirst()) + 1), Optional.of(port)));

@@ -14,6 +14,7 @@ import org.quorate.model.Machine;
 import org.quorate.model.Network;
 import org.quorate.model.NvSet;
 import org.quorate.model.Port;
+import org.quorate.model.Ports;
 import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
 import org.quorate.model.Value;
@@ -34,7 +35,7 @@ public final class ConnectionPorts {
                 topology.all(ClusterNode.class).flatMap(node -> topology.find(node.machine(), Machine.class).stream()).toList();
         shared = topology.all(Network.class).map(Network::id)
                 .filter(network -> !members.isEmpty()
-                        && members.stream().allMatch(member -> !PortEdits.portsOn(member, network).isEmpty()))
+                        && members.stream().allMatch(member -> !Ports.on(member, network).isEmpty()))
                 .collect(Collectors.toSet());
     }
 
@@ -56,7 +57,7 @@ public final class ConnectionPorts {
 
     /// Returns the port address that suits a connection best.
     public Optional<String> portAddress(Machine machine) {
-        return networks(Optional.of(machine)).stream().flatMap(network -> PortEdits.portsOn(machine, network.id()).stream())
+        return networks(Optional.of(machine)).stream().flatMap(network -> Ports.on(machine, network.id()).stream())
                 .flatMap(port -> port.fixedAddress().stream()).map(Addresses::plain).findFirst();
     }
 

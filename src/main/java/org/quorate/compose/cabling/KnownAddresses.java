@@ -14,6 +14,7 @@ import org.quorate.model.Host;
 import org.quorate.model.ManagementController;
 import org.quorate.model.Pdu;
 import org.quorate.model.Port;
+import org.quorate.model.Ports;
 import org.quorate.model.Topology;
 
 /// Collects the addresses from which the subnet of a network follows.
@@ -64,7 +65,7 @@ final class KnownAddresses {
         List<String> addresses = new ArrayList<>();
         row.link().ifPresent(link -> addresses.addAll(onLink(link)));
         for (Element element : topology.elements()) {
-            CablingDraft.allPorts(element).stream().filter(port -> port.network().equals(row.id()))
+            Ports.all(element).stream().filter(port -> port.network().equals(row.id()))
                     .forEach(port -> port.address().ifPresent(addresses::add));
             if (element instanceof Host host) {
                 host.controller().filter(bmc -> isOn(bmc.port(), row)).flatMap(ManagementController::address).ifPresent(addresses::add);

@@ -17,7 +17,9 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Network;
 import org.quorate.model.Pdu;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.Port;
+import org.quorate.model.Ports;
 import org.quorate.model.Switch;
 import org.quorate.model.edit.Edit;
 import org.quorate.text.Count;
@@ -51,7 +53,7 @@ public final class Patching {
     }
 
     private List<Part> onSameNetwork(Element card) {
-        List<Port> all = PortEdits.ports(card);
+        List<Port> all = Ports.of(card);
         return IntStream.range(0, all.size()).filter(i -> isOn(all.get(i).network())).mapToObj(i -> Part.port(card.id(), i + 1)).toList();
     }
 
@@ -82,7 +84,7 @@ public final class Patching {
     }
 
     private int distance(Switch device) {
-        Optional<ElementId> own = CableChanges.place(owner(port));
+        Optional<ElementId> own = PlaceTree.place(owner(port));
         if (own.equals(device.place())) {
             return 0;
         }

@@ -11,6 +11,7 @@ import org.quorate.model.Machine;
 import org.quorate.model.ManagementController;
 import org.quorate.model.Pdu;
 import org.quorate.model.Port;
+import org.quorate.model.Ports;
 import org.quorate.model.SharedStorage;
 
 /// Reads and changes the ports of machines, storage, PDUs and BMCs. A [Part] names a port or BMC.
@@ -23,26 +24,11 @@ public final class PortEdits {
         return element instanceof Machine || element instanceof SharedStorage || element instanceof Pdu;
     }
 
-    /// Returns the ports of an element, without that of its BMC.
-    public static List<Port> ports(Element element) {
-        return switch (element) {
-            case Machine machine -> machine.ports();
-            case SharedStorage storage -> storage.ports();
-            case Pdu pdu -> pdu.port().stream().toList();
-            default -> List.of();
-        };
-    }
-
-    /// Returns the ports of an element on one network, without that of its BMC.
-    public static List<Port> portsOn(Element element, ElementId network) {
-        return ports(element).stream().filter(port -> port.network().equals(network)).toList();
-    }
-
     public static Optional<Port> find(Element element, Part port) {
         if (port.aspect() == Part.Aspect.CONTROLLER) {
             return element instanceof Host host ? host.controller().flatMap(ManagementController::port) : Optional.empty();
         }
-        return ports(element).stream().skip(port.number() - 1L).findFirst();
+        return Ports.of(element).stream().skip(port.number() - 1L).findFirst();
     }
 
     /// Replaces or removes a port. A host without a BMC gets one.
@@ -53,14 +39,14 @@ public final class PortEdits {
                     new ManagementController(bmc.flatMap(ManagementController::address), changed,
                             bmc.flatMap(ManagementController::power))));
         }
-        List<Port> ports = new ArrayList<>(ports(element));
+        List<Port> ports = new ArrayList<>(Ports.of(element));
         changed.ifPresentOrElse(other -> ports.set(port.number() - 1, other), () -> ports.remove(port.number() - 1));
-        return withPorts(element, ports);
+        return Ports.with(element, ports);
     }
 
     /// Cables the first port on a network whose switch is not stated, or else a new port. A PDU has only one port.
     public static Element plugged(Element element, ElementId network, Optional<ElementId> through) {
-        List<Port> ports = new ArrayList<>(ports(element));
+        List<Port> ports = new ArrayList<>(Ports.of(element));
         Optional<Port> open = ports.stream().filter(port -> port.network().equals(network) && port.through().isEmpty()).findFirst();
         Port port = new Port(network, through, open.flatMap(Port::address));
         if (open.isPresent()) {
@@ -68,15 +54,6 @@ public final class PortEdits {
         } else {
             ports.add(element instanceof Pdu ? 0 : ports.size(), port);
         }
-        return withPorts(element, ports);
-    }
-
-    private static Element withPorts(Element element, List<Port> ports) {
-        return switch (element) {
-            case Machine machine -> machine.withPorts(ports);
-            case SharedStorage storage -> storage.withPorts(ports);
-            case Pdu pdu -> pdu.withPort(ports.stream().findFirst());
-            default -> throw new IllegalArgumentException(element.name() + " has no ports");
-        };
+        return Ports.with(element, ports);
     }
 }

@@ -12,6 +12,7 @@ import org.quorate.model.Corosync;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
+import org.quorate.model.Ports;
 import org.quorate.model.edit.Changes;
 
 /// Turns rings into Corosync links, and gives the cluster nodes their missing addresses on them.
@@ -78,7 +79,7 @@ final class RingLinks {
 
     private Optional<String> portAddress(ClusterNode node, CableRow row) {
         return draft.original().find(node.machine(), Machine.class).stream()
-                .flatMap(machine -> PortEdits.portsOn(machine, row.id()).stream()).flatMap(port -> port.fixedAddress().stream())
+                .flatMap(machine -> Ports.on(machine, row.id()).stream()).flatMap(port -> port.fixedAddress().stream())
                 .findFirst();
     }
 

@@ -21,6 +21,7 @@ import org.quorate.model.ManagementController;
 import org.quorate.model.Network;
 import org.quorate.model.Pdu;
 import org.quorate.model.Port;
+import org.quorate.model.Ports;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 
@@ -56,7 +57,7 @@ final class RowProposal {
     }
 
     private Stream<Port> ports() {
-        return topology.elements().stream().flatMap(element -> CablingDraft.allPorts(element).stream());
+        return topology.elements().stream().flatMap(element -> Ports.all(element).stream());
     }
 
     private void addRings() {
@@ -169,7 +170,7 @@ final class RowProposal {
 
     /// A network that has cables keeps their pattern.
     private CableRow withPattern(CableRow row) {
-        boolean hasBonds = topology.all(Host.class).anyMatch(host -> PortEdits.portsOn(host, row.id()).size() > 1);
+        boolean hasBonds = topology.all(Host.class).anyMatch(host -> Ports.on(host, row.id()).size() > 1);
         boolean isRedundant = row.purpose() == Network.Purpose.MANAGEMENT ? separatesPdus(row)
                 : hasBonds || (!isCabled(row) && (row.network().bonded() || needsBonds(row)));
         if (isInEachRack(row)) {
@@ -202,7 +203,7 @@ final class RowProposal {
         boolean hasUplinks = false;
         for (Host host : topology.all(Host.class).toList()) {
             DevicePlace place = DevicePlace.of(topology, host);
-            List<Switch> used = CablingDraft.allPorts(host).stream().filter(port -> port.network().equals(row.id()))
+            List<Switch> used = Ports.all(host).stream().filter(port -> port.network().equals(row.id()))
                     .flatMap(port -> topology.find(port.through(), Switch.class).stream()).toList();
             if (place.rack().isEmpty() || used.isEmpty()) {
                 continue;

@@ -17,12 +17,11 @@ import org.quorate.model.Equipment;
 import org.quorate.model.Host;
 import org.quorate.model.ManagementController;
 import org.quorate.model.Pdu;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.Port;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.PowerSupply;
-import org.quorate.model.Rack;
 import org.quorate.model.SharedStorage;
-import org.quorate.model.Site;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
@@ -43,8 +42,8 @@ public final class SiteCables {
 
     private SiteCables(Topology before, Topology now) {
         this.now = now;
-        Stream.<Element>concat(now.all(Pdu.class), now.all(Equipment.class)).forEach(element -> siteOf(now, element)
-                .filter(site -> !before.find(element.id()).flatMap(was -> siteOf(before, was)).equals(Optional.of(site)))
+        Stream.<Element>concat(now.all(Pdu.class), now.all(Equipment.class)).forEach(element -> PlaceTree.of(now).site(element)
+                .filter(site -> !before.find(element.id()).flatMap(was -> PlaceTree.of(before).site(was)).equals(Optional.of(site)))
                 .map(site -> plugged(element, site)).filter(plugged -> !plugged.equals(element)).ifPresent(changed::add));
     }
 
@@ -121,29 +120,19 @@ public final class SiteCables {
     }
 
     private <E extends Element> Optional<E> counterpart(List<E> all, E old, ElementId site) {
-        return in(all, Optional.of(site)).stream().skip(Math.max(0, in(all, siteOf(now, old)).indexOf(old))).findFirst();
+        return in(all, Optional.of(site)).stream().skip(Math.max(0, in(all, PlaceTree.of(now).site(old)).indexOf(old))).findFirst();
     }
 
     private <E extends Element> List<E> in(List<E> all, Optional<ElementId> site) {
-        return all.stream().filter(each -> siteOf(now, each).equals(site)).toList();
+        return all.stream().filter(each -> PlaceTree.of(now).site(each).equals(site)).toList();
     }
 
     private boolean isElsewhere(Element element, ElementId site) {
-        return siteOf(now, element).filter(other -> !other.equals(site)).isPresent();
-    }
-
-    private static Optional<ElementId> siteOf(Topology topology, Element element) {
-        Optional<ElementId> around = switch (element) {
-            case Pdu pdu -> pdu.rack();
-            case Equipment equipment -> equipment.place();
-            case PowerFeed feed -> feed.site();
-            default -> Optional.empty();
-        };
-        return topology.find(topology.find(around, Rack.class).flatMap(Rack::site).or(() -> around), Site.class).map(Site::id);
+        return PlaceTree.of(now).site(element).filter(other -> !other.equals(site)).isPresent();
     }
 
     private String sites(List<Element> elements) {
-        return names(elements.stream().flatMap(each -> siteOf(now, each).flatMap(now::find).stream()).distinct().toList());
+        return names(elements.stream().flatMap(each -> PlaceTree.of(now).site(each).flatMap(now::find).stream()).distinct().toList());
     }
 
     private static String names(List<Element> elements) {

@@ -16,6 +16,7 @@ import org.quorate.model.Host;
 import org.quorate.model.ManagementController;
 import org.quorate.model.Network;
 import org.quorate.model.Port;
+import org.quorate.model.Ports;
 import org.quorate.model.Site;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
@@ -41,7 +42,7 @@ final class SwitchChoice {
         this.devices = devices;
         topology = draft.original();
         for (Element element : topology.elements()) {
-            CablingDraft.allPorts(element)
+            Ports.all(element)
                     .forEach(port -> port.through().ifPresent(id -> count(id, port.network(), DevicePlace.of(topology, element))));
         }
         hasSeveralSites = topology.all(Host.class).flatMap(host -> DevicePlace.of(topology, host).site().stream()).distinct().count() > 1;

@@ -11,6 +11,7 @@ import org.quorate.model.Element;
 import org.quorate.model.Host;
 import org.quorate.model.Machine;
 import org.quorate.model.Port;
+import org.quorate.model.Ports;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Switch;
 import org.quorate.simulate.Placement;
@@ -102,7 +103,7 @@ public record SwitchFailures(List<Impact> harmful, List<String> limits, boolean 
             case SharedStorage storage -> facts.topology().find(storage.place(), Machine.class).isEmpty();
             default -> false;
         };
-        List<Port> ports = PortEdits.ports(element);
+        List<Port> ports = Ports.of(element);
         return needsCables && (ports.isEmpty() || ports.stream().anyMatch(port -> port.through().isEmpty()));
     }
 }

@@ -19,6 +19,7 @@ import org.quorate.model.Machine;
 import org.quorate.model.Network;
 import org.quorate.model.Pdu;
 import org.quorate.model.Port;
+import org.quorate.model.Ports;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.PowerSupply;
 import org.quorate.model.SharedStorage;
@@ -112,7 +113,7 @@ public final class Wiring {
         Optional<ElementId> through = device.map(Switch::id);
         List<Element> cards = CableChanges.cards(draft, from, selection);
         Predicate<Port> isWanted = port -> port.network().equals(network.id()) && (through.isEmpty() || port.through().equals(through));
-        List<Element> lacking = cards.stream().filter(card -> PortEdits.ports(card).stream().noneMatch(isWanted)).toList();
+        List<Element> lacking = cards.stream().filter(card -> Ports.of(card).stream().noneMatch(isWanted)).toList();
         List<Element> changed = new ArrayList<>();
         for (Element card : lacking.isEmpty() ? cards : lacking) {
             Element plugged = withLinkAddress(card, PortEdits.plugged(card, network.id(), through), network);

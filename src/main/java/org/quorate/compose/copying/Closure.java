@@ -21,22 +21,17 @@ import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Group;
-import org.quorate.model.Host;
 import org.quorate.model.Machine;
 import org.quorate.model.Pdu;
-import org.quorate.model.PowerFeed;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.Primitive;
-import org.quorate.model.QuorumDevice;
 import org.quorate.model.Rack;
 import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.Resource;
-import org.quorate.model.SharedStorage;
 import org.quorate.model.Site;
 import org.quorate.model.SiteLink;
-import org.quorate.model.Switch;
 import org.quorate.model.Tag;
 import org.quorate.model.Template;
-import org.quorate.model.VirtualMachine;
 
 /// What belongs to elements: what is inside of them, what they are in the cluster, the fence devices that are theirs alone,
 /// and the constraints among them.
@@ -110,18 +105,10 @@ final class Closure {
 
     private boolean isIn(Element element, Element container) {
         Optional<ElementId> around = switch (element) {
-            case Rack rack -> rack.site();
-            case PowerFeed feed -> feed.site();
-            case Pdu pdu -> pdu.rack();
-            case Host host -> host.place();
-            case Switch device -> device.place();
-            case SharedStorage storage -> storage.place();
-            case QuorumDevice device -> device.place();
-            case VirtualMachine vm -> vm.place();
             case ClusterNode node -> node.machine();
             case Primitive primitive -> primitive.machine();
             case RemoteNodeEntry entry -> facts.nodes().find(entry.name()).flatMap(Node::machine);
-            default -> Optional.empty();
+            default -> PlaceTree.place(element);
         };
         return around.equals(Optional.of(container.id())) && (container instanceof Site || container instanceof Rack || container instanceof Machine);
     }

@@ -19,6 +19,7 @@ import org.quorate.model.Machine;
 import org.quorate.model.Network;
 import org.quorate.model.Note;
 import org.quorate.model.Pdu;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
@@ -79,7 +80,7 @@ final class NewPlace {
 
     /// Another feed of the site where power distribution units stand, and they draw from it.
     Offer feed(List<Pdu> units) {
-        PowerFeed feed = newFeed(units.getFirst().rack().flatMap(rack -> draft.topology().find(rack, Rack.class)).flatMap(Rack::site));
+        PowerFeed feed = newFeed(PlaceTree.of(draft.topology()).site(units.getFirst()));
         List<Element> made = new ArrayList<>(List.of(feed));
         units.forEach(unit -> made.add(unit.withFeed(Optional.of(feed.id()))));
         return Offer.adding("Add " + feed.name(), Names.listed(units.stream().map(Pdu::name).toList()) + " on " + feed.name(), made);

@@ -30,6 +30,7 @@ import org.quorate.model.Machine;
 import org.quorate.model.Network;
 import org.quorate.model.Note;
 import org.quorate.model.Pdu;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
@@ -85,12 +86,8 @@ public final class Relocation {
     /// What an element stands in, if anything; empty for one that is not put anywhere.
     private Optional<Optional<ElementId>> home(ElementId id) {
         return draft.topology().find(id).flatMap(element -> switch (element) {
-            case Rack rack -> Optional.of(rack.site());
-            case PowerFeed feed -> Optional.of(feed.site());
-            case Pdu pdu -> Optional.of(pdu.rack());
-            case Equipment equipment -> Optional.of(equipment.place());
-            case QuorumDevice device -> Optional.of(device.place());
-            case VirtualMachine vm when !draft.role(vm).isManaged() -> Optional.of(vm.place());
+            case VirtualMachine vm when draft.role(vm).isManaged() -> Optional.empty();
+            case Rack _, PowerFeed _, Pdu _, Equipment _, QuorumDevice _, VirtualMachine _ -> Optional.of(PlaceTree.place(element));
             default -> Optional.empty();
         });
     }

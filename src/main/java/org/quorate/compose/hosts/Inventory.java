@@ -21,8 +21,10 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Elements;
 import org.quorate.model.Host;
 import org.quorate.model.Machine;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
+import org.quorate.model.Site;
 import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
 
@@ -132,6 +134,11 @@ final class Inventory {
 
     <E extends Element> Optional<E> find(Optional<ElementId> id, Class<E> type) {
         return id.filter(each -> !removed.contains(each)).map(elements::get).filter(type::isInstance).map(type::cast);
+    }
+
+    Optional<Site> site(Optional<ElementId> place) {
+        PlaceTree places = new PlaceTree(id -> find(Optional.of(id), Element.class));
+        return find(place.flatMap(places::site), Site.class);
     }
 
     /// Prefers the exact name to one in another letter case.

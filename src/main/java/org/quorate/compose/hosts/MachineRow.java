@@ -77,8 +77,9 @@ record MachineRow(Inventory inventory, MachineKind kind, ElementId id) {
         return inventory.find(place(), Rack.class);
     }
 
+    /// Empty for a quorum device on a machine, because the row of that machine has the site.
     Optional<Site> site() {
-        return inventory.find(rack().flatMap(Rack::site).or(this::place), Site.class);
+        return inventory.find(place(), Machine.class).isPresent() ? Optional.empty() : inventory.site(place());
     }
 
     Optional<PowerSupply> supply(int index) {

@@ -76,14 +76,10 @@ public final class SwitchWriter {
 
     /// The names of the sites of two switches, if they differ and have no site link; otherwise empty.
     public List<String> unlinkedSites(String one, String other) {
-        List<Site> sites = Stream.of(one, other).flatMap(name -> site(provide(name)).stream()).distinct().toList();
+        List<Site> sites = Stream.of(one, other).flatMap(name -> inventory.site(provide(name).place()).stream()).distinct().toList();
         List<ElementId> ids = sites.stream().map(Site::id).toList();
         boolean isLinked = inventory.all(SiteLink.class).anyMatch(link -> ids.contains(link.from()) && ids.contains(link.to()));
         return sites.size() < 2 || isLinked ? List.of() : sites.stream().map(Site::name).sorted().toList();
-    }
-
-    private Optional<Site> site(Switch device) {
-        return inventory.find(inventory.find(device.place(), Rack.class).flatMap(Rack::site).or(device::place), Site.class);
     }
 
     public Design design() {

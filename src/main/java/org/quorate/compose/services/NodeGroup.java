@@ -10,16 +10,15 @@ import org.quorate.model.CibRule;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
-import org.quorate.model.Host;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.LocationConstraint.Named;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.Rack;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
 import org.quorate.model.Site;
 import org.quorate.model.Term;
 import org.quorate.model.Topology;
-import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;
 import org.quorate.text.Titles;
 
@@ -49,12 +48,7 @@ public record NodeGroup(String title, List<String> nodes, Optional<Node.Kind> ki
     }
 
     private static boolean isIn(Optional<ElementId> id, Element place, Topology topology) {
-        return id.equals(Optional.of(place.id())) || switch (id.flatMap(topology::find).orElse(null)) {
-            case VirtualMachine vm -> isIn(vm.place(), place, topology);
-            case Host host -> isIn(host.place(), place, topology);
-            case Rack rack -> isIn(rack.site(), place, topology);
-            case null, default -> false;
-        };
+        return id.isPresent() && PlaceTree.of(topology).isIn(id.get(), place.id());
     }
 
     /// Allows the resources on these nodes only, in place of an earlier group or node list. Bans, other rules and the scores of these

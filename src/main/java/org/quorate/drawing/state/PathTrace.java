@@ -13,11 +13,12 @@ import org.quorate.analysis.PortSwitches;
 import org.quorate.analysis.Route;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.Machine;
 import org.quorate.model.Network;
-import org.quorate.model.Pdu;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.Port;
+import org.quorate.model.Ports;
 import org.quorate.model.Rack;
-import org.quorate.model.SharedStorage;
 import org.quorate.model.Site;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
@@ -100,11 +101,8 @@ public record PathTrace(List<Stop> stops, Route.Status status, String reason) {
             if (part.aspect() == Part.Aspect.CONTROLLER) {
                 return Optional.of(part);
             }
-            List<Port> ports = switch (facts.topology().find(part.element()).orElse(null)) {
-                case SharedStorage storage -> storage.ports();
-                case Pdu pdu -> pdu.port().stream().toList();
-                case null, default -> List.of();
-            };
+            List<Port> ports = facts.topology().find(part.element()).filter(owner -> !(owner instanceof Machine)).map(Ports::of)
+                    .orElse(List.of());
             for (int i = 0; i < ports.size(); i++) {
                 if (ports.get(i).network().equals(attachment.network()) && ports.get(i).through().equals(attachment.through())) {
                     return Optional.of(Part.port(part.element(), i + 1));
@@ -122,15 +120,12 @@ public record PathTrace(List<Stop> stops, Route.Status status, String reason) {
 
     /// A chain can list site links after the switches beyond them. This moves them before the first such switch.
     private static List<Part> inCableOrder(List<Part> chain, NetworkPath.End near, Facts facts) {
+        PlaceTree places = PlaceTree.of(facts.topology());
         Predicate<Part> isLink = part -> facts.topology().find(part.element(), SiteLink.class).isPresent();
         Predicate<Part> isBeyond = part -> facts.topology().find(part.element(), Switch.class).isPresent()
-                && site(part, facts).isPresent() && !site(part, facts).equals(near.endpoint().site());
+                && places.site(part.element()).isPresent() && !places.site(part.element()).equals(near.endpoint().site());
         List<Part> before = chain.stream().takeWhile(isBeyond.negate()).toList();
         return before.stream().anyMatch(isLink) ? chain
                 : Stream.of(before, chain.stream().filter(isLink).toList(), chain).flatMap(List::stream).distinct().toList();
-    }
-
-    private static Optional<ElementId> site(Part part, Facts facts) {
-        return facts.endpoints().of(part).site();
     }
 }

@@ -16,10 +16,9 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
-import org.quorate.model.Host;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.Rack;
 import org.quorate.model.Site;
-import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
 
 /// The structure of the Cluster view before positions are computed.
@@ -80,11 +79,8 @@ public record ClusterOutline(List<List<Column>> rows, List<NodeBox> notConnected
     }
 
     private static Stream<Element> around(Facts facts, ElementId machine) {
-        Topology topology = facts.topology();
-        ElementId host = topology.find(machine, VirtualMachine.class).flatMap(VirtualMachine::place).orElse(machine);
-        Optional<ElementId> place = topology.find(host, Host.class).flatMap(Host::place)
-                .or(() -> topology.find(host, Site.class).map(Site::id));
-        return Stream.of(place, topology.find(place, Rack.class).flatMap(Rack::site)).flatMap(id -> id.flatMap(topology::find).stream());
+        List<Element> places = facts.topology().find(machine).map(PlaceTree.of(facts.topology())::around).orElse(List.of());
+        return places.stream().filter(place -> place instanceof Rack || place instanceof Site);
     }
 
     /// Uses as few rows as possible. A row ends between two places if it can, and else where the rows become equally long.

@@ -12,10 +12,8 @@ import org.quorate.analysis.Part;
 import org.quorate.analysis.Votes;
 import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
-import org.quorate.model.Host;
-import org.quorate.model.Rack;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.SiteLink;
-import org.quorate.model.VirtualMachine;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.text.Count;
 
@@ -116,10 +114,8 @@ public record ClusterRows(Facts facts) {
     }
 
     private boolean isIn(Optional<ElementId> element, List<ElementId> places) {
-        Optional<ElementId> host = facts.topology().find(element, VirtualMachine.class).flatMap(VirtualMachine::place).or(() -> element);
-        Optional<ElementId> rack = facts.topology().find(host, Host.class).flatMap(Host::place).or(() -> host);
-        Optional<ElementId> site = facts.topology().find(rack, Rack.class).flatMap(Rack::site);
-        return Stream.of(host, rack, site).flatMap(Optional::stream).anyMatch(places::contains);
+        PlaceTree tree = PlaceTree.of(facts.topology());
+        return element.isPresent() && places.stream().anyMatch(place -> tree.isIn(element.get(), place));
     }
 
     private Entry fencing(FencingOutcome outcome) {

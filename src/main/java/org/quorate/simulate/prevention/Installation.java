@@ -8,20 +8,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.quorate.analysis.Part;
 import org.quorate.analysis.PortSwitches;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Equipment;
 import org.quorate.model.Host;
-import org.quorate.model.Machine;
 import org.quorate.model.NaturalId;
 import org.quorate.model.Pdu;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.Port;
+import org.quorate.model.Ports;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.PowerSupply;
 import org.quorate.model.Rack;
-import org.quorate.model.SharedStorage;
 import org.quorate.model.Site;
 import org.quorate.model.Switch;
 import org.quorate.model.edit.Edit;
@@ -33,7 +32,7 @@ record Installation(Trouble trouble) {
     private static final int MOST_PLACES = 3;
 
     Optional<ElementId> site(Optional<ElementId> object) {
-        return object.flatMap(id -> trouble.facts().endpoints().of(Part.of(id)).site());
+        return object.flatMap(PlaceTree.of(trouble.facts().topology())::site);
     }
 
     /// Returns one other working rack in each site, or the site itself if it has no racks. Those with the most hosts come first.
@@ -82,7 +81,7 @@ record Installation(Trouble trouble) {
     /// Puts an object in an existing place, and connects it to the power and the switches there.
     Installed installed(Equipment equipment, Optional<ElementId> place) {
         Installed powered = powered(equipment, place, site(place));
-        return new Installed((Equipment) withPorts(powered.equipment(), reconnected(ports(equipment), place)), powered.feeds());
+        return new Installed((Equipment) Ports.with(powered.equipment(), reconnected(Ports.of(equipment), place)), powered.feeds());
     }
 
     /// Puts an object in a place, with as many supplies as it has, but without outlets. Sources that it does not use yet come first.
@@ -168,21 +167,5 @@ record Installation(Trouble trouble) {
 
     static List<Port> withoutAddresses(List<Port> ports) {
         return ports.stream().map(port -> new Port(port.network(), port.through(), Optional.empty())).toList();
-    }
-
-    static List<Port> ports(Element element) {
-        return switch (element) {
-            case Machine machine -> machine.ports();
-            case SharedStorage storage -> storage.ports();
-            default -> List.of();
-        };
-    }
-
-    static Element withPorts(Element element, List<Port> ports) {
-        return switch (element) {
-            case Machine machine -> machine.withPorts(ports);
-            case SharedStorage storage -> storage.withPorts(ports);
-            default -> element;
-        };
     }
 }

@@ -10,6 +10,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Equipment;
 import org.quorate.model.Network;
 import org.quorate.model.Port;
+import org.quorate.model.Ports;
 import org.quorate.model.Switch;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.prevention.Candidate.Effort;
@@ -44,12 +45,12 @@ final class MoveCable implements Countermeasure {
         }
         List<Element> changed = new ArrayList<>();
         for (Equipment owner : trouble.facts().topology().all(Equipment.class).filter(each -> trouble.outage().works(each.id())).toList()) {
-            List<Port> ports = new ArrayList<>(Installation.ports(owner));
+            List<Port> ports = new ArrayList<>(Ports.of(owner));
             List<Port> redundant = redundantPorts(ports, network.id(), trouble.facts().links());
             Optional<Port> last = redundant.reversed().stream().filter(port -> port.network().equals(network.id())).findFirst();
             if (redundant.size() > 1 && last.isPresent() && redundant.stream().allMatch(port -> isOn(failed, port))) {
                 ports.set(ports.lastIndexOf(last.get()), new Port(network.id(), target.map(Switch::id), last.get().address()));
-                changed.add(Installation.withPorts(owner, ports));
+                changed.add(Ports.with(owner, ports));
             }
         }
         if (changed.isEmpty()) {

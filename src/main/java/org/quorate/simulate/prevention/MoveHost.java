@@ -12,6 +12,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Pdu;
 import org.quorate.model.PhysicalElement;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.PowerSupply;
 import org.quorate.model.Rack;
@@ -48,7 +49,7 @@ final class MoveHost implements Countermeasure {
 
     private static Stream<Destination> places(Host host, Trouble trouble) {
         Optional<Rack> rack = trouble.topology().find(host.place(), Rack.class);
-        Optional<ElementId> site = rack.isPresent() ? rack.flatMap(Rack::site) : host.place();
+        Optional<ElementId> site = PlaceTree.of(trouble.topology()).site(host);
         Stream<Destination> drawn = emptiest(rack.isPresent() ? Rack.class : Site.class, trouble);
         if (!trouble.works(site)) {
             return Stream.concat(drawn, Stream.of(Destination.newSite("new-site", rack.isPresent(), trouble)));

@@ -11,6 +11,7 @@ import org.quorate.model.Equipment;
 import org.quorate.model.Host;
 import org.quorate.model.Machine;
 import org.quorate.model.ManagementController;
+import org.quorate.model.Ports;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Rack;
@@ -35,7 +36,7 @@ final class NeededHardware {
             new Item("host", "hosts", Host.class),
             new Item("array", "arrays", SharedStorage.class), new Item("switch", "switches", Switch.class),
             new Item("site link", "site links", SiteLink.class), new Item("power feed", "power feeds", PowerFeed.class),
-            new Item("port", "ports", topology -> topology.all(Equipment.class).mapToLong(each -> Installation.ports(each).size()).sum()),
+            new Item("port", "ports", topology -> topology.all(Equipment.class).mapToLong(each -> Ports.of(each).size()).sum()),
             new Item("uplink", "uplinks", topology -> topology.all(Switch.class).mapToLong(each -> each.uplinks().size()).sum()),
             new Item("power connection", "power connections", NeededHardware::powerConnections),
             new Item("watchdog", "watchdogs", topology -> topology.all(Host.class).filter(host -> host.watchdog().isPresent()).count()));

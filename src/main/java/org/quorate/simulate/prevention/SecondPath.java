@@ -10,8 +10,10 @@ import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
 import org.quorate.model.NaturalId;
+import org.quorate.model.Pdu;
 import org.quorate.model.PhysicalElement;
 import org.quorate.model.Port;
+import org.quorate.model.Ports;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
@@ -45,8 +47,8 @@ final class SecondPath implements Countermeasure {
         Machine owner = trouble.topology().find(failed.element(), Machine.class).orElseThrow();
         ElementId network = owner.ports().get(failed.number() - 1).network();
         List<Element> bonded = new ArrayList<>();
-        trouble.facts().topology().all(owner.getClass()).filter(machine -> portsOn(network, machine).size() == 1).forEach(machine -> {
-            Optional<ElementId> through = portsOn(network, machine).getFirst().through().map(first -> new Installation(trouble)
+        trouble.facts().topology().all(owner.getClass()).filter(machine -> Ports.on(machine, network).size() == 1).forEach(machine -> {
+            Optional<ElementId> through = Ports.on(machine, network).getFirst().through().map(first -> new Installation(trouble)
                     .switches(network, Optional.of(first)).stream().filter(other -> !other.equals(first)).findFirst().orElse(first));
             bonded.add(withMore(machine, List.of(new Port(network, through, Optional.empty()))));
         });
@@ -107,9 +109,9 @@ final class SecondPath implements Countermeasure {
             if (bonded instanceof Switch || site.isEmpty()) {
                 changed.add(bonded);
             } else if (site.equals(installation.site(second.place()))) {
-                List<Port> ports = new ArrayList<>(Installation.ports(cabled.find(bonded.id()).orElseThrow()));
+                List<Port> ports = new ArrayList<>(Ports.of(cabled.find(bonded.id()).orElseThrow()));
                 ports.replaceAll(port -> moves.test(port) ? new Port(port.network(), Optional.of(second.id()), port.address()) : port);
-                changed.add(Installation.withPorts(bonded, ports));
+                changed.add(Ports.with(bonded, ports));
             }
         }
         return changed;
@@ -118,8 +120,9 @@ final class SecondPath implements Countermeasure {
     /// Returns the objects that depend on the failed switch, each with ports or an uplink to the second one.
     private static List<Element> connected(Switch failed, Switch second, List<ElementId> networks, Trouble trouble) {
         List<Element> changed = new ArrayList<>();
-        trouble.facts().topology().all(PhysicalElement.class).forEach(element -> {
-            List<Port> added = networks.stream().filter(network -> dependsOn(failed, portsOn(network, element), trouble))
+        // A PDU cannot get a second port.
+        trouble.facts().topology().all(PhysicalElement.class).filter(element -> !(element instanceof Pdu)).forEach(element -> {
+            List<Port> added = networks.stream().filter(network -> dependsOn(failed, Ports.on(element, network), trouble))
                     .map(network -> new Port(network, Optional.of(second.id()), Optional.empty())).toList();
             if (!added.isEmpty()) {
                 changed.add(withMore(element, added));
@@ -136,13 +139,9 @@ final class SecondPath implements Countermeasure {
                 && ports.stream().noneMatch(port -> trouble.works(port.through()));
     }
 
-    private static List<Port> portsOn(ElementId network, Element element) {
-        return Installation.ports(element).stream().filter(port -> port.network().equals(network)).toList();
-    }
-
     /// Appends the ports, because scenarios and accepted risks refer to a port by its number.
     private static Element withMore(Element element, List<Port> added) {
-        return Installation.withPorts(element, Stream.concat(Installation.ports(element).stream(), added.stream()).toList());
+        return Ports.with(element, Stream.concat(Ports.of(element).stream(), added.stream()).toList());
     }
 
     private static String names(List<Element> elements) {
@@ -152,6 +151,6 @@ final class SecondPath implements Countermeasure {
     private static Candidate candidate(String label, Element shown, List<Element> changed, Trouble trouble) {
         Effort effort = changed.stream().allMatch(VirtualMachine.class::isInstance) ? Effort.OPTION : Effort.EQUIPMENT;
         Candidate candidate = new Candidate(new Installation(trouble).putting(label, changed), Optional.of(shown.id()), effort);
-        return changed.stream().allMatch(each -> Installation.ports(each).isEmpty()) ? candidate : candidate.withCaveat(BONDING);
+        return changed.stream().allMatch(each -> Ports.of(each).isEmpty()) ? candidate : candidate.withCaveat(BONDING);
     }
 }

@@ -15,11 +15,10 @@ import org.quorate.model.ManagementController;
 import org.quorate.model.Network;
 import org.quorate.model.Pdu;
 import org.quorate.model.PhysicalElement;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.Port;
-import org.quorate.model.PowerFeed;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
-import org.quorate.model.Rack;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
@@ -66,38 +65,21 @@ final class ErasedFacts {
     private static List<String> lost(Element earlier, Element later, Topology before) {
         List<String> lost = stated(earlier);
         stated(later).forEach(lost::remove);
-        if (place(later).filter(surroundings(earlier, before)::contains).isPresent()) {
+        if (PlaceTree.place(later).filter(surroundings(earlier, before)::contains).isPresent()) {
             lost.add("the exact location");
         }
         return lost;
     }
 
     /// Returns the places that contain the place of an object, such as the site of its rack.
-    private static Set<ElementId> surroundings(Element element, Topology topology) {
-        Set<ElementId> outer = new LinkedHashSet<>();
-        Optional<ElementId> next = place(element).flatMap(topology::find).flatMap(ErasedFacts::place);
-        while (next.isPresent() && outer.add(next.get())) {
-            next = next.flatMap(topology::find).flatMap(ErasedFacts::place);
-        }
-        return outer;
-    }
-
-    private static Optional<ElementId> place(Element element) {
-        return switch (element) {
-            case Equipment equipment -> equipment.place();
-            case VirtualMachine vm -> vm.place();
-            case Rack rack -> rack.site();
-            case Pdu pdu -> pdu.rack();
-            case PowerFeed feed -> feed.site();
-            case QuorumDevice device -> device.place();
-            default -> Optional.empty();
-        };
+    private static List<ElementId> surroundings(Element element, Topology topology) {
+        return PlaceTree.of(topology).around(element).stream().skip(1).map(Element::id).toList();
     }
 
     /// Returns one phrase for each value that an object states.
     private static List<String> stated(Element element) {
         List<String> facts = new ArrayList<>();
-        place(element).ifPresent(_ -> facts.add(LOCATION));
+        PlaceTree.place(element).ifPresent(_ -> facts.add(LOCATION));
         if (element instanceof Equipment equipment) {
             equipment.supplies().forEach(supply -> supply.source().ifPresent(_ -> facts.add(POWER)));
         }

@@ -24,6 +24,7 @@ import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
+import org.quorate.model.Ports;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
@@ -85,7 +86,7 @@ class CablePatternLawTest {
     }
 
     private static List<String> cables(Design design) {
-        return design.topology().elements().stream().flatMap(element -> CablingDraft.allPorts(element).stream()
+        return design.topology().elements().stream().flatMap(element -> Ports.all(element).stream()
                 .flatMap(port -> port.through().map(device -> element.id() + " " + port.network() + " " + device).stream())).toList();
     }
 
@@ -100,7 +101,7 @@ class CablePatternLawTest {
         for (Element element : topology.elements()) {
             List<ElementId> ends =
                     element instanceof Switch device ? Stream.concat(Stream.of(device.id()), device.uplinks().stream()).toList()
-                            : CablingDraft.allPorts(element).stream().flatMap(port -> port.through().stream()).toList();
+                            : Ports.all(element).stream().flatMap(port -> port.through().stream()).toList();
             DevicePlace.of(topology, element).site()
                     .ifPresent(site -> ends.forEach(end -> sitesBySwitch.computeIfAbsent(end, _ -> new HashSet<>()).add(site)));
         }

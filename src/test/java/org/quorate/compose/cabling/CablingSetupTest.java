@@ -23,6 +23,7 @@ import org.quorate.model.Host;
 import org.quorate.model.Network;
 import org.quorate.model.PhysicalElement;
 import org.quorate.model.Port;
+import org.quorate.model.Ports;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Topology;
 
@@ -50,7 +51,7 @@ class CablingSetupTest {
 
     private static List<String> ports(CablingResult result, String name) {
         Element device = result.design().topology().named(PhysicalElement.class, name).orElseThrow();
-        return CablingDraft.allPorts(device).stream().map(port -> port.network() + " " + port.through().map(ElementId::value).orElse("?")
+        return Ports.all(device).stream().map(port -> port.network() + " " + port.through().map(ElementId::value).orElse("?")
                 + port.address().map(address -> " " + address).orElse("")).toList();
     }
 
@@ -154,7 +155,7 @@ class CablingSetupTest {
         Design design = DesignFile.read(Path.of("samples", sample + ".yaml")).design();
 
         assertThat(cabled(design, row -> row).design()).isEqualTo(design);
-        assertThat(design.topology().elements().stream().flatMap(element -> CablingDraft.allPorts(element).stream()))
+        assertThat(design.topology().elements().stream().flatMap(element -> Ports.all(element).stream()))
                 .allMatch(port -> port.through().isPresent());
         assertThat(design.topology().all(SharedStorage.class))
                 .allMatch(array -> array.ports().stream().map(Port::through).distinct().count() == 2);

@@ -1,6 +1,5 @@
 package org.quorate.app.panel.inspector;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import javafx.scene.control.Label;
@@ -13,18 +12,11 @@ import org.quorate.app.widget.kind.Kinds;
 import org.quorate.app.widget.words.Summary;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
-import org.quorate.model.ElementId;
 import org.quorate.model.FencingLevel;
-import org.quorate.model.Host;
-import org.quorate.model.Pdu;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.Primitive;
-import org.quorate.model.QuorumDevice;
-import org.quorate.model.Rack;
-import org.quorate.model.SharedStorage;
-import org.quorate.model.Switch;
 import org.quorate.model.Term;
 import org.quorate.model.Topology;
-import org.quorate.model.VirtualMachine;
 import org.quorate.text.Count;
 
 /// The head of the inspector: a bar and an icon in the colour of the kind, the name, and where it stands.
@@ -84,26 +76,6 @@ final class InspectorHead extends HBox {
 
     /// from the inside outward
     private static List<String> places(Element element, Topology topology) {
-        List<String> places = new ArrayList<>();
-        Optional<Element> place = place(element, topology);
-        for (int depth = 0; place.isPresent() && depth < 4; depth++) {
-            places.add(place.get().name());
-            place = place(place.get(), topology);
-        }
-        return places;
-    }
-
-    private static Optional<Element> place(Element element, Topology topology) {
-        Optional<ElementId> id = switch (element) {
-            case Rack rack -> rack.site();
-            case Pdu pdu -> pdu.rack();
-            case Switch device -> device.place();
-            case Host host -> host.place();
-            case SharedStorage storage -> storage.place();
-            case VirtualMachine vm -> vm.place();
-            case QuorumDevice device -> device.place();
-            default -> Optional.empty();
-        };
-        return id.flatMap(topology::find);
+        return PlaceTree.of(topology).around(element).stream().map(Element::name).toList();
     }
 }

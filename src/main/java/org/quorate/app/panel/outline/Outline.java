@@ -36,6 +36,8 @@ import org.quorate.model.NvSet;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.OrderSetConstraint;
 import org.quorate.model.Pdu;
+import org.quorate.model.PhysicalElement;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
@@ -139,18 +141,11 @@ public final class Outline {
 
     private Optional<ElementId> container(Element element) {
         return switch (element) {
-            case Rack rack -> rack.site();
-            case PowerFeed feed -> feed.site();
-            case Pdu pdu -> pdu.rack();
-            case Switch device -> device.place();
-            case Host host -> host.place();
-            case SharedStorage storage -> storage.place();
-            case VirtualMachine vm -> vm.place();
+            case PhysicalElement _, QuorumDevice _ -> PlaceTree.place(element);
             case Primitive primitive -> parentOf(primitive.name());
             case Group group -> parentOf(group.name());
             case Bundle bundle -> parentOf(bundle.name());
-            case QuorumDevice device -> device.place();
-            case ClusterNode _, Site _, SiteLink _, Network _, Clone _, Template _, Constraint _, FencingLevel _, Tag _, AclRole _, AclTarget _,
+            case ClusterNode _, Clone _, Template _, Constraint _, FencingLevel _, Tag _, AclRole _, AclTarget _,
                  AclGroup _, Alert _, RemoteNodeEntry _, Unmodelled _, Note _ -> Optional.empty();
         };
     }
