@@ -9,9 +9,12 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -24,6 +27,9 @@ import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -136,42 +142,92 @@ class ArchitectureTest {
             .orShould().callConstructorWhere(target(owner(assignableTo(Topology.class).or(assignableTo(Design.class)))))
             .because("only Design.of and the with methods keep the target versions");
 
-    @ArchTest
-    static final ArchRule NO_CYCLES = slices().matching("org.quorate.(*)..").should().beFreeOfCycles();
+    /// Quorate itself, the JDK and the null annotations
+    private static final Pattern FREE_FOR_ALL = Pattern.compile("(org\\.quorate|javax?|org\\.w3c|org\\.xml|org\\.jspecify)(\\..*)?");
+
+    /// The packages that may use each library. `..` includes the sub-packages.
+    private static final Map<String, List<String>> USERS_OF_LIBRARIES = Map.ofEntries(
+            entry("javafx", List.of("app..")),
+            entry("com.sun.glass", List.of("app")),
+            entry("atlantafx", List.of("app..")),
+            entry("org.controlsfx", List.of("app..")),
+            entry("impl.org.controlsfx", List.of("app.widget.control")),
+            entry("org.kordamp.ikonli", List.of("app..")),
+            entry("org.fxmisc", List.of("app.mode.compare", "app.panel.preview")),
+            entry("org.reactfx", List.of("app.mode.compare", "app.panel.preview")),
+            entry("picocli", List.of("cli", "cli.output")),
+            entry("jakarta.xml.bind", List.of("cib")),
+            entry("com.fasterxml.jackson", List.of("agents", "cli", "cli.output", "designfile", "importing.pcs")),
+            entry("org.yaml.snakeyaml", List.of("designfile.yaml", "importing.ansible")),
+            entry("org.jgrapht", List.of("analysis", "rules.resources", "simulate.goal.search", "simulate.schedule")),
+            entry("org.eclipse.elk", List.of("layout", "layout.services")),
+            entry("org.eclipse.emf", List.of("layout", "layout.services")),
+            entry("com.google.common", List.of("address", "export.pcs", "importing.source", "report")),
+            entry("org.apache.commons.compress", List.of("importing.source", "spreadsheet")),
+            entry("org.apache.commons.csv", List.of("cli.output", "spreadsheet")),
+            entry("org.apache.commons.io", List.of("importing.ansible", "spreadsheet")),
+            entry("org.dhatim.fastexcel", List.of("spreadsheet")),
+            entry("com.openhtmltopdf", List.of("export.picture")),
+            entry("org.apache.pdfbox", List.of("export.picture")),
+            entry("org.apache.fontbox", List.of("export.picture")),
+            entry("de.rototor.pdfbox", List.of("export.picture")));
 
     @ArchTest
-    static final ArchRule NO_CYCLES_IN_EXPORT = slices().matching("org.quorate.(**)").that(DescribedPredicate.describe(
-            "are export or its subpackages", slice -> slice.getNamePart(1).startsWith("export"))).should().beFreeOfCycles();
+    static void eachLibraryIsUsedOnlyByItsPackages(JavaClasses classes) {
+        Set<String> forbidden = new TreeSet<>();
+        for (JavaClass user : classes) {
+            for (Dependency dependency : user.getDirectDependenciesFromSelf()) {
+                String used = dependency.getTargetClass().getBaseComponentType().getPackageName();
+                if (!FREE_FOR_ALL.matcher(used).matches() && !mayUse(user, used)) {
+                    forbidden.add(user.getName() + " uses " + used);
+                }
+            }
+        }
+        assertThat(forbidden).as("uses that USERS_OF_LIBRARIES does not list").isEmpty();
+    }
+
+    private static boolean mayUse(JavaClass user, String used) {
+        for (Map.Entry<String, List<String>> library : USERS_OF_LIBRARIES.entrySet()) {
+            if ((used + ".").startsWith(library.getKey() + ".")) {
+                return library.getValue().stream().anyMatch(allowed -> resideInAPackage("org.quorate." + allowed).test(user));
+            }
+        }
+        return false;
+    }
+
+    @ArchTest
+    static final ArchRule NO_CYCLES_AT_THE_TOP = slices().matching("org.quorate.(*)..").should().beFreeOfCycles();
+
+    /// The released class `Rules` lists the catalogues of the sub-packages of `rules`, which use their parent.
+    @ArchTest
+    static final ArchRule NO_CYCLES = slices().matching("org.quorate.(**)")
+            .that(DescribedPredicate.describe("are not below rules", slice -> !slice.getNamePart(1).startsWith("rules.")))
+            .should().beFreeOfCycles();
+
+    /// Every type that `Facts` returns would become part of the rule API.
+    @ArchTest
+    static void theRuleApiHasOnlyReleasedTypes(JavaClasses classes) throws IOException {
+        List<String> released = Files.readAllLines(Path.of("src/test/resources/releases/19871cd6/rule-api/types.txt"));
+
+        assertThat(RuleApi.types(classes)).as("see \"Add a fact\" in CONTRIBUTING.md").containsExactlyInAnyOrderElementsOf(released);
+    }
+
+    @Test
+    void newFactsGoIntoSubPackagesOfAnalysis() throws IOException {
+        try (Stream<Path> entries = Files.list(Path.of("src/main/java/org/quorate/analysis"))) {
+            assertThat(entries.filter(Files::isRegularFile).count()).as("files in analysis itself").isLessThanOrEqualTo(155);
+        }
+    }
 
     @ArchTest
     static final ArchRule ONE_TYPE_OF_ADDRESS = noClasses().that().resideOutsideOfPackage("org.quorate.address")
             .should().dependOnClassesThat().areAssignableTo(InetAddress.class);
 
     @ArchTest
-    static final ArchRule NO_CYCLES_IN_WHAT_IF = slices().matching("org.quorate.app.mode.whatif.(*)..").should().beFreeOfCycles();
-
-    @ArchTest
-    static final ArchRule NO_CYCLES_IN_THE_INSPECTOR = slices().matching("org.quorate.app.panel.inspector.(*)..").should().beFreeOfCycles();
-
-    @ArchTest
-    static final ArchRule OUTPUT_USES_NO_COMMAND = noClasses().that().resideInAPackage("org.quorate.cli.output")
-            .should().dependOnClassesThat().resideInAPackage("org.quorate.cli");
-
-    @ArchTest
     static final ArchRule MODEL_NEEDS_ONLY_THE_JDK = noClasses().that().resideInAPackage("org.quorate.model..")
             .should().dependOnClassesThat().resideOutsideOfPackages("org.quorate.model..", "org.quorate.text..", "org.quorate.address..",
                     "java..", "org.jspecify..")
             .because("everything else depends on it");
-
-    @ArchTest
-    static final ArchRule JAVAFX_ONLY_IN_THE_WINDOW = noClasses().that().resideOutsideOfPackage("org.quorate.app..")
-            .should().dependOnClassesThat().resideInAnyPackage("javafx..", "org.controlsfx..", "org.kordamp..", "atlantafx..", "org.fxmisc..")
-            .because("the command starts without it");
-
-    @ArchTest
-    static final ArchRule ONE_HOME_FOR_EACH_LIBRARY = noClasses().that().resideOutsideOfPackages("org.quorate.agents..", "org.quorate.cib..", "org.quorate.designfile..", "org.quorate.importing..",
-                    "org.quorate.cli..", "org.quorate.analysis..", "org.quorate.layout..", "org.quorate.app..", "org.quorate.rules..", "org.quorate.simulate..")
-            .should().dependOnClassesThat().resideInAnyPackage("jakarta.xml.bind..", "com.fasterxml..", "org.yaml..", "org.jgrapht..", "picocli..");
 
     @ArchTest
     static final ArchRule ONLY_COMMANDS_PRINT = noClasses().that().resideOutsideOfPackage("org.quorate.cli..").and().haveNameNotMatching("org.quorate.app.Screenshot.*")
@@ -252,11 +308,25 @@ class ArchitectureTest {
 
     @ArchTest
     static void aPredictionStageUsesOnlyEarlierStages(JavaClasses classes) {
-        List<String> stages = Stream.of(".event", ".state", ".outage", ".membership", ".reach", ".fencing", ".placement", ".timeline", "", ".impact", ".playback")
-                .map("org.quorate.simulate.whatif"::concat).toList();
-        for (int next = 1; next < stages.size(); next++) {
-            noClasses().that().resideInAPackage(stages.get(next - 1)).should().dependOnClassesThat()
-                    .resideInAnyPackage(stages.subList(next, stages.size()).toArray(String[]::new)).check(classes);
+        usesOnlyEarlier(classes, "simulate.whatif",
+                ".event", ".state", ".outage", ".membership", ".reach", ".fencing", ".placement", ".timeline", "", ".impact", ".playback");
+    }
+
+    @ArchTest
+    static void aPackageOfTheDrawingUsesOnlyEarlierOnes(JavaClasses classes) {
+        usesOnlyEarlier(classes, "drawing", ".shape", ".state", ".scene", ".look", ".link", "");
+    }
+
+    @ArchTest
+    static void theResultsOfGoalsUseNeitherTheSearchNorTheCauses(JavaClasses classes) {
+        usesOnlyEarlier(classes, "simulate.goal", "", ".search", ".cause");
+    }
+
+    private static void usesOnlyEarlier(JavaClasses classes, String parent, String... suffixes) {
+        List<String> packages = Stream.of(suffixes).map(("org.quorate." + parent)::concat).toList();
+        for (int next = 1; next < packages.size(); next++) {
+            noClasses().that().resideInAPackage(packages.get(next - 1)).should().dependOnClassesThat()
+                    .resideInAnyPackage(packages.subList(next, packages.size()).toArray(String[]::new)).check(classes);
         }
     }
 }
