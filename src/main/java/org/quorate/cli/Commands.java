@@ -48,11 +48,6 @@ public final class Commands {
     private final Streams streams;
     private final Progress progress;
 
-    /// Keeps nothing of its own.
-    Commands(Streams streams) {
-        this(streams, new Progress(Optional.empty()));
-    }
-
     /// @param progress in the lessons
     Commands(Streams streams, Progress progress) {
         this.streams = streams;

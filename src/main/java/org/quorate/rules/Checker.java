@@ -312,10 +312,6 @@ public final class Checker {
     }
 
     /// What some of the rules find, in no particular order.
-    List<Finding> findings(Design design, Set<String> only) {
-        return findings(design, Facts.of(design.topology()), only);
-    }
-
     List<Finding> findings(Design written, Facts plain, Set<String> only) {
         Design design = described(written);
         Facts facts = described(written, plain);

@@ -42,11 +42,6 @@ public final class Fixer {
     /// remedy, if there is just one. An unsafe fix is never applied.
     ///
     /// @param only ids of the rules whose findings are to be fixed; empty: all
-    public Fixed fix(Design design, List<String> only) {
-        return fix(DesignCheck.of(checker, design), only);
-    }
-
-    /// The same for a design that may have a cluster status.
     public Fixed fix(CheckedDesign start, List<String> only) {
         Decision best = (finding, _) -> Optional.of(finding.fixes().getFirst())
                 .filter(fix -> !fix.choice() || !only.isEmpty() && finding.fixes().size() == 1);

@@ -144,7 +144,7 @@ class LabInTheWindowTest {
         window.interact(() -> {
             DesignerWindow second = window.another(new Stage(), (_, _) -> window.dialogs());
             second.show();
-            second.work().session().replace(plan.design(), true);
+            TestWindow.load(second.work().session(), plan.design());
             second.parts().area().frame().showRegions();
             second.parts().modes().whatIf().openStatus();
             second.parts().modes().whatIf().startLab(LabOffer.of(plan, Optional.empty(), List.of()), (_, _) -> lab);

@@ -195,6 +195,11 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
         return program.settings().get();
     }
 
+    /// Replaces the design of a session, as if it had been opened from a file.
+    public static void load(DesignSession session, Design design) {
+        session.replace(design, Optional.of(design), Optional.empty());
+    }
+
     public DesignSession session() {
         return window.work().session();
     }

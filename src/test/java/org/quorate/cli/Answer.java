@@ -63,7 +63,7 @@ public record Answer(int code, String out, String err) {
         Streams streams = new Streams(new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8), false).with(display);
-        int code = new Commands(streams).run(Arrays.stream(arguments).map(Answer::located).toArray(String[]::new));
+        int code = CommandsTest.commands(streams).run(Arrays.stream(arguments).map(Answer::located).toArray(String[]::new));
         return new Answer(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 

@@ -12,10 +12,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.RealTool;
 import org.quorate.cli.output.Streams;
+import org.quorate.lesson.Progress;
 
 /// The command's contract: what it prints, and how it ends.
 class CommandsTest {
@@ -28,6 +30,11 @@ class CommandsTest {
     record Outcome(int code, String out, String err) {
     }
 
+    /// Creates the commands without a file for the progress in lessons.
+    static Commands commands(Streams streams) {
+        return new Commands(streams, new Progress(Optional.empty()));
+    }
+
     static Outcome run(String... arguments) {
         return runWith("", arguments);
     }
@@ -37,7 +44,7 @@ class CommandsTest {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Streams streams = new Streams(new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
                 new PrintStream(out, true, StandardCharsets.UTF_8), new PrintStream(err, true, StandardCharsets.UTF_8), false);
-        int code = new Commands(streams).run(arguments);
+        int code = commands(streams).run(arguments);
         return new Outcome(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 
@@ -58,14 +65,15 @@ class CommandsTest {
 
     @Test
     void everyNameIsASubcommand() {
-        assertThat(new Commands(Streams.standard()).commandLine(Commands.names()).getSubcommands().keySet()).containsExactlyInAnyOrderElementsOf(Commands.names());
+        assertThat(commands(Streams.standard()).commandLine(Commands.names()).getSubcommands().keySet())
+                .containsExactlyInAnyOrderElementsOf(Commands.names());
     }
 
     @Test
     void theLaunchersRehearsalRunsEachCommandToItsEnd() throws IOException {
         assertThat(Files.readString(Path.of("packaging/source-tree.bash"))).contains(Rehearsal.class.getName() + " ");
         Streams streams = new Streams(new ByteArrayInputStream(new byte[0]), new PrintStream(new ByteArrayOutputStream()), new PrintStream(new ByteArrayOutputStream()), false);
-        assertThat(Rehearsal.run(new Commands(streams), List.of("src/test/resources/fixed-designs/three-node-remotes-guests.yaml", "samples/review-me"))).containsExactly(0, 1, 0, 0, 0, 0, 0);
+        assertThat(Rehearsal.run(commands(streams), List.of("src/test/resources/fixed-designs/three-node-remotes-guests.yaml", "samples/review-me"))).containsExactly(0, 1, 0, 0, 0, 0, 0);
     }
 
     @Test

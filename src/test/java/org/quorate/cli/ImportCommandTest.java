@@ -68,7 +68,7 @@ class ImportCommandTest {
     void aTerminalSeesHowFarALargeFileIsRead() throws IOException {
         ByteArrayOutputStream screen = new ByteArrayOutputStream();
         PrintStream terminal = new PrintStream(screen, true, StandardCharsets.UTF_8);
-        new Commands(new Streams(InputStream.nullInputStream(), terminal, terminal, true))
+        CommandsTest.commands(new Streams(InputStream.nullInputStream(), terminal, terminal, true))
                 .run("import", file("<configuration>" + " ".repeat(2 << 20) + "</configuration>"), "-o", "-");
 
         assertThat(screen.toString(StandardCharsets.UTF_8)).contains("\rreading: 100 %");

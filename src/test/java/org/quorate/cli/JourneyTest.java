@@ -65,7 +65,7 @@ class JourneyTest {
     }
 
     private static int run(String... arguments) {
-        return new Commands(new Streams(new ByteArrayInputStream(new byte[0]), new PrintStream(new ByteArrayOutputStream()),
+        return CommandsTest.commands(new Streams(new ByteArrayInputStream(new byte[0]), new PrintStream(new ByteArrayOutputStream()),
                 new PrintStream(new ByteArrayOutputStream()), false)).run(arguments);
     }
 }

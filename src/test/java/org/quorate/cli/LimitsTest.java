@@ -142,7 +142,7 @@ class LimitsTest {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PrintStream print = new PrintStream(said, true, StandardCharsets.UTF_8);
 
-        assertThat(new Commands(new Streams(failing, print, print, false)).run("check", "-")).isEqualTo(70);
+        assertThat(CommandsTest.commands(new Streams(failing, print, print, false)).run("check", "-")).isEqualTo(70);
         assertOneLineNamesALog(said, error);
     }
 

@@ -36,7 +36,7 @@ class OutletTest {
         Streams streams = new Streams(InputStream.nullInputStream(), new PrintStream(new Outlet(full), true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8), false);
 
-        assertThat(new Commands(streams).run("export", SAMPLE, "--format", "cib")).isEqualTo(code);
+        assertThat(CommandsTest.commands(streams).run("export", SAMPLE, "--format", "cib")).isEqualTo(code);
         assertThat(err.toString(StandardCharsets.UTF_8).contains("could not be written completely")).isEqualTo(code != 0);
     }
 

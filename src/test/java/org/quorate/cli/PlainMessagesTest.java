@@ -28,7 +28,7 @@ class PlainMessagesTest {
     @Test
     void everyTypedOptionSaysHowToWriteItsValue() {
         List<List<String>> calls = new ArrayList<>();
-        collect(new Commands(Streams.standard()).whole(), List.of(), calls);
+        collect(CommandsTest.commands(Streams.standard()).whole(), List.of(), calls);
         assertThat(calls).hasSizeGreaterThan(40);
         SoftAssertions softly = new SoftAssertions();
         for (List<String> call : calls) {

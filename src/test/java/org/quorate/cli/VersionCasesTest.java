@@ -26,7 +26,7 @@ import org.quorate.importing.NamedText;
 import org.quorate.model.Design;
 import org.quorate.model.Distribution;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Fixer;
+import org.quorate.rules.Fixes;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.Rules;
 
@@ -119,7 +119,7 @@ class VersionCasesTest {
         assertThat(Facts.of(design.topology()).fencing().isEnabled()).isEqualTo(isEnabled);
         assertThat(findings(design, "OPS-02")).hasSize(1);
         assertThat(new CibExporter().export(design, ExportOptions.DEFAULT).text()).containsOnlyOnce("name=\"stonith-enabled");
-        Design fixed = new Fixer(new Checker(Rules.standard())).fix(design, List.of("FEN-01", "OPS-02")).design();
+        Design fixed = Fixes.apply(design, List.of("FEN-01", "OPS-02")).design();
         assertThat(fixed.topology().cluster().property("stonith-enabled")).contains("true");
     }
 

@@ -16,6 +16,7 @@ import org.quorate.rules.Checker;
 import org.quorate.rules.Correction;
 import org.quorate.rules.DesignCheck;
 import org.quorate.rules.Fixer;
+import org.quorate.rules.Fixes;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.Rule;
@@ -78,7 +79,7 @@ class FindingIdTest {
         Design design = Designs.cluster().nodes(2).resource("A").operation("A", "start", "0").operation("A", "start", "0")
                 .operation("A", "stop", "0").operation("A", "stop", "0").design();
 
-        assertThat(new Fixer(new Checker(Rules.standard())).fix(design, List.of("RES-12")).applied()).hasSize(2);
+        assertThat(Fixes.apply(design, List.of("RES-12")).applied()).hasSize(2);
     }
 
     @Test

@@ -26,7 +26,7 @@ class FixerTest {
                 .colocation("A", "B", "0").location("B", "node1", "50").design();
         String[] rules = {"NET-11", "RES-34", "RES-42"};
 
-        Fixer.Fixed fixed = fixer.fix(design, List.of());
+        Fixer.Fixed fixed = Fixes.apply(design, List.of());
 
         assertThat(fixed.applied()).extracting(correction -> correction.finding().rule()).doesNotContain(rules);
         assertThat(fixed.open()).extracting(Finding::rule).contains(rules);
@@ -36,7 +36,7 @@ class FixerTest {
     void encryptionIsKeptWhereTheTransportCannotCarryIt() {
         Designs udpu = Designs.cluster().nodes(3).links(1).transport("udpu").property("dc-version", "2.1.7-5.el9");
 
-        Design encrypted = fixer.fix(udpu.totem("crypto_cipher", "aes256").totem("crypto_hash", "sha256").design(), List.of()).design();
+        Design encrypted = Fixes.apply(udpu.totem("crypto_cipher", "aes256").totem("crypto_hash", "sha256").design(), List.of()).design();
         assertThat(encrypted.topology().cluster().corosync().transport()).isEmpty();
         assertThat(encrypted.topology().cluster().corosync().totem()).containsEntry("crypto_cipher", "aes256");
     }
@@ -47,14 +47,14 @@ class FixerTest {
                 <nodes><node id="1" uname="alder"/></nodes>
                 <resources><primitive id="web" class="ocf" provider="heartbeat" type="Dummy"><operations/></primitive></resources>""");
 
-        String exported = new CibExporter().export(fixer.fix(design, List.of("RES-24")).design(), ExportOptions.DEFAULT).text();
+        String exported = new CibExporter().export(Fixes.apply(design, List.of("RES-24")).design(), ExportOptions.DEFAULT).text();
 
         assertThat(exported).contains("monitor").containsOnlyOnce("<operations");
     }
 
     @Test
     void theNodesOfAnotherStackAreNotRenumberedUnasked() throws UnusableFileException {
-        Fixer.Fixed fixed = fixer.fix(imported("<nodes><node id=\"a\" uname=\"alder\"/></nodes><resources/>"), List.of());
+        Fixer.Fixed fixed = Fixes.apply(imported("<nodes><node id=\"a\" uname=\"alder\"/></nodes><resources/>"), List.of());
 
         assertThat(fixed.open()).extracting(Finding::rule).contains("NOD-02");
     }
@@ -65,7 +65,7 @@ class FixerTest {
                 .param("ip", "ip", "192.0.2.80").resource("web").order("ip", "web").location("web", "node2", "-INFINITY")
                 .location("ip", "node3", "-INFINITY").design();
 
-        Fixer.Fixed fixed = fixer.fix(design, List.of("RES-11"));
+        Fixer.Fixed fixed = Fixes.apply(design, List.of("RES-11"));
 
         assertThat(fixed.design()).isEqualTo(design);
         assertThat(fixed.unsafe().values()).singleElement().satisfies(prices -> assertThat(prices.getFirst().kind()).isEqualTo(Kind.GOAL));
@@ -89,7 +89,7 @@ class FixerTest {
         assertThat(asked.applied().getFirst().fix().choice()).isFalse();
         assertThat(asked.applied().getFirst().shown()).extracting(Finding::rule).contains("FEN-10");
 
-        Fixer.Fixed unasked = fixer.fix(design, only);
+        Fixer.Fixed unasked = Fixes.apply(design, only);
         assertThat(unasked.design()).isEqualTo(design);
         assertThat(unasked.open()).extracting(Finding::rule).containsExactly("FEN-09");
     }

@@ -134,7 +134,7 @@ final class RemedyLaw {
     static List<String> brokenInTurn(Design design) {
         List<String> broken = new ArrayList<>();
         Standing before = new Standing(design);
-        for (Correction step : new Fixer(CHECKER).fix(design, List.of()).applied()) {
+        for (Correction step : new Fixer(CHECKER).fix(DesignCheck.of(CHECKER, design), List.of()).applied()) {
             Standing after = new Standing(step.fix().edit().apply(before.design));
             broken(step.finding(), before, after, Optional.empty()).forEach(sentence -> broken.add(step.fix().label() + ": " + sentence));
             before = after;

@@ -21,11 +21,6 @@ public final class Actions {
     private final Map<Object, Predicate<Command>> limits = new HashMap<>();
     private Predicate<Command> preparation = _ -> true;
 
-    /// With the keys that the program comes with.
-    public Actions() {
-        this(new Keys(Map.of()));
-    }
-
     public Actions(Keys keys) {
         this.keys = keys;
     }

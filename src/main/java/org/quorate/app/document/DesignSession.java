@@ -174,14 +174,7 @@ public final class DesignSession {
         sayAssumed = say;
     }
 
-    /// Puts another design in the place of this one, with a history of its own.
-    ///
-    /// @param saved whether it is in a file; otherwise whatever it holds counts as unsaved
-    public void replace(Design opened, boolean saved) {
-        replace(opened, Optional.of(opened).filter(_ -> saved), Optional.empty());
-    }
-
-    /// The same with how its cluster stands.
+    /// Puts another design and its cluster status in the place of this one, with a history of its own.
     ///
     /// @param saved what was saved last; empty: nothing was, or it is not known
     public void replace(Design opened, Optional<Design> saved, Optional<XmlElement> now) {

@@ -45,11 +45,6 @@ public final class FenceAll {
                 .noneMatch(device -> device.agent() == FenceAgent.CONTROLLER && device.targets().contains(node.name()));
     }
 
-    /// The hosts that would get a device.
-    public List<Host> hosts() {
-        return hosts;
-    }
-
     /// The user of the devices there are. No address: only the user knows where a controller answers.
     public Access proposal() {
         DeviceLogin login = DeviceLogin.BMC.orAsIn(draft.topology(), FenceDevices.BMC_AGENT);

@@ -47,10 +47,6 @@ public record Font(Face face, Weight weight, double size) {
         return new Font(Face.TEXT, weight, size);
     }
 
-    public static Font mono(double size) {
-        return new Font(Face.MONO, Weight.REGULAR, size);
-    }
-
     public Font withSize(double newSize) {
         return new Font(face, weight, newSize);
     }

@@ -49,12 +49,8 @@ public final class History {
     /// Applies the edit. An edit that changes nothing leaves no step.
     ///
     /// @param now decides with the merge key whether the edit joins the step before it
+    /// @param accepted nothing happens unless it accepts the result
     /// @return whether something changed
-    public boolean commit(Edit edit, Instant now) {
-        return commit(edit, now, _ -> true);
-    }
-
-    /// The same, but nothing happens unless the result is accepted.
     public boolean commit(Edit edit, Instant now, Predicate<Design> accepted) {
         Design after = edit.apply(present);
         if (after.equals(present) || !accepted.test(after)) {

@@ -47,11 +47,6 @@ public record Partitioning(List<Partition> partitions, Set<String> left, boolean
         return of(List.of(partitions));
     }
 
-    /// The same with the next event hard on its heels, before `last_man_standing` adapts.
-    public Partitioning atOnce() {
-        return new Partitioning(partitions, left, false);
-    }
-
     /// The same while no node reaches qnetd.
     Partitioning withoutQnetd() {
         return new Partitioning(partitions.stream().map(each -> Partition.of(each.nodes(), false)).toList(), left, windowOver);

@@ -89,10 +89,6 @@ public final class ChangeGuard {
         return this;
     }
 
-    public boolean isSafe() {
-        return comparisons.stream().allMatch(comparison -> comparison.get().isEmpty());
-    }
-
     /// Runs all comparisons.
     public List<Price> prices() {
         return comparisons.stream().flatMap(comparison -> comparison.get().stream()).toList();

@@ -114,21 +114,6 @@ public final class CrmSimulate {
                 .findFirst().orElse("no reason given");
     }
 
-    /// A CIB as the installed version of Pacemaker would store it.
-    public Optional<String> upgraded(Path cib) throws Failure {
-        Path file = null;
-        try {
-            file = Files.createTempFile("quorate-", ".xml");
-            run(List.of("-x", cib.toString(), "-I", file.toString()));
-            String text = Files.readString(file);
-            return text.isBlank() ? Optional.empty() : Optional.of(text);
-        } catch (IOException failed) {
-            throw new Failure("Cannot write the temporary CIB for crm_simulate: " + failed.getMessage());
-        } finally {
-            delete(file);
-        }
-    }
-
     private String run(List<String> arguments) throws Failure {
         Path output = null;
         try {

@@ -150,11 +150,6 @@ public final class SchedulingProblem {
         return topology.withCluster(cluster.withProperties(properties));
     }
 
-    /// The problem of a CIB whose `<status>`, if it has one, is left aside.
-    public static SchedulingProblem of(XmlElement cib) {
-        return ProblemReading.fresh(cib, AgentDescriptions.bundled());
-    }
-
     /// Returns the scores that each item starts with in a state. The node type restricts only resources that are managed in that state.
     Table[] initialIn(ClusterState state) {
         for (Item item : items) {

@@ -37,10 +37,6 @@ public final class StatusReading {
     }
 
     /// The state that a CIB with a `<status>` describes, with the problem of its configuration.
-    public static ClusterState of(XmlElement cib) {
-        return of(cib, AgentDescriptions.bundled());
-    }
-
     static ClusterState of(XmlElement cib, AgentDescriptions agents) {
         ProblemReading.Past past = past(cib);
         StatusReading reading = new StatusReading(cib, past, agents);

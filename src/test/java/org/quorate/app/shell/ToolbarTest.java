@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Scene;
 import javafx.scene.control.MenuButton;
@@ -19,6 +20,7 @@ import org.quorate.app.Stages;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.Handler;
+import org.quorate.app.action.Keys;
 import org.quorate.app.widget.theme.Theme;
 import org.quorate.app.widget.theme.Themes;
 import org.testfx.api.FxRobot;
@@ -32,7 +34,7 @@ class ToolbarTest {
 
     private static final List<Command> VIEWS = List.of(Command.VIEW_HARDWARE, Command.VIEW_SERVICES);
 
-    private final Actions actions = new Actions();
+    private final Actions actions = new Actions(new Keys(Map.of()));
     private final List<Command> runs = new ArrayList<>();
     private Command overlay = Command.OVERLAY_NONE;
     private Command view = Command.VIEW_HARDWARE;

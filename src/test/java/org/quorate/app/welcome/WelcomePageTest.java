@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import javafx.application.Platform;
@@ -26,6 +27,7 @@ import org.quorate.app.Frames;
 import org.quorate.app.Stages;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
+import org.quorate.app.action.Keys;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.widget.theme.Theme;
 import org.quorate.model.Design;
@@ -50,7 +52,7 @@ class WelcomePageTest {
 
     @Start
     private void start(Stage stage) {
-        Actions actions = new Actions();
+        Actions actions = new Actions(new Keys(Map.of()));
         Arrays.stream(Command.values()).forEach(command -> actions.bind(command, () -> done.add(command.id())));
         portraits = new Portraits(folder.resolve("portraits"));
         Tasks tasks = new Tasks(Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().factory()), Platform::runLater);

@@ -21,7 +21,7 @@ class FenceAllTest {
 
     @Test
     void hosts_of_the_cluster_that_no_controller_fences_get_a_device_each() {
-        assertThat(fencing.hosts()).extracting(Host::name).containsExactly("node2", "remote1");
+        assertThat(fencing.addresses("10.0.9.20").keySet()).containsExactly("node2", "remote1");
         Design after = fencing.offer(new FenceAll.Access("10.0.9.20", "operator", "shared")).edit().apply(room);
         assertThat(get(after, Primitive.class, "fence-node2").parameter("ip")).as("known, so it stays").contains("10.0.9.2");
         Primitive remote = get(after, Primitive.class, "fence-remote1");
@@ -31,7 +31,7 @@ class FenceAllTest {
         assertThat(remote.instanceAttributes().stream().flatMap((NvSet set) -> set.pair("password").stream())).singleElement()
                 .satisfies(password -> assertThat(password.value()).isEqualTo(new Value.Secret("shared")));
         assertThat(get(after, Host.class, "remote1").controller().flatMap(ManagementController::address)).contains("10.0.9.20");
-        assertThat(new FenceAll(after, facts(after)).hosts()).isEmpty();
+        assertThat(new FenceAll(after, facts(after)).addresses("10.0.9.30")).isEmpty();
     }
 
     @Test

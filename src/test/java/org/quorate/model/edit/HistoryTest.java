@@ -36,7 +36,7 @@ class HistoryTest {
         History history = new History(DesignsWithEverything.room());
         List<Design> designs = new ArrayList<>(List.of(history.present()));
         for (int i = 0; i < 10; i++) {
-            if (history.commit(any(history.present(), random), NOON)) {
+            if (history.commit(any(history.present(), random), NOON, _ -> true)) {
                 designs.add(history.present());
             }
         }
@@ -56,18 +56,18 @@ class HistoryTest {
     @Test
     void whatChangesNothingIsNoStep() {
         History history = new History(Design.EMPTY);
-        history.commit(host("a"), NOON);
-        assertThat(history.commit(host("a"), NOON)).isFalse();
+        history.commit(host("a"), NOON, _ -> true);
+        assertThat(history.commit(host("a"), NOON, _ -> true)).isFalse();
         assertThat(history.labels()).containsExactly("Add a");
     }
 
     @Test
     void aNewStepDropsThoseThatWereUndone() {
         History history = new History(Design.EMPTY);
-        history.commit(host("a"), NOON);
+        history.commit(host("a"), NOON, _ -> true);
         history.undo();
         assertThat(history.redoLabel()).contains("Add a");
-        history.commit(host("b"), NOON);
+        history.commit(host("b"), NOON, _ -> true);
         assertThat(history.redoLabel()).isEmpty();
         assertThat(history.undoLabel()).contains("Add b");
     }
@@ -75,12 +75,12 @@ class HistoryTest {
     @Test
     void editsWithOneKeyAreOneStepWhileTheyFollowQuickly() {
         History history = new History(Design.EMPTY);
-        history.commit(host("a").merging("typing"), NOON);
-        history.commit(host("ab").merging("typing"), NOON.plusMillis(900));
-        history.commit(host("abc").merging("typing"), NOON.plusMillis(1800));
+        history.commit(host("a").merging("typing"), NOON, _ -> true);
+        history.commit(host("ab").merging("typing"), NOON.plusMillis(900), _ -> true);
+        history.commit(host("abc").merging("typing"), NOON.plusMillis(1800), _ -> true);
         assertThat(history.labels()).containsExactly("Add abc");
-        history.commit(host("abcd").merging("other"), NOON.plusMillis(1900));
-        history.commit(host("abcde").merging("other"), NOON.plus(Duration.ofSeconds(9)));
+        history.commit(host("abcd").merging("other"), NOON.plusMillis(1900), _ -> true);
+        history.commit(host("abcde").merging("other"), NOON.plus(Duration.ofSeconds(9)), _ -> true);
         assertThat(history.labels()).containsExactly("Add abc", "Add abcd", "Add abcde");
         history.undo();
         history.undo();
@@ -91,10 +91,10 @@ class HistoryTest {
     @Test
     void aSavedDesignIsNotMergedAwayAndUndoLeadsBackToIt() {
         History history = new History(Design.EMPTY);
-        history.commit(host("a").merging("typing"), NOON);
+        history.commit(host("a").merging("typing"), NOON, _ -> true);
         history.markSaved(history.present());
         assertThat(history.isUnsaved()).isFalse();
-        history.commit(host("ab").merging("typing"), NOON);
+        history.commit(host("ab").merging("typing"), NOON, _ -> true);
         assertThat(history.isUnsaved()).isTrue();
         history.undo();
         assertThat(history.isUnsaved()).isFalse();
@@ -106,7 +106,7 @@ class HistoryTest {
     void theOldestOfAThousandStepsGoes() {
         History history = new History(Design.EMPTY);
         for (int i = 0; i <= 1000; i++) {
-            history.commit(host("h" + i), NOON);
+            history.commit(host("h" + i), NOON, _ -> true);
         }
         assertThat(history.labels()).hasSize(1000).startsWith("Add h1").endsWith("Add h1000");
     }
@@ -115,7 +115,7 @@ class HistoryTest {
     void unsavedStepsCountFromTheSave() {
         History own = new History(Design.EMPTY);
         for (String name : List.of("a", "b", "c")) {
-            own.commit(Edit.put("Add " + name, Host.named(ElementId.of(name), name)), Instant.EPOCH);
+            own.commit(Edit.put("Add " + name, Host.named(ElementId.of(name), name)), Instant.EPOCH, _ -> true);
             if (name.equals("b")) {
                 own.markSaved(own.present());
             }
@@ -126,10 +126,10 @@ class HistoryTest {
         own.undo();
         own.undo();
         assertThat(own.unsavedLabels()).containsExactly("Undo Add b", "Undo Add a");
-        own.commit(Edit.put("Add d", Host.named(ElementId.of("d"), "d")), Instant.EPOCH);
+        own.commit(Edit.put("Add d", Host.named(ElementId.of("d"), "d")), Instant.EPOCH, _ -> true);
         assertThat(own.unsavedLabels()).as("although redo leads there no more").containsExactly("Undo Add b", "Undo Add a", "Add d");
         own.markSaved(own.present());
-        own.commit(Edit.put("Merge", Host.named(ElementId.of("e"), "e")), Instant.EPOCH);
+        own.commit(Edit.put("Merge", Host.named(ElementId.of("e"), "e")), Instant.EPOCH, _ -> true);
         own.markSaved(Design.EMPTY.withInfo(Design.EMPTY.info()));
         assertThat(own.unsavedLabels()).as("with somebody else's design in the file").containsExactly("Merge");
     }

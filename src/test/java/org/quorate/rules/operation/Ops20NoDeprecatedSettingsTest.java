@@ -25,12 +25,10 @@ import org.quorate.model.OrderConstraint;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
-import org.quorate.rules.Checker;
-import org.quorate.rules.Fixer;
+import org.quorate.rules.Fixes;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RuleVerdict;
-import org.quorate.rules.Rules;
 
 class Ops20NoDeprecatedSettingsTest {
 
@@ -62,7 +60,7 @@ class Ops20NoDeprecatedSettingsTest {
             3.0.3  | stop-removed-resources=true stop-orphan-resources=false           | ''
             """)
     void theFixKeepsTheMeaning(String version, String written, String fixed) {
-        Design result = new Fixer(new Checker(Rules.standard())).fix(design(version, written), List.of("OPS-20")).design();
+        Design result = Fixes.apply(design(version, written), List.of("OPS-20")).design();
 
         assertThat(properties(result)).isEqualTo(fixed);
     }
@@ -108,7 +106,7 @@ class Ops20NoDeprecatedSettingsTest {
                 """;
         Design design = Versioned.to("3.0.0", Importer.read(List.of(new NamedText("cib.xml", cib)), true).design());
 
-        Design fixed = new Fixer(new Checker(Rules.standard())).fix(design, List.of("OPS-20")).design();
+        Design fixed = Fixes.apply(design, List.of("OPS-20")).design();
 
         assertThat(fixed.topology().all(OrderConstraint.class)).extracting(OrderConstraint::kind).containsExactly(Optional.of("Optional"));
         RuleVerdict.of(rule, fixed).finds(on("resource.g").at("ordered").ofCase("group"));

@@ -154,6 +154,11 @@ final class VoteCase {
         }
     }
 
+    /// The same event, followed by the next one before `last_man_standing` adapts.
+    static Partitioning atOnce(Partitioning event) {
+        return new Partitioning(event.partitions(), event.left(), false);
+    }
+
     private static void all(int[] rings) {
         for (int i = 0; i < rings.length; i++) {
             rings[i] += 4;
@@ -176,7 +181,7 @@ final class VoteCase {
             }
         }
         Partitioning event = Partitioning.of(all);
-        steps.add(new Step(command, waits ? event : event.atOnce(), formed, ringOf));
+        steps.add(new Step(command, waits ? event : atOnce(event), formed, ringOf));
     }
 
     String conf() {

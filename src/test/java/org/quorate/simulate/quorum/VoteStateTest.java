@@ -83,7 +83,8 @@ class VoteStateTest {
         Designs design = Designs.cluster().nodes(5).quorum("last_man_standing", "1").quorum("wait_for_all", "1");
 
         VoteState slowly = running(design).next(event("1 2 3 4")).next(event("1 2 3")).next(event("1 2"));
-        VoteState hurried = running(design).next(event("1 2 3 4").atOnce()).next(event("1 2 3").atOnce()).next(event("1 2"));
+        VoteState hurried = running(design).next(VoteCase.atOnce(event("1 2 3 4")))
+                .next(VoteCase.atOnce(event("1 2 3"))).next(event("1 2"));
 
         assertThat(signs(slowly)).isEqualTo("++");
         assertThat(reasons(slowly)).containsExactly("last_man_standing: expected votes reduced to 2, 2 present");

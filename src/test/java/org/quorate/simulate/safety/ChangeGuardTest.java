@@ -162,7 +162,7 @@ class ChangeGuardTest {
         assertThat(guard.objection()).isEmpty();
         assertThat(guard.prices()).singleElement().extracting(Price::line).asString()
                 .startsWith("New condition: shop would survive power failures only if dc-sw3 ");
-        assertThat(ChangeGuard.ofFix(before, after).isSafe()).isFalse();
+        assertThat(ChangeGuard.ofFix(before, after).prices()).isNotEmpty();
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.quorate.RealTool;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.XmlText;
 import org.quorate.finding.UnusableFileException;
@@ -67,16 +68,27 @@ public final class PlacementAgreement {
         }
     }
 
+    /// Returns a CIB as the installed version of Pacemaker would store it; blank if it refuses the CIB.
+    private static String upgraded(Path cib) throws IOException {
+        Path stored = Files.createTempFile("upgraded", ".xml");
+        try {
+            RealTool.require("crm_simulate").run(stored.getParent(), "-x", cib.toAbsolutePath().toString(), "-I", stored.toString());
+            return Files.readString(stored);
+        } finally {
+            Files.deleteIfExists(stored);
+        }
+    }
+
     private void judge(Path file) throws IOException {
         try {
-            String upgraded = tool.upgraded(file).orElse("");
-            if (upgraded.isEmpty()) {
+            String upgraded = upgraded(file);
+            if (upgraded.isBlank()) {
                 skipped++;
                 System.out.println("skipped: " + file.getFileName());
                 return;
             }
             XmlElement cib = withoutMade(XmlText.parseWithStatus(file.toString(), upgraded));
-            ClusterState state = StatusReading.of(cib);
+            ClusterState state = Cibs.state(cib);
             Assignment ours = Scheduler.assign(state.problem(), state);
             count(file.getFileName().toString(), cib, ours, Comparison.of(ours, tool.ask(file)));
         } catch (CrmSimulate.Failure | UnusableFileException | RuntimeException failed) {

@@ -76,9 +76,9 @@ class PlacementByVersionTest {
                 <primitive id="server" class="ocf" provider="pacemaker" type="Stateful"/></bundle></resources></configuration></cib>
                 """;
 
-        assertThat(new VersionCaveats(SchedulingProblem.of(XmlText.parseWithStatus("cib", cib.formatted("2.1.7-5.el9")))).of(List.of()))
+        assertThat(new VersionCaveats(Cibs.problem(XmlText.parseWithStatus("cib", cib.formatted("2.1.7-5.el9")))).of(List.of()))
                 .extracting(Gap::option).containsExactly(VersionCaveats.BUNDLES);
-        assertThat(new VersionCaveats(SchedulingProblem.of(XmlText.parseWithStatus("cib", cib.formatted("2.1.5")))).of(List.of()))
+        assertThat(new VersionCaveats(Cibs.problem(XmlText.parseWithStatus("cib", cib.formatted("2.1.5")))).of(List.of()))
                 .isEmpty();
     }
 

@@ -21,7 +21,7 @@ class SchedulerTest {
         String sets = Arrays.stream(properties.split(" ")).filter(pair -> pair.contains("="))
                 .map(pair -> "<nvpair id='%1$s' name='%1$s' value='%2$s'/>".formatted(pair.split("=")[0], pair.split("=")[1])).collect(Collectors.joining());
         try {
-            return SchedulingProblem.of(XmlText.parse("""
+            return Cibs.problem(XmlText.parse("""
                     <cib><configuration><crm_config><cluster_property_set id='cib-bootstrap-options'>%s</cluster_property_set></crm_config>
                     <nodes>%s</nodes><resources>%s</resources><constraints>%s</constraints></configuration></cib>""".formatted(sets, names, resources, constraints)));
         } catch (UnusableFileException broken) {

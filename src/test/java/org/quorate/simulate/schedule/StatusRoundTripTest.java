@@ -16,7 +16,7 @@ class StatusRoundTripTest {
     void whatIsReadBackIsDecidedAlike() {
         IntStream.rangeClosed(1, 40).boxed().flatMap(seed -> Question.random(seed).stream()).forEach(question -> {
             Assignment direct = Scheduler.assign(question.state().problem(), question.state());
-            ClusterState read = StatusReading.of(StatusWriting.cib(question.state()));
+            ClusterState read = Cibs.state(StatusWriting.cib(question.state()));
             Assignment indirect = Scheduler.assign(read.problem(), read);
             assertThat(Comparison.of(direct, indirect).different()).as(question.name()).isEmpty();
         });
@@ -31,7 +31,7 @@ class StatusRoundTripTest {
         "<cib><configuration><resources><clone id='c'/><bundle id='b'><podman replicas='-3'/></bundle><group id='g'/><primitive id=''/><primitive id='p' template='t'/>"
                 + "</resources><constraints><rsc_colocation/><rsc_order/><rsc_location rsc-pattern='(' /><rsc_ticket/></constraints></configuration></cib>"})
     void aStrangeCibIsReadWithoutComplaint(String text) throws UnusableFileException {
-        ClusterState state = StatusReading.of(XmlText.parseWithStatus("cib.xml", text));
+        ClusterState state = Cibs.state(XmlText.parseWithStatus("cib.xml", text));
 
         assertThat(Scheduler.assign(state.problem(), state).engine()).isEqualTo(Assignment.BUILT_IN);
     }

@@ -80,7 +80,7 @@ class StatusTest {
 
     /// What the built-in scheduler says, once crm_simulate agrees.
     private static Assignment assigned(XmlElement cib) {
-        ClusterState state = StatusReading.of(cib);
+        ClusterState state = Cibs.state(cib);
         Assignment ours = Scheduler.assign(state.problem(), state);
         RealTool.require("crm_simulate");
         try {
@@ -121,7 +121,7 @@ class StatusTest {
     void aLockIsWrittenWithTheState() {
         String lock = "<lrm_resource id='a' class='ocf' provider='pacemaker' type='Dummy' shutdown-lock='%d'/>".formatted(THEN);
         XmlElement cib = cib("stonith-enabled=false shutdown-lock=true", dummy("a") + dummy("b"), "", gone(1, lock), member(2, "", running("b")));
-        assertThat(places(assigned(StatusWriting.cib(StatusReading.of(cib))), "a", "b")).containsExactly("-", "n2");
+        assertThat(places(assigned(StatusWriting.cib(Cibs.state(cib))), "a", "b")).containsExactly("-", "n2");
     }
 
     @Test

@@ -20,6 +20,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.cib.XmlText;
 import org.quorate.designfile.DesignFile;
 import org.quorate.model.Design;
+import org.quorate.simulate.schedule.Cibs;
 import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.schedule.RandomCluster;
 import org.quorate.simulate.schedule.SchedulingProblem;
@@ -53,7 +54,7 @@ class ProbeAgreementTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void randomClusters(int seed) throws IOException {
-        SchedulingProblem problem = SchedulingProblem.of(new RandomCluster(seed).cib());
+        SchedulingProblem problem = Cibs.problem(new RandomCluster(seed).cib());
 
         assertThat(StartProbes.of(Startup.of(problem)).byNode()).isEqualTo(executed(problem));
     }

@@ -97,7 +97,7 @@ class ResourcePathsTest {
         Outcome outcome = Play.on(san()).then("n1/port3");
         assertThat(Play.changes(outcome)).isEmpty();
         assertThat(unavailable(outcome)).containsExactly("data STORAGE", "app STORAGE");
-        assertThat(impact(san(), "n1/port3").stopsServices()).isTrue();
+        assertThat(impact(san(), "n1/port3").down()).anyMatch(result -> result.unit().isService());
     }
 
     @Test

@@ -95,7 +95,7 @@ class ServiceImpactTest {
         Designs designs = web().resource("ping", "ocf:pacemaker:ping").resource("dlm", "ocf:pacemaker:controld").guest("vm", "guest1")
                 .location("ping", "node2", "100").location("dlm", "node2", "100").location("vm", "node2", "100");
         assertThat(after(designs, "host2").isHarmless()).isTrue();
-        assertThat(after(designs, "vm").stopsServices()).isFalse();
+        assertThat(after(designs, "vm").down()).noneMatch(result -> result.unit().isService());
         assertThat(after(designs, "vm").down()).extracting(ServiceResult::name).containsExactly("vm");
     }
 

@@ -8,8 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import javafx.beans.property.ReadOnlyDoubleProperty;
-import javafx.beans.property.ReadOnlyDoubleWrapper;
 import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
 import javafx.geometry.Insets;
@@ -79,7 +77,6 @@ public final class CanvasView extends Region implements DesignView {
     private final Choices choices;
     private final InlineRename rename;
     private final TextMeasure measure = new BundledFonts();
-    private final ReadOnlyDoubleWrapper zoom = new ReadOnlyDoubleWrapper(1);
     private List<Finding> findings = List.of();
     private Colours colours;
     private Picture drawn;
@@ -135,7 +132,6 @@ public final class CanvasView extends Region implements DesignView {
         new KeyInput(this, model, pointer, new LinkSearch(this, choices)::reopen);
         new PictureSource(model, tasks.background(), tasks.foreground());
         model.listen(() -> {
-            showZoom();
             requestLayout();
         });
         focusVisibleProperty().addListener(_ -> requestLayout());
@@ -168,14 +164,9 @@ public final class CanvasView extends Region implements DesignView {
         return lent.orElse(own);
     }
 
-    /// Lets the zoom commands work on another drawing, which is called again when that is looked at from elsewhere; nothing: on the canvas.
+    /// Lets the zoom commands work on another drawing; nothing: on the canvas.
     public void lend(Optional<Lens> other) {
         lent = other;
-        showZoom();
-    }
-
-    private void showZoom() {
-        zoom.set(lens().viewport().zoom());
     }
 
     /// Marks what was found.
@@ -454,10 +445,6 @@ public final class CanvasView extends Region implements DesignView {
     @Override
     public boolean shows(Collection<ElementId> ids) {
         return ids.stream().flatMap(id -> model.picture().boundsOf(id).stream()).allMatch(model::shows);
-    }
-
-    public ReadOnlyDoubleProperty zoomProperty() {
-        return zoom.getReadOnlyProperty();
     }
 
     /// Prints the whole drawing with what the overlay shows.

@@ -60,10 +60,6 @@ public final class ServiceImpact {
         return results;
     }
 
-    public boolean stopsServices() {
-        return stopsServices;
-    }
-
     public List<ServiceResult> services(State state) {
         Services.Kind kind = Services.of(facts).names().isEmpty() ? Services.Kind.GUEST_VM : Services.Kind.SERVICE;
         return results.stream().filter(each -> each.state() == state && each.unit().kind() == kind).toList();

@@ -50,7 +50,7 @@ class LessonsByMouseTest {
         CanvasView canvas = window.lookup("#canvas").queryAs(CanvasView.class);
         Element host = window.design().topology().all(Host.class).filter(each -> each.name().equals(name)).findFirst().orElseThrow();
         Bounds card = canvas.boundsOf(host.id()).orElseThrow();
-        double y = card.getMinY() + 13 * Math.max(1, canvas.zoomProperty().get());
+        double y = card.getMinY() + 13 * Math.max(1, canvas.model().viewport().zoom());
         double x = card.getMinX();
         while (x < card.getMaxX() && canvas.model().shieldAt(x, y).isEmpty()) {
             x++;

@@ -56,7 +56,7 @@ class SeveralObjectsTest {
     @Test
     void theFormFollowsAnObjectThatAReloadGivesAnotherType() {
         select("g2");
-        Frames.after(() -> window.session().replace(Edit.put("", device("g2", "10.0.0.3", "20s")).apply(window.design()), true));
+        Frames.after(() -> TestWindow.load(window.session(), Edit.put("", device("g2", "10.0.0.3", "20s")).apply(window.design())));
         assertThat(field("#parameter-ip").getText()).isEqualTo("10.0.0.3");
     }
 

@@ -102,7 +102,7 @@ class OutlinePanelTest {
         window.open(design);
         window.run(Command.PANEL_OUTLINE);
         window.settle();
-        Frames.after(() -> window.session().replace(Edit.rename(Designs.id("host1"), "other").apply(window.design()), true));
+        Frames.after(() -> TestWindow.load(window.session(), Edit.rename(Designs.id("host1"), "other").apply(window.design())));
         Frames.pass();
         assertThat(window.labels("#outline .label")).contains("other").doesNotContain("host1");
     }

@@ -319,7 +319,8 @@ class PreviewPanelTest {
 
     @Test
     void noScriptOfChangesBeginsAtWhatWasNeverSaved(TestWindow window) throws Exception {
-        Frames.after(() -> window.session().replace(Designs.cluster().nodes(2).resource("db").design(), false));
+        Frames.after(() -> window.session().replace(Designs.cluster().nodes(2).resource("db").design(), Optional.empty(),
+                Optional.empty()));
         window.openPanel("export");
         window.fire("#export-script");
         ComboBox<Style> style = window.lookup("#export-style").queryComboBox();

@@ -204,7 +204,8 @@ public final class CanvasBenchmark extends WindowBenchmark {
     }
 
     private void drag(int frame) {
-        BoxId host = model.picture().in(model.viewport().visible()).stream().filter(placed -> placed.kind() == org.quorate.layout.Box.Kind.HOST)
+        BoxId host = model.picture().seen(model.view()).in(model.viewport().visible()).stream()
+                .filter(placed -> placed.kind() == org.quorate.layout.Box.Kind.HOST)
                 .findFirst().orElseThrow().id();
         model.give(Feedback.dragging(Set.of(host), frame, frame / 2.0, List.of(), List.of(), Optional.empty()));
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.time.InstantSource;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import javafx.application.Platform;
 import javafx.geometry.Bounds;
@@ -25,8 +26,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.FixedDesigns;
 import org.quorate.app.Frames;
 import org.quorate.app.Stages;
+import org.quorate.app.TestWindow;
 import org.quorate.app.action.Actions;
 import org.quorate.app.action.Command;
+import org.quorate.app.action.Keys;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Selection;
 import org.quorate.app.task.Tasks;
@@ -57,7 +60,7 @@ class CanvasViewTest {
     private final Design opened = FixedDesigns.named("three-node-remotes-guests");
     private final DesignSession session = new DesignSession(opened, InstantSource.system());
     private final Selection selection = new Selection(session);
-    private final Actions actions = new Actions();
+    private final Actions actions = new Actions(new Keys(Map.of()));
     private CanvasView view;
 
     @Start
@@ -108,17 +111,17 @@ class CanvasViewTest {
         assertThat(all.getMinX()).isBetween(0.0, 17.0);
         assertThat(all.getMaxX()).isLessThanOrEqualTo(980);
         assertThat(all.getMaxY()).isLessThanOrEqualTo(760);
-        assertThat(view.zoomProperty().get()).isLessThanOrEqualTo(1);
+        assertThat(view.model().viewport().zoom()).isLessThanOrEqualTo(1);
     }
 
     @Test
     void control_and_wheel_zoom_at_the_pointer_and_the_wheel_alone_scrolls(FxRobot robot) {
         ElementId node = id(Host.class, "node2");
-        double zoom = view.zoomProperty().get();
+        double zoom = view.model().viewport().zoom();
         double x = bounds(node).getMinX() + bounds(node).getWidth() / 4;
         Point2D pointer = on(node);
         Frames.after(() -> view.fireEvent(wheel(pointer, 120)));
-        assertThat(view.zoomProperty().get()).isGreaterThan(zoom);
+        assertThat(view.model().viewport().zoom()).isGreaterThan(zoom);
         assertThat(bounds(node).getMinX() + bounds(node).getWidth() / 4).isCloseTo(x, within(2.0));
         Viewport before = view.model().viewport();
         robot.moveTo(pointer);
@@ -172,7 +175,7 @@ class CanvasViewTest {
         Frames.after(selection::clear);
         run(Command.OVERLAY_FENCING);
         Bounds host = bounds(id(Host.class, "node1"));
-        double zoom = view.zoomProperty().get();
+        double zoom = view.model().viewport().zoom();
         robot.moveTo(view.localToScreen(host.getMinX() - 4 * zoom, host.getMinY() + 12 * zoom));
         Frames.pass();
         Label sentence = (Label) node(robot, "#canvas-sentence");
@@ -201,14 +204,14 @@ class CanvasViewTest {
     @Test
     void commands_zoom_and_fit() {
         run(Command.ZOOM_100);
-        assertThat(view.zoomProperty().get()).isEqualTo(1);
+        assertThat(view.model().viewport().zoom()).isEqualTo(1);
         run(Command.ZOOM_IN);
-        assertThat(view.zoomProperty().get()).isEqualTo(1.2);
+        assertThat(view.model().viewport().zoom()).isEqualTo(1.2);
         run(Command.FIT);
-        assertThat(view.zoomProperty().get()).isLessThanOrEqualTo(1);
+        assertThat(view.model().viewport().zoom()).isLessThanOrEqualTo(1);
         WaitForAsyncUtils.asyncFx(() -> selection.set(id(Host.class, "node1")));
         run(Command.FIT_SELECTION);
-        assertThat(view.zoomProperty().get()).isEqualTo(1.5);
+        assertThat(view.model().viewport().zoom()).isEqualTo(1.5);
     }
 
     @Test
@@ -243,7 +246,7 @@ class CanvasViewTest {
     @Test
     void an_empty_canvas_says_how_to_begin(FxRobot robot) {
         assertThat(node(robot, "#canvas-empty").isVisible()).isFalse();
-        WaitForAsyncUtils.asyncFx(() -> session.replace(Design.EMPTY, true));
+        WaitForAsyncUtils.asyncFx(() -> TestWindow.load(session, Design.EMPTY));
         Frames.pass();
         assertThat(robot.lookup("#canvas-empty .label").queryLabeled().getText()).startsWith("Drag a cluster node here");
     }
@@ -321,7 +324,7 @@ class CanvasViewTest {
         robot.clickOn(on(storage));
         double x = bounds(storage).getMinX();
         robot.type(KeyCode.RIGHT).type(KeyCode.RIGHT);
-        assertThat(bounds(storage).getMinX()).isCloseTo(x + 40 * view.zoomProperty().get(), within(1.5));
+        assertThat(bounds(storage).getMinX()).isCloseTo(x + 40 * view.model().viewport().zoom(), within(1.5));
         assertThat(session.steps()).hasSize(1);
         Bounds rack = bounds(id(Rack.class, "rack-a"));
         robot.clickOn(on(id(Host.class, "node1")));

@@ -5,9 +5,4 @@ package org.quorate.app.view.canvas.gesture;
 /// @param control Ctrl, or Cmd on macOS
 /// @param millis  when, on any clock
 public record Pointer(double x, double y, boolean shift, boolean control, boolean alt, long millis) {
-
-    /// without any key, at time zero
-    public static Pointer at(double x, double y) {
-        return new Pointer(x, y, false, false, false, 0);
-    }
 }

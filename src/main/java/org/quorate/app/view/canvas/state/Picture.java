@@ -108,11 +108,6 @@ public final class Picture {
         return ids.stream().flatMap(id -> boundsOf(id).stream()).reduce(Rect::union);
     }
 
-    /// The boxes of an area, each after the one around it.
-    public List<Placed> in(Rect area) {
-        return index.in(area);
-    }
-
     /// Where everything stands as seen at a zoom.
     public ZoomedArrangement seen(View view) {
         return full.at(view);

@@ -67,7 +67,7 @@ class UntouchedControlsTest {
                 .toList();
         // one task for each design, because drawing a frame costs more than all the controls
         WaitForAsyncUtils.waitForAsyncFx(TimeUnit.MINUTES.toMillis(2), () -> {
-            window.session().replace(design, true);
+            TestWindow.load(window.session(), design);
             Design opened = window.design();
             Node inspector = window.stage().getScene().lookup("#inspector");
             for (int count = 1; count <= ids.size(); count++) {

@@ -87,7 +87,7 @@ final class Bench implements Chooser {
     /// On the heading of an element.
     Pointer on(ElementId id) {
         Rect bounds = bounds(id);
-        return Pointer.at(model.viewport().screenX(bounds.x() + 60), model.viewport().screenY(bounds.y() + 12));
+        return pointer(model.viewport().screenX(bounds.x() + 60), model.viewport().screenY(bounds.y() + 12));
     }
 
     static Pointer later(Pointer pointer, long millis) {
@@ -127,8 +127,12 @@ final class Bench implements Chooser {
         return model.links().drawn();
     }
 
+    static Pointer pointer(double x, double y) {
+        return new Pointer(x, y, false, false, false, 0);
+    }
+
     Pointer at(Point world) {
-        return Pointer.at(model.viewport().screenX(world.x()), model.viewport().screenY(world.y()));
+        return pointer(model.viewport().screenX(world.x()), model.viewport().screenY(world.y()));
     }
 
     /// Moves the pointer to a point and presses there, which starts whatever gesture the window would start.

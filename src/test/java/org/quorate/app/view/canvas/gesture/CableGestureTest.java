@@ -67,7 +67,7 @@ class CableGestureTest {
         bench.lines();
         Pointing.hover(bench.model, on(name).x(), on(name).y());
         Rect square = Handles.of(bench.model).getLast().square(bench.model.viewport());
-        return Pointer.at(square.centerX(), square.centerY());
+        return Bench.pointer(square.centerX(), square.centerY());
     }
 
     private List<String> cables(String card) {
@@ -219,7 +219,7 @@ class CableGestureTest {
 
     @Test
     void aSiteLinkFromThePaletteAsksForItsSites() {
-        new PaletteGesture(bench.model, bench, PaletteItem.SITE_LINK, () -> {}).finish(Pointer.at(3900, 2900));
+        new PaletteGesture(bench.model, bench, PaletteItem.SITE_LINK, () -> {}).finish(Bench.pointer(3900, 2900));
         assertThat(steps()).isEmpty();
         assertThat(bench.asked).hasSize(3);
 
