@@ -56,14 +56,33 @@ build_if_stale() {
     remove_replaced_libraries
 }
 
+# Reads Maven's output, announces each step of the build, and prints Maven's errors for the caller to keep.
+follow_build() {
+    local line downloads=0
+    say "step 1 of 3: finding the libraries; the first time, this downloads them ..."
+    while IFS= read -r line; do
+        case $line in
+            *'[INFO] Downloaded from '*) ((++downloads % 100)) || say "$downloads files downloaded ..." ;;
+            *'[INFO] --- '*':compile '*) say "step 2 of 3: compiling; this can take a few minutes ..." ;;
+            *'[INFO] --- '*':copy-dependencies '*) say "step 3 of 3: creating target/quorate.jar ..." ;;
+            *'[INFO]'* | *'[WARNING]'*) ;;
+            *) printf '%s\n' "$line" ;;
+        esac
+    done
+}
+
 build() {
-    say "building (the sources are newer than the build; the first time this needs a network) ..."
+    say "building Quorate, because there is no build of these sources."
     # Maven runs on the Java that it finds itself, if there is any
     java -version > /dev/null 2>&1 || export JAVA_HOME=$jdk
     # Maven's own libraries cause warnings on Java 24 and later.
     local quiet='-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED'
-    (cd "$root" && MAVEN_OPTS="$quiet ${MAVEN_OPTS:-}" mvn -B -q -Dmaven.test.skip=true package) < /dev/null >&2 ||
+    local errors
+    if ! errors=$(set -o pipefail; cd "$root" &&
+        MAVEN_OPTS="$quiet ${MAVEN_OPTS:-}" mvn -B -Dmaven.test.skip=true package < /dev/null 2>&1 | follow_build); then
+        printf '%s\n' "$errors" >&2
         fail "the build failed; Maven's messages are above."
+    fi
     touch "$root/target/quorate.jar"
     # JavaFX would prefer native libraries beside its jar, which earlier builds put there
     find "$root/target/lib" -type f \( -name '*.so' -o -name '*.dylib' -o -name without-rules \) -delete

@@ -91,17 +91,7 @@ class SetupTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void theLauncherRemovesReplacedLibrariesAndKeepsCustomRules(boolean isBuilt) throws Exception {
-        Path tree = home.resolve("tree");
-        for (String file : List.of("quorate", "packaging/source-tree.bash", "packaging/find-jdk.bash")) {
-            script("tree/" + file, Files.readString(Path.of(file)));
-        }
-        for (String file : List.of("pom.xml", "src/main/file", "packaging/setup", "packaging/command.options", "target/lib/pdf-3.0.7.jar",
-                "target/lib/fx-25-linux.jar", "target/lib/pdf-rules-1.0.jar", "target/lib/team.jar")) {
-            script("tree/" + file, "");
-        }
-        script("jdks/25/bin/javac", "");
-        script("jdks/25/bin/java", "echo \"$*\" > ~/arguments");
-        Files.writeString(home.resolve("jdks/25/release"), "JAVA_VERSION=\"25.0.1\"\n");
+        Path tree = sourceTree();
         script("bin/mvn", "cd ~/tree/target && printf lib/pdf-3.0.8.jar:lib/fx-26.jar:lib/fx-26-linux.jar > lib.classpath"
                 + " && touch lib/{pdf-3.0.8,fx-26,fx-26-linux}.jar quorate.jar");
         if (isBuilt) {
@@ -113,6 +103,36 @@ class SetupTest {
         assertThat(tree.resolve("target/lib").toFile().list()).containsExactlyInAnyOrder("pdf-3.0.8.jar", "fx-26.jar", "fx-26-linux.jar",
                 "pdf-rules-1.0.jar", "team.jar");
         assertThat(home.resolve("arguments")).content().contains("pdf-3.0.8.jar").doesNotContain("pdf-3.0.7.jar");
+    }
+
+    @Test
+    void aFailedBuildNamesItsStepsAndShowsOnlyMavensErrors() throws Exception {
+        Path tree = sourceTree();
+        script("bin/mvn", """
+                for number in {1..100}; do echo "[INFO] Downloaded from central: $number.jar"; done
+                echo '[INFO] --- compiler:3.15.0:compile (default-compile) @ quorate ---'
+                echo '[ERROR] Facts.java: cannot find symbol'
+                exit 1""");
+
+        Outcome build = run("", tree + "/quorate", "--version");
+
+        assertThat(build.code()).isEqualTo(2);
+        assertThat(build.err()).containsSubsequence("step 1 of 3", "100 files downloaded", "step 2 of 3", "cannot find symbol", "failed")
+                .doesNotContain("[INFO]", "step 3");
+    }
+
+    private Path sourceTree() throws IOException {
+        for (String file : List.of("quorate", "packaging/source-tree.bash", "packaging/find-jdk.bash")) {
+            script("tree/" + file, Files.readString(Path.of(file)));
+        }
+        for (String file : List.of("pom.xml", "src/main/file", "packaging/setup", "packaging/command.options", "target/lib/pdf-3.0.7.jar",
+                "target/lib/fx-25-linux.jar", "target/lib/pdf-rules-1.0.jar", "target/lib/team.jar")) {
+            script("tree/" + file, "");
+        }
+        script("jdks/25/bin/javac", "");
+        script("jdks/25/bin/java", "echo \"$*\" > ~/arguments");
+        Files.writeString(home.resolve("jdks/25/release"), "JAVA_VERSION=\"25.0.1\"\n");
+        return home.resolve("tree");
     }
 
     private void manager(String name) throws IOException {
