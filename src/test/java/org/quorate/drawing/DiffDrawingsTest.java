@@ -2,7 +2,6 @@ package org.quorate.drawing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -163,7 +162,7 @@ class DiffDrawingsTest {
     @Test
     void framesAndSignsLeaveTheNamesAlone() {
         Drawing drawing = withoutTwoDevicesAndOthersChanged().over();
-        assertThat(Arrays.stream(LegibilityTest.ZOOMS).boxed()
+        assertThat(LegibilityTest.ZOOMS.stream()
                 .flatMap(zoom -> Legibility.faults(drawing.list(View.at(zoom), LinkSet.NONE), new BundledFonts()).stream())).isEmpty();
     }
 }

@@ -2,7 +2,6 @@ package org.quorate.drawing.scene;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -50,8 +49,9 @@ import org.quorate.template.Templates;
 public class LegibilityTest {
 
     private static final TextMeasure FONTS = new BundledFonts();
-    public static final double[] ZOOMS =
-            {2, 1.3, 1, 0.93, 0.8, 0.75, 0.74, 0.6, 0.5, 0.49, 0.39, 0.36, 0.35, 0.32, 0.3, 0.298, 0.29, 0.2, 0.15, 0.14, 0.1, 0.05};
+    public static final List<Double> ZOOMS =
+            List.of(2.0, 1.3, 1.0, 0.93, 0.8, 0.75, 0.74, 0.6, 0.5, 0.49, 0.39, 0.36, 0.35, 0.32, 0.3, 0.298, 0.29, 0.2, 0.15, 0.14, 0.1,
+                    0.05);
 
     static Stream<String> samples() {
         return Templates.all().stream().map(Template::name);
@@ -65,7 +65,7 @@ public class LegibilityTest {
         Drawing drawing = new Drawing(new Scene(design, facts,
                 Packing.arrange(Containment.of(design, facts, Placement.estimate(facts)), design.diagram()), findings), FONTS);
         Set<String> faults = new LinkedHashSet<>();
-        Arrays.stream(ZOOMS).forEach(zoom -> faults.addAll(Legibility.faults(drawing.list(View.at(zoom), links), FONTS)));
+        ZOOMS.forEach(zoom -> faults.addAll(Legibility.faults(drawing.list(View.at(zoom), links), FONTS)));
         return faults;
     }
 

@@ -48,7 +48,7 @@ class ConnectGestureTest {
 
     @Test
     void shows_where_it_may_end() {
-        from(web).drag(Pointer.at(1500, 990));
+        from(web).drag(Bench.pointer(1500, 990));
         assertThat(bench.model.feedback().link().orElseThrow().targets())
                 .contains(bench.bounds(database), bench.bounds(bench.id(Host.class, "node1")))
                 .doesNotContain(bench.bounds(web), bench.bounds(bench.id(Rack.class, "rack-a")));
@@ -56,7 +56,7 @@ class ConnectGestureTest {
 
     @Test
     void an_end_beside_everything_changes_nothing() {
-        from(web).finish(Pointer.at(1500, 990));
+        from(web).finish(Bench.pointer(1500, 990));
         assertThat(bench.design()).isSameAs(before);
         assertThat(bench.model.feedback()).isEqualTo(Feedback.NONE);
     }

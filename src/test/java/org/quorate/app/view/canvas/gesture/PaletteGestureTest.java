@@ -44,9 +44,9 @@ class PaletteGestureTest {
             assertThat(target.legal()).isFalse();
             assertThat(target.sentence()).isEqualTo("A rack cannot be placed in a host");
         });
-        gesture.drag(Pointer.at(-5, 50));
+        gesture.drag(Bench.pointer(-5, 50));
         assertThat(bench.model.feedback()).isEqualTo(Feedback.NONE);
-        gesture.finish(Pointer.at(-5, 50));
+        gesture.finish(Bench.pointer(-5, 50));
         assertThat(bench.design()).isSameAs(before);
     }
 
@@ -98,7 +98,7 @@ class PaletteGestureTest {
     @Test
     void the_first_thing_on_an_empty_canvas_appears_under_the_pointer() {
         Bench empty = Bench.of(Design.EMPTY);
-        new PaletteGesture(empty.model, empty, PaletteItem.CLUSTER_NODE, () -> {}).finish(Pointer.at(400, 300));
+        new PaletteGesture(empty.model, empty, PaletteItem.CLUSTER_NODE, () -> {}).finish(Bench.pointer(400, 300));
         assertThat(empty.bounds(empty.id(Host.class, "node1")).contains(405, 305)).isTrue();
     }
 
@@ -112,10 +112,10 @@ class PaletteGestureTest {
     void the_view_stays_at_every_drop() {
         Bench empty = Bench.of(Design.EMPTY);
         Viewport first = empty.model.viewport();
-        new PaletteGesture(empty.model, empty, PaletteItem.RACK, () -> {}).finish(Pointer.at(400, 300));
+        new PaletteGesture(empty.model, empty, PaletteItem.RACK, () -> {}).finish(Bench.pointer(400, 300));
         empty.model.fitWithRoom();
         assertThat(empty.model.viewport()).isEqualTo(first);
-        new PaletteGesture(empty.model, empty, PaletteItem.RACK, () -> {}).finish(Pointer.at(800, 900));
+        new PaletteGesture(empty.model, empty, PaletteItem.RACK, () -> {}).finish(Bench.pointer(800, 900));
         assertThat(empty.model.viewport()).isEqualTo(first);
     }
 

@@ -105,7 +105,7 @@ final class RandomUser {
     private Pointer somewhere(List<ElementId> shown) {
         Rect area = shown.isEmpty() || random.nextInt(5) == 0 ? bench.model.picture().arrangement().bounds().grown(300)
                 : bench.bounds(one(shown));
-        return Pointer.at(bench.model.viewport().screenX(area.x() + random.nextDouble() * area.width()),
+        return Bench.pointer(bench.model.viewport().screenX(area.x() + random.nextDouble() * area.width()),
                 bench.model.viewport().screenY(area.y() + random.nextDouble() * area.height()));
     }
 
@@ -202,8 +202,8 @@ final class RandomUser {
         bench.model.selection().set(id);
         List<Handles.Handle> handles = Handles.of(bench.model).stream().filter(handle -> handle.use() == Handles.Use.RESIZE).toList();
         if (!handles.isEmpty()) {
-            new ResizeGesture(bench.model, id, one(handles), Pointer.at(500, 500))
-                    .finish(Pointer.at(300 + random.nextInt(400), 300 + random.nextInt(400)));
+            new ResizeGesture(bench.model, id, one(handles), Bench.pointer(500, 500))
+                    .finish(Bench.pointer(300 + random.nextInt(400), 300 + random.nextInt(400)));
         }
         return "resize " + id;
     }

@@ -16,7 +16,7 @@ import org.quorate.model.VirtualMachine;
 
 class SelectingTest {
 
-    private static final Pointer BESIDE = Pointer.at(1500, 990);
+    private static final Pointer BESIDE = Bench.pointer(1500, 990);
 
     private final Bench bench = Bench.ofThreeNodes();
     private final ElementId node1 = bench.id(Host.class, "node1");
@@ -55,7 +55,7 @@ class SelectingTest {
 
     @Test
     void a_rubber_band_selects_what_is_altogether_within_but_not_its_inside() {
-        bench.drop(Pointer.at(rack.x() - 4, rack.y() - 4), Pointer.at(rack.right() + 4, rack.bottom() + 4));
+        bench.drop(Bench.pointer(rack.x() - 4, rack.y() - 4), Bench.pointer(rack.right() + 4, rack.bottom() + 4));
         assertThat(bench.model.selection().ids()).containsExactly(rackA);
         assertThat(bench.model.feedback()).isEqualTo(Feedback.NONE);
     }
@@ -63,21 +63,21 @@ class SelectingTest {
     @Test
     void a_rubber_band_begins_on_the_ground_of_a_rack() {
         Rect host = bench.bounds(node1);
-        bench.drop(Pointer.at(host.x() - 6, host.y() - 4), Pointer.at(host.right() + 6, host.bottom() + 4));
+        bench.drop(Bench.pointer(host.x() - 6, host.y() - 4), Bench.pointer(host.right() + 6, host.bottom() + 4));
         assertThat(bench.model.selection().ids()).containsExactly(node1);
     }
 
     @Test
     void a_cancelled_rubber_band_gives_the_selection_back() {
         bench.click(bench.on(node2));
-        bench.drag(Pointer.at(rack.x() - 4, rack.y() - 4), Pointer.at(rack.right() + 4, rack.bottom() + 4)).cancel();
+        bench.drag(Bench.pointer(rack.x() - 4, rack.y() - 4), Bench.pointer(rack.right() + 4, rack.bottom() + 4)).cancel();
         assertThat(bench.model.selection().ids()).containsExactly(node2);
     }
 
     @Test
     void with_shift_a_rubber_band_adds() {
         bench.click(bench.on(node2));
-        bench.drop(Bench.with(Pointer.at(rack.x() - 4, rack.y() - 4), true, false, false), Pointer.at(rack.right() + 4, rack.bottom() + 4));
+        bench.drop(Bench.with(Bench.pointer(rack.x() - 4, rack.y() - 4), true, false, false), Bench.pointer(rack.right() + 4, rack.bottom() + 4));
         assertThat(bench.model.selection().ids()).containsExactly(node2, rackA);
     }
 
@@ -86,7 +86,7 @@ class SelectingTest {
         ElementId guest = bench.id(VirtualMachine.class, "guest1");
         bench.model.look(bench.model.viewport().zoomedTo(0.2));
         Rect inside = bench.model.seen().show(guest).orElseThrow().bounds();
-        bench.click(Pointer.at(bench.model.viewport().screenX(inside.centerX()), bench.model.viewport().screenY(inside.centerY())));
+        bench.click(Bench.pointer(bench.model.viewport().screenX(inside.centerX()), bench.model.viewport().screenY(inside.centerY())));
         assertThat(bench.model.selection().primary().flatMap(bench.model::element)).get().isInstanceOf(Host.class);
     }
 

@@ -17,7 +17,7 @@ class ShieldTest {
 
     private Pointer onShield() {
         Placed host = bench.model.shown().show(bench.id(Host.class, "node1")).orElseThrow();
-        return Pointer.at(host.bounds().right() - host.box().cabling().width() - 20, host.bounds().y() + 14);
+        return Bench.pointer(host.bounds().right() - host.box().cabling().width() - 20, host.bounds().y() + 14);
     }
 
     @Test

@@ -26,8 +26,8 @@ class ViewGesturesTest {
     @Test
     void panning_moves_the_drawing_and_escape_brings_it_back() {
         Viewport before = bench.model.viewport();
-        Gesture pan = new PanGesture(bench.model, Pointer.at(100, 100));
-        pan.drag(Pointer.at(130, 90));
+        Gesture pan = new PanGesture(bench.model, Bench.pointer(100, 100));
+        pan.drag(Bench.pointer(130, 90));
         assertThat(bench.model.viewport().screenX(0)).isEqualTo(before.screenX(0) + 30);
         pan.cancel();
         assertThat(bench.model.viewport()).isEqualTo(before);
@@ -59,9 +59,9 @@ class ViewGesturesTest {
 
     private void resize(Rect bounds, double dx, double dy) {
         Handles.Handle corner = new Handles.Handle(Handles.Use.RESIZE, 1, 1, bounds);
-        Gesture gesture = new ResizeGesture(bench.model, rackA, corner, Pointer.at(0, 0));
-        gesture.drag(Pointer.at(dx, dy));
-        gesture.finish(Pointer.at(dx, dy));
+        Gesture gesture = new ResizeGesture(bench.model, rackA, corner, Bench.pointer(0, 0));
+        gesture.drag(Bench.pointer(dx, dy));
+        gesture.finish(Bench.pointer(dx, dy));
     }
 
     @Test
