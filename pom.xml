@@ -30,13 +30,12 @@
     <quorate.excludedGroups>full,realcluster,xvfb,corpus</quorate.excludedGroups>
     <quorate.forks>1</quorate.forks>
     <test.options>${glass} -Xms2g -Xmx2g -XX:+UseSerialGC -Dquorate.tools=${quorate.tools} -Djqwik.database=target/jqwik-database-${surefire.forkNumber} -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.options>
-    <!-- "mvn test" runs the quick tier; "mvn verify" then runs all tests. See also the profiles. -->
-    <quick.skipTools>true</quick.skipTools>
-    <quick.excludedGroups>slow,${quorate.excludedGroups}</quick.excludedGroups>
-    <quick.excludes>org/quorate/app/**</quick.excludes>
+    <!-- "mvn test" runs the tests in this list; "mvn verify" then runs the others. See also the profiles. -->
+    <quick.list>src/test/quick-tests.txt</quick.list>
+    <quick.alsoIncluded/>
     <!-- in a run this short, the optimising compiler costs more than it saves -->
     <quick.options>-XX:TieredStopAtLevel=1</quick.options>
-    <quick.skip>${skipTests}</quick.skip>
+    <others.skip>${skipTests}</others.skip>
     <skipTests>false</skipTests>
   </properties>
 
@@ -165,24 +164,25 @@
           <argLine>${test.options}</argLine>
           <forkCount>${quorate.forks}</forkCount>
           <runOrder>alphabetical</runOrder>
+          <excludedGroups>${quorate.excludedGroups}</excludedGroups>
+          <excludes><exclude>**/*$*</exclude></excludes>
         </configuration>
         <executions>
           <execution>
             <id>default-test</id>
             <configuration>
               <argLine>${test.options} ${quick.options}</argLine>
-              <skipTests>${quick.skip}</skipTests>
-              <excludedGroups>${quick.excludedGroups}</excludedGroups>
-              <excludes><exclude>**/*$*</exclude><exclude>${quick.excludes}</exclude></excludes>
-              <systemPropertyVariables><quorate.skipTools>${quick.skipTools}</quorate.skipTools></systemPropertyVariables>
+              <includesFile>${quick.list}</includesFile>
+              <includes><include>${quick.alsoIncluded}</include></includes>
             </configuration>
           </execution>
           <execution>
-            <id>all-tests</id>
+            <id>other-tests</id>
             <phase>integration-test</phase>
             <goals><goal>test</goal></goals>
             <configuration>
-              <excludedGroups>${quorate.excludedGroups}</excludedGroups>
+              <skipTests>${others.skip}</skipTests>
+              <excludesFile>${quick.list}</excludesFile>
             </configuration>
           </execution>
         </executions>
@@ -267,9 +267,7 @@
       <id>tests-by-name</id>
       <activation><property><name>test</name></property></activation>
       <properties>
-        <quick.skipTools>false</quick.skipTools>
-        <quick.excludedGroups>${quorate.excludedGroups}</quick.excludedGroups>
-        <quick.excludes/>
+        <others.skip>true</others.skip>
         <quick.options/>
         <quorate.forks>1</quorate.forks>
       </properties>
@@ -278,9 +276,8 @@
       <id>tests-by-tag</id>
       <activation><property><name>groups</name></property></activation>
       <properties>
-        <quick.skipTools>false</quick.skipTools>
-        <quick.excludedGroups>${quorate.excludedGroups}</quick.excludedGroups>
-        <quick.excludes/>
+        <others.skip>true</others.skip>
+        <quick.alsoIncluded>**/*Test.java</quick.alsoIncluded>
         <quick.options/>
         <quorate.forks>1</quorate.forks>
       </properties>

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Assumptions;
 
 /// A program that tests hold our output against. Where it is not installed a test is skipped with a notice, or fails when
-/// the system property `quorate.tools` is `required`. The quick tier sets `quorate.skipTools`, which always skips it.
+/// the system property `quorate.tools` is `required`.
 public final class RealTool {
 
     private static final int SECONDS = 300;
@@ -35,7 +35,6 @@ public final class RealTool {
     }
 
     public static RealTool require(String name) {
-        Assumptions.assumeFalse(Boolean.getBoolean("quorate.skipTools"), () -> "the quick tier does not run " + name);
         Optional<Path> found = find(name);
         if (found.isEmpty() && "required".equals(System.getProperty("quorate.tools"))) {
             Assertions.fail(name + " is not installed, and -Dquorate.tools=required asks for it");
