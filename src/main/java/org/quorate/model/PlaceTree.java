@@ -28,7 +28,7 @@ public final class PlaceTree {
             case Equipment equipment -> equipment.place();
             case VirtualMachine vm -> vm.place();
             case QuorumDevice device -> device.place();
-            case Site _,SiteLink _,Network _,ClusterElement _,Note _ -> Optional.empty();
+            case Site _, SiteLink _, Network _, ClusterElement _, Note _ -> Optional.empty();
         };
     }
 
