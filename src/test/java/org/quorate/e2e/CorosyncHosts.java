@@ -25,6 +25,9 @@ final class CorosyncHosts implements AutoCloseable {
 
     /// an address that nobody answers at: what is sent there is lost, as on a cut line
     private static final String NOWHERE = "lladdr 02:00:00:00:00:99 dev eth0 nud permanent";
+    /// Each host's shell keeps the ids of its daemons. It waits for their end, so that new ones find their sockets free.
+    private static final String REMEMBER = "daemons=\"$daemons $!\"; ";
+    private static final String CRASH = "kill -9 $daemons 2> /dev/null; wait; daemons=; ";
     private static final String END = "== done";
     private static final Pattern MEMBER = Pattern.compile("(?m)^\\s+([1-9]\\d*)\\s+\\d+\\s");
 
@@ -49,7 +52,7 @@ final class CorosyncHosts implements AutoCloseable {
     static CorosyncHosts up(Path folder, int nodes) {
         String hosts = IntStream.rangeClosed(1, nodes).mapToObj(number -> "{\"name\": \"pine%d\", \"addrs\": [\"%s\"]}".formatted(number, address(number)))
                 .collect(Collectors.joining(", "));
-        return new CorosyncHosts(RealCluster.up(folder, """
+        return new CorosyncHosts(RealCluster.up("votes", folder, """
                 {"cluster_name": "votes", "mode": "empty", "networks": [{"cidr": "10.79.0.0/24", "nic": "eth0"}],
                  "nodes": [%s], "others": [{"name": "qnetd", "addr": "%s"}]}""".formatted(hosts, address(100))), nodes);
     }
@@ -66,7 +69,7 @@ final class CorosyncHosts implements AutoCloseable {
     /// All nodes stopped and connected, with a new configuration.
     void reset(String conf) {
         Map<String, String> commands = new LinkedHashMap<>();
-        hosts.forEach((name, host) -> commands.put(name, "killall -q -9 corosync corosync-qdevice corosync-qnetd; ip neigh flush dev eth0 nud permanent; "
+        hosts.forEach((name, host) -> commands.put(name, CRASH + "ip neigh flush dev eth0 nud permanent; "
                 + "rm -rf /var/lib/corosync/* /dev/shm/qb-* /run/corosync*"));
         all(commands);
         configure(conf);
@@ -78,7 +81,7 @@ final class CorosyncHosts implements AutoCloseable {
         hosts.forEach((name, host) -> commands.put(name, "mkdir -p /run/corosync-qdevice /run/corosync-qnetd; "
                 + "cat > /etc/corosync/corosync.conf <<'CONF'\n" + conf + "\nsystem {\n    sched_rr: no\n}\nCONF\n"));
         all(commands);
-        all(Map.of("qnetd", "setsid corosync-qnetd -f -s off > /tmp/qnetd 2>&1 < /dev/null &"));
+        all(Map.of("qnetd", "setsid corosync-qnetd -f -s off > /tmp/qnetd 2>&1 < /dev/null & " + REMEMBER));
     }
 
     /// Makes it so.
@@ -101,11 +104,11 @@ final class CorosyncHosts implements AutoCloseable {
             });
             boolean up = !heard.isEmpty() && wanted.partitions().stream().anyMatch(partition -> partition.nodes().contains(node));
             if (!up && running.contains(node)) {
-                command.insert(0, "killall -q -9 corosync-qdevice corosync; rm -rf /dev/shm/qb-* /run/corosync/*; ");
+                command.insert(0, CRASH + "rm -rf /dev/shm/qb-* /run/corosync/*; ");
             } else if (up && !running.contains(node)) {
-                command.append("setsid corosync -f > /tmp/corosync 2>&1 < /dev/null & ");
+                command.append("setsid corosync -f > /tmp/corosync 2>&1 < /dev/null & " + REMEMBER);
                 command.append(withDevice ? "(until corosync-quorumtool -s > /dev/null 2>&1 || [ $? = 2 ]; do :; done; "
-                        + "setsid corosync-qdevice -f > /tmp/qdevice 2>&1 < /dev/null) & " : "");
+                        + "exec setsid corosync-qdevice -f > /tmp/qdevice 2>&1 < /dev/null) & " + REMEMBER : "");
             }
             commands.put(node, command + "true");
         });

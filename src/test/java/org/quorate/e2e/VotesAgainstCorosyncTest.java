@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -40,9 +39,7 @@ class VotesAgainstCorosyncTest {
 
     private static final int NODES = 5;
     private static final int FEW = 4;
-    private static final int SECONDS = 25;
-    /// a membership may form in two steps on a busy machine: only a difference that comes every time is one
-    private static final int ATTEMPTS = 3;
+    private static final int SET_UPS = 5;
 
     @TempDir
     private Path folder;
@@ -86,48 +83,41 @@ class VotesAgainstCorosyncTest {
         List<String> differences = new ArrayList<>();
         try (CorosyncHosts hosts = CorosyncHosts.up(folder, nodes)) {
             for (Course course : courses) {
-                Optional<String> difference = Optional.empty();
-                for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-                    difference = play(hosts, course, withDevice);
-                    if (difference.isEmpty()) {
-                        break;
-                    }
-                }
-                difference.ifPresent(text -> differences.add(course.name() + ": " + text));
+                difference(hosts, course, withDevice).ifPresent(text -> differences.add(course.name() + ": " + text));
             }
         }
         return differences;
     }
 
-    private static Optional<String> play(CorosyncHosts hosts, Course course, boolean withDevice) {
+    /// Starts again only if the hosts did not perform an event. A difference from the prediction is final.
+    private static Optional<String> difference(CorosyncHosts hosts, Course course, boolean withDevice) {
+        List<String> failures = new ArrayList<>();
+        while (failures.size() < SET_UPS) {
+            try {
+                return play(hosts, course, withDevice);
+            } catch (StableVotes.SetUpFailure failure) {
+                System.err.println(course.name() + ": " + failure.getMessage());
+                failures.add(failure.getMessage());
+            }
+        }
+        return Optional.of("every set-up failed:\n" + String.join("\n", failures));
+    }
+
+    private static Optional<String> play(CorosyncHosts hosts, Course course, boolean withDevice) throws StableVotes.SetUpFailure {
         VoteRules rules = VoteRules.of(Facts.of(course.design().design().topology()));
         hosts.reset(new CorosyncExporter().export(course.design().design(), ExportOptions.DEFAULT).text());
+        StableVotes votes = new StableVotes(hosts, withDevice);
         VoteState state = VoteState.down(rules);
-        Set<String> running = Set.of();
         for (Partitioning event : course.events()) {
-            hosts.make(running, event, withDevice);
-            running = CorosyncHosts.up(event);
+            Map<String, CorosyncHosts.Seen> seen = votes.after(event);
             state = state.next(event);
             Map<String, CorosyncHosts.Seen> expected = expected(state);
-            Map<String, CorosyncHosts.Seen> seen = settled(hosts, event, expected);
             if (!seen.equals(expected)) {
-                return Optional.of("after " + event + "\nexpected " + expected + "\nseen     " + seen
-                        + "\n" + (running.isEmpty() ? "" : hosts.log(running.iterator().next())));
+                String log = seen.isEmpty() ? "" : hosts.log(seen.keySet().iterator().next());
+                return Optional.of("after " + event + "\nexpected " + expected + "\nseen     " + seen + "\n" + log);
             }
         }
         return Optional.empty();
-    }
-
-    private static Map<String, CorosyncHosts.Seen> settled(CorosyncHosts hosts, Partitioning event, Map<String, CorosyncHosts.Seen> expected) {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
-        Map<String, CorosyncHosts.Seen> seen = hosts.look(event);
-        boolean before = false;
-        while (System.nanoTime() < end && !(before && seen.equals(expected))) {
-            before = seen.equals(expected);
-            hosts.pause();
-            seen = hosts.look(event);
-        }
-        return seen;
     }
 
     private static Map<String, CorosyncHosts.Seen> expected(VoteState state) {
@@ -149,7 +139,7 @@ class VotesAgainstCorosyncTest {
 
     private static Designs cluster(int nodes) {
         Designs designs = Designs.cluster().named("votes").nodes("pine", nodes).totem("crypto_cipher", "none").totem("crypto_hash", "none").totem("token", "600")
-                .quorum("last_man_standing_window", "1000");
+                .quorum("last_man_standing_window", Long.toString(StableVotes.LAST_MAN_WINDOW.toMillis()));
         IntStream.rangeClosed(1, nodes).forEach(number -> designs.addresses("pine" + number, CorosyncHosts.address(number)));
         return designs;
     }
@@ -160,7 +150,8 @@ class VotesAgainstCorosyncTest {
     }
 
     private static Designs device(Designs design, String algorithm) {
-        return design.qdevice(algorithm, "timeout", "3000").qdeviceNet("tls", "off").qdeviceNet("host", CorosyncHosts.address(100))
+        return design.qdevice(algorithm, "timeout", Long.toString(StableVotes.DEVICE_TIMEOUT.toMillis()))
+                .qdeviceNet("tls", "off").qdeviceNet("host", CorosyncHosts.address(100))
                 .change(QuorumDevice.class, "qdevice", each -> each.withOptions(plus(each.options(), "sync_timeout", "12000")));
     }
 
