@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.quorate.CorpusDesigns;
 import org.quorate.analysis.Facts;
 import org.quorate.compose.fencing.FencingMethod;
-import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.model.FencingLevel;
@@ -28,23 +27,6 @@ import org.quorate.model.FencingLevel;
 class NeverWeakerLawTest {
 
     private static final int WAYS = TargetNaming.ALL.size();
-    private static final String NEW_NODE = "CLUSTER_NODE|REMOTE_NODE|GUEST_NODE|VIRTUAL_MACHINE|copy";
-    /// Sources of changes, each with the rules whose findings do not follow from a value that Quorate chose.
-    private static final List<Map.Entry<String, String>> EXEMPT = List.of(
-            // The user must still enter the fencing of a new node, and an unknown address or target.
-            Map.entry(NEW_NODE, "FEN-(03|04|06|15|22|46|53|66)"), Map.entry("FENCE_DEVICE", "FEN-1[35]"),
-            // The user must still specify the host of a remote node, with its watchdog.
-            Map.entry("level WATCHDOG|suggestion", "FEN-46"),
-            // Weaknesses of the hardware. A first switch also lets rules run that were skipped.
-            Map.entry(NEW_NODE, "DOM-.*"), Map.entry("SWITCH", "DOM-.*|NET-05|NOD-10"),
-            // The design's own settings do not suit the new number or kind of nodes.
-            Map.entry(NEW_NODE, "QUO-(04|11|19)|FEN-(43|60)|REM-(22|23|30)|RES-13"),
-            // The user has chosen where a resource runs, or has left that open.
-            Map.entry("SERVICE|WEB_SERVER|DATABASE|FLOATING_IP|BUNDLE|LOCATION", "REM-2[12]|RES-(28|42)"),
-            // A container gets the default timeout of all operations, which a new bundle must not change for other resources.
-            Map.entry("BUNDLE", "RES-23"),
-            // The user has chosen a method that the dialog does not propose.
-            Map.entry("level WATCHDOG", "FEN-4[23]"));
 
     @Test
     void randomDesignsUseEveryTargetParameterOfTheCatalogue() throws IOException {
@@ -68,14 +50,18 @@ class NeverWeakerLawTest {
 
     @Test
     void nothingCausesAWarningOnSoundDesigns() throws IOException {
-        assertNoNewWarning(Stream.concat(sound(0, WAYS), imported()));
+        ExemptWarnings exempt = new ExemptWarnings();
+
+        assertNoNewWarning(Stream.concat(sound(0, WAYS), imported()), exempt);
+
+        assertThat(exempt.unused()).as("exemptions that no design needs").isEmpty();
     }
 
     @Test
     @Tag("full")
     void bothHoldForMoreDesigns() {
         assertNeverWeaker(random(2 * WAYS, 30 * WAYS));
-        assertNoNewWarning(sound(WAYS, 10 * WAYS));
+        assertNoNewWarning(sound(WAYS, 10 * WAYS), new ExemptWarnings());
     }
 
     @Test
@@ -121,18 +107,14 @@ class NeverWeakerLawTest {
         assertNone(designs, design -> new FencingLaws(design).weakenedBy(OfferedChange.all(design)));
     }
 
-    private static void assertNoNewWarning(Stream<Map.Entry<String, Design>> designs) {
+    private static void assertNoNewWarning(Stream<Map.Entry<String, Design>> designs, ExemptWarnings exempt) {
         assertNone(designs.filter(each -> isSound(each.getValue())),
-                design -> new FencingLaws(design).newWarnings(OfferedChange.all(design), NeverWeakerLawTest::isExempt));
+                design -> new FencingLaws(design).newWarnings(OfferedChange.all(design), exempt::covers));
     }
 
     private static boolean isSound(Design design) {
         return FencingLaws.warnings(design)
                 .noneMatch(finding -> finding.severity() == Severity.ERROR && !finding.rule().startsWith("DOM-"));
-    }
-
-    private static boolean isExempt(OfferedChange change, Finding finding) {
-        return EXEMPT.stream().anyMatch(each -> change.source().matches(each.getKey()) && finding.rule().matches(each.getValue()));
     }
 
     private static void assertNone(Stream<Map.Entry<String, Design>> designs, Function<Design, List<String>> faults) {
