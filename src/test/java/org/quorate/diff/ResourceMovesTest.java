@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -31,9 +32,15 @@ class ResourceMovesTest {
 
     private static final int PAIRS = 25;
     private static final Pattern INTERRUPTED = Pattern.compile("\\* (?:Stop|Restart|Move|Migrate|Recover|Demote) +([^ :]+)");
+    /// Seed 6: Pacemaker moves d only in its second transition, after the clone that is colocated with d has started on more nodes.
+    /// The test reads the first transition.
+    private static final Map<Integer, Mismatch> KNOWN_MISMATCHES = Map.of(6, new Mismatch(Set.of("d"), Set.of()));
 
     @TempDir
     private Path folder;
+
+    private record Mismatch(Set<String> onlyPredicted, Set<String> onlyInCrmSimulate) {
+    }
 
     private static List<ResourceMove> moves(Design before, Design after) {
         return new ResourceMoves(Facts.of(before.topology()), Facts.of(after.topology())).all();
@@ -65,7 +72,7 @@ class ResourceMovesTest {
 
     @Test
     void interruptsWhatPacemakerInterrupts() throws IOException {
-        List<String> others = new ArrayList<>();
+        Map<Integer, Mismatch> mismatches = new TreeMap<>();
         for (int seed = 1; seed <= PAIRS; seed++) {
             Design before = RandomShop.of(seed);
             Design after = RandomShop.of(seed + 1000);
@@ -73,11 +80,16 @@ class ResourceMovesTest {
                     .collect(Collectors.toCollection(TreeSet::new));
             Set<String> theirs = planned(before, after);
             if (!ours.equals(theirs)) {
-                others.add("seed %d: %s, and crm_simulate says %s".formatted(seed, ours, theirs));
+                mismatches.put(seed, new Mismatch(without(ours, theirs), without(theirs, ours)));
             }
         }
-        // the tool names the first transition only
-        assertThat(others).hasSizeLessThanOrEqualTo(1);
+        assertThat(mismatches).as("mismatches by seed").isEqualTo(KNOWN_MISMATCHES);
+    }
+
+    private static Set<String> without(Set<String> all, Set<String> removed) {
+        Set<String> rest = new TreeSet<>(all);
+        rest.removeAll(removed);
+        return rest;
     }
 
     /// The earlier configuration is started in a simulation, whose status then stands under each later one.
