@@ -48,8 +48,7 @@ public final class Wiring {
     private Optional<Verdict> directed(Element from, Element to) {
         return switch (to) {
             case Pdu pdu when from instanceof Equipment consumer -> Optional.of(powerForAll(consumer, pdu));
-            case PowerFeed feed when from instanceof Pdu pdu -> Optional.of(Verdict.of(Offer.changing("Connect " + pdu.name() + " to " + feed.name(),
-                    pdu.name() + " is connected to " + feed.name(), pdu.withFeed(Optional.of(feed.id())))));
+            case PowerFeed feed when from instanceof Pdu pdu -> Optional.of(toFeed(pdu, feed));
             case PowerFeed feed when from instanceof Equipment consumer -> Optional.of(powerForAll(consumer, feed));
             case Network network when from instanceof Switch device -> Optional.of(carry(device, network));
             case Network network when PortEdits.hasPorts(from) -> Optional.of(toNetwork(from, network));
@@ -58,6 +57,15 @@ public final class Wiring {
             case SharedStorage storage when from instanceof VirtualMachine vm -> Optional.of(disks(vm, storage));
             default -> Optional.empty();
         };
+    }
+
+    private static Verdict toFeed(Pdu pdu, PowerFeed feed) {
+        Pdu connected = pdu.withFeed(Optional.of(feed.id()));
+        if (connected.equals(pdu)) {
+            return Verdict.refused(pdu.name() + " is already connected to " + feed.name());
+        }
+        String effect = pdu.name() + " is connected to " + feed.name();
+        return Verdict.of(Offer.changing("Connect " + pdu.name() + " to " + feed.name(), effect, connected));
     }
 
     /// the first supply that nothing is known of, or another one; a machine has two as a rule

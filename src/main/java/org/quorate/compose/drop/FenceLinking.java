@@ -32,17 +32,20 @@ final class FenceLinking {
 
     Verdict to(Element target) {
         if (target instanceof Pdu pdu) {
-            return Verdict.of(drives(pdu));
+            return drives(pdu);
         }
         return draft.nodeOf(target).map(this::fences)
                 .orElseGet(() -> Verdict.refused("A fence device can target only nodes; " + target.name() + " is " + Words.a(draft, target)));
     }
 
-    private Offer drives(Pdu pdu) {
+    private Verdict drives(Pdu pdu) {
         Optional<Primitive.Wiring> wiring = device.wiring().map(present -> present.withUnit(Optional.of(pdu.id())))
                 .or(() -> Optional.of(new Primitive.Wiring(Optional.of(pdu.id()), Optional.empty(), Optional.empty())));
-        return Offer.changing("Connect " + device.name() + " to " + pdu.name(), device.name() + " controls the outlets of " + pdu.name(),
-                device.withWiring(wiring));
+        if (wiring.equals(device.wiring())) {
+            return Verdict.refused(device.name() + " already controls the outlets of " + pdu.name());
+        }
+        String effect = device.name() + " controls the outlets of " + pdu.name();
+        return Verdict.of(Offer.changing("Connect " + device.name() + " to " + pdu.name(), effect, device.withWiring(wiring)));
     }
 
     private Verdict fences(Node node) {

@@ -153,8 +153,30 @@ class LinkingTest {
 
     private static void check(Design design, Verdict verdict) {
         assertThat(verdict.sentence()).isNotBlank().doesNotEndWith(".");
-        verdict.choices().forEach(offer -> assertThat(offer.shows()).allSatisfy(id ->
-                assertThat(offer.edit().apply(design).topology().find(id)).isPresent()));
+        for (Offer offer : verdict.choices()) {
+            Design changed = offer.edit().apply(design);
+            assertThat(changed.equals(design)).as("'%s' leaves the design unchanged", offer.effect()).isEqualTo(guardsABan(verdict, offer));
+            assertThat(offer.shows()).allSatisfy(id -> assertThat(changed.topology().find(id)).isPresent());
+        }
+    }
+
+    /// A link applies its first offer without a question. If a resource can already run on the node, that offer must not be the ban.
+    private static boolean guardsABan(Verdict verdict, Offer offer) {
+        boolean isFirst = offer.equals(verdict.choices().getFirst());
+        boolean offersBan = verdict.choices().stream().anyMatch(each -> each.effect().contains(" will never run on "));
+        return isFirst && offersBan && offer.edit().label().equals("Keep allowed nodes");
+    }
+
+    @Test
+    void a_pdu_is_connected_only_once_to_its_feed_and_its_fence_device() {
+        Design design = Templates.named("two-node-qdevice").orElseThrow().create(Map.of());
+        ElementId pdu = ElementId.of("pdu-a1");
+        ElementId device = design.topology().named(Primitive.class, "fence-pdu-a1").orElseThrow().id();
+
+        assertThat(Linking.of(design, Room.facts(design), pdu, ElementId.of("feed-a")))
+                .isEqualTo(Verdict.refused("pdu-a1 is already connected to feed-a"));
+        assertThat(Linking.of(design, Room.facts(design), device, pdu))
+                .isEqualTo(Verdict.refused("fence-pdu-a1 already controls the outlets of pdu-a1"));
     }
 
     @Test
