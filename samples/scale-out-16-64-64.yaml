@@ -51,6 +51,8 @@ topology:
   sites:
     - {name: hall-1}
     - {name: office}
+  siteLinks:
+    - {name: hall-1-office, from: hall-1, to: office, roundTrip: 4}
   racks:
     - {name: rack-a, site: hall-1}
     - {name: rack-b, site: hall-1}
@@ -145,7 +147,7 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.11}
         - {network: ring1, through: sw-2, address: 10.0.1.11}
-        - {network: storage, through: sw-1}
+        - {network: storage, through: sw-1, address: 10.0.2.11}
         - {network: storage, through: sw-2}
     - name: node02
       place: rack-a
@@ -158,7 +160,7 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.12}
         - {network: ring1, through: sw-2, address: 10.0.1.12}
-        - {network: storage, through: sw-1}
+        - {network: storage, through: sw-1, address: 10.0.2.12}
         - {network: storage, through: sw-2}
     - name: node03
       place: rack-a
@@ -171,7 +173,7 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.13}
         - {network: ring1, through: sw-2, address: 10.0.1.13}
-        - {network: storage, through: sw-1}
+        - {network: storage, through: sw-1, address: 10.0.2.13}
         - {network: storage, through: sw-2}
     - name: node04
       place: rack-a
@@ -184,7 +186,7 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.14}
         - {network: ring1, through: sw-2, address: 10.0.1.14}
-        - {network: storage, through: sw-1}
+        - {network: storage, through: sw-1, address: 10.0.2.14}
         - {network: storage, through: sw-2}
     - name: node05
       place: rack-b
@@ -197,7 +199,7 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.15}
         - {network: ring1, through: sw-2, address: 10.0.1.15}
-        - {network: storage, through: sw-1}
+        - {network: storage, through: sw-1, address: 10.0.2.15}
         - {network: storage, through: sw-2}
     - name: node06
       place: rack-b
@@ -210,7 +212,7 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.16}
         - {network: ring1, through: sw-2, address: 10.0.1.16}
-        - {network: storage, through: sw-1}
+        - {network: storage, through: sw-1, address: 10.0.2.16}
         - {network: storage, through: sw-2}
     - name: node07
       place: rack-b
@@ -223,7 +225,7 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.17}
         - {network: ring1, through: sw-2, address: 10.0.1.17}
-        - {network: storage, through: sw-1}
+        - {network: storage, through: sw-1, address: 10.0.2.17}
         - {network: storage, through: sw-2}
     - name: node08
       place: rack-b
@@ -236,7 +238,7 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.18}
         - {network: ring1, through: sw-2, address: 10.0.1.18}
-        - {network: storage, through: sw-1}
+        - {network: storage, through: sw-1, address: 10.0.2.18}
         - {network: storage, through: sw-2}
     - name: node09
       place: rack-c
@@ -249,7 +251,7 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.19}
         - {network: ring1, through: sw-2, address: 10.0.1.19}
-        - {network: storage, through: sw-1}
+        - {network: storage, through: sw-1, address: 10.0.2.19}
         - {network: storage, through: sw-2}
     - name: node10
       place: rack-c
@@ -262,7 +264,7 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.20}
         - {network: ring1, through: sw-2, address: 10.0.1.20}
-        - {network: storage, through: sw-1}
+        - {network: storage, through: sw-1, address: 10.0.2.20}
         - {network: storage, through: sw-2}
     - name: node11
       place: rack-c
@@ -275,7 +277,7 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.21}
         - {network: ring1, through: sw-2, address: 10.0.1.21}
-        - {network: storage, through: sw-1}
+        - {network: storage, through: sw-1, address: 10.0.2.21}
         - {network: storage, through: sw-2}
     - name: node12
       place: rack-c
@@ -288,7 +290,7 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.22}
         - {network: ring1, through: sw-2, address: 10.0.1.22}
-        - {network: storage, through: sw-1}
+        - {network: storage, through: sw-1, address: 10.0.2.22}
         - {network: storage, through: sw-2}
     - name: node13
       place: rack-d
@@ -301,7 +303,7 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.23}
         - {network: ring1, through: sw-2, address: 10.0.1.23}
-        - {network: storage, through: sw-1}
+        - {network: storage, through: sw-1, address: 10.0.2.23}
         - {network: storage, through: sw-2}
     - name: node14
       place: rack-d
@@ -314,7 +316,7 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.24}
         - {network: ring1, through: sw-2, address: 10.0.1.24}
-        - {network: storage, through: sw-1}
+        - {network: storage, through: sw-1, address: 10.0.2.24}
         - {network: storage, through: sw-2}
     - name: node15
       place: rack-d
@@ -327,7 +329,7 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.25}
         - {network: ring1, through: sw-2, address: 10.0.1.25}
-        - {network: storage, through: sw-1}
+        - {network: storage, through: sw-1, address: 10.0.2.25}
         - {network: storage, through: sw-2}
     - name: node16
       place: rack-d
@@ -340,7 +342,7 @@ topology:
       ports:
         - {network: ring0, through: sw-1, address: 10.0.0.26}
         - {network: ring1, through: sw-2, address: 10.0.1.26}
-        - {network: storage, through: sw-1}
+        - {network: storage, through: sw-1, address: 10.0.2.26}
         - {network: storage, through: sw-2}
   virtualMachines:
     - {name: guest01, cores: 2, memory: 8192, storage: [san-1]}

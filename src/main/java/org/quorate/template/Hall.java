@@ -163,7 +163,7 @@ final class Hall {
         if (rings > 1) {
             ports.add(new Port(networks.ring1(), Optional.of(switch1), Optional.of("10.0.1." + address)));
         }
-        ports.addAll(bond(networks.service().map(_ -> networks.serviceAddress(address))));
+        ports.addAll(bond(address));
         ManagementController controller = new ManagementController(Optional.of("10.0.9." + address),
                 Optional.of(new Port(networks.management(), Optional.of(controllers), Optional.empty())), Optional.empty());
         return draft.add(new Host(ElementId.of(name), name, Optional.of(ElementId.of(rack)),
@@ -171,8 +171,8 @@ final class Hall {
                 Optional.of("/dev/watchdog"), Optional.of(16), Optional.of(64 * 1024), hypervisor));
     }
 
-    private List<Port> bond(Optional<String> address) {
-        return networks.bonded().map(network -> List.of(new Port(network, Optional.of(switch0), address),
+    private List<Port> bond(int address) {
+        return networks.bonded().map(network -> List.of(new Port(network, Optional.of(switch0), Optional.of("10.0.2." + address)),
                 new Port(network, Optional.of(switch1), Optional.empty()))).orElse(List.of());
     }
 
@@ -183,7 +183,7 @@ final class Hall {
     /// @param number counts the arrays of the whole design from 1
     ElementId storage(String name, int number, SharedStorage.Lun... luns) {
         return draft.add(new SharedStorage(ElementId.of(name), name, Optional.of(site), Optional.of("iSCSI"), List.of(luns),
-                List.of(supply(feedA, 0), supply(feedB, 0)), bond(Optional.of("10.0.2." + (240 + number)))));
+                List.of(supply(feedA, 0), supply(feedB, 0)), bond(240 + number)));
     }
 
     /// Connects the hall to another site.

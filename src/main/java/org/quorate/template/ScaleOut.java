@@ -68,6 +68,7 @@ final class ScaleOut implements Template {
         hall.levels();
         addConstraints(draft, guests, count);
         if (isCurrent) {
+            hall.link(office, 4);
             draft.fenceConcurrently();
             goals(draft, count);
         }

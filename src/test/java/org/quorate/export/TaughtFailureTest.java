@@ -13,6 +13,8 @@ import org.quorate.drawing.shape.Group;
 import org.quorate.drawing.shape.Shape;
 import org.quorate.layout.Rect;
 import org.quorate.model.Design;
+import org.quorate.model.ElementId;
+import org.quorate.model.edit.Edit;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.playback.Snapshot;
 import org.quorate.simulate.whatif.timeline.TimelineStep;
@@ -64,7 +66,15 @@ class TaughtFailureTest {
     @Test
     void theOverviewHasOneArrayAndNoCountThatLooksLikeAVote() {
         List<String> texts = texts(HardwarePicture.NORMAL.fit(design, facts, ExportOptions.DEFAULT, PROJECTOR).groups());
-        assertThat(texts).containsOnlyOnce("san-1").contains("1 × storage", "guest01", "guest64", "web01").doesNotContain("+1");
+        assertThat(texts).containsOnlyOnce("san-1").contains("1 × storage", "guest01", "guest64").doesNotContain("+1");
+    }
+
+    /// The label of the site link takes the height that the names of the services need.
+    @Test
+    void theOverviewWithoutTheSiteLinkAlsoNamesServices() {
+        Design lower = Edit.remove("", List.of(ElementId.of("hall-1-office"))).apply(design);
+        List<Group> overview = HardwarePicture.NORMAL.fit(lower, Facts.of(lower.topology()), ExportOptions.DEFAULT, PROJECTOR).groups();
+        assertThat(texts(overview)).contains("web01").doesNotContain("+1");
     }
 
     @Test

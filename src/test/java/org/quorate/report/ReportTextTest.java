@@ -231,8 +231,9 @@ class ReportTextTest {
                 .contains(review.result().findings().stream().map(Finding::rule).toList());
     }
 
+    /// The design is a fixed copy, so the limit applies to the report and not to the contents of a sample.
     @Test
-    void theReferenceDeploymentHasAtMostTwelvePages() throws IOException {
+    void aFixedLargeDesignHasAtMostTwelvePages() throws IOException {
         Review review = review(template("scale-out-16-64-64"));
 
         assertThat(text(ReportText.html(review))).contains("fence-node01 to fence-node04", "Reviewed by ___",

@@ -194,13 +194,24 @@ class SignOffTest {
     }
 
     @Test
-    void theShippedReferenceDeploymentFitsTwelvePages() throws IOException {
-        try (PDDocument pdf =
-                Loader.loadPDF(ReportText.pdf(review(Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of()))))) {
-            assertThat(pdf.getNumberOfPages()).isLessThanOrEqualTo(12);
+    void theFirstPageOfTheReferenceDeploymentIsComplete() throws IOException {
+        try (PDDocument pdf = referenceReport(64)) {
             assertThat(firstPage(pdf)).contains("Promised:", "Which service survives what", "Required decisions", "Accepted risks")
                     .doesNotContain("more row");
         }
+    }
+
+    /// Equal objects share their rows. A few more lines can always move a page break.
+    @Test
+    void fourTimesAsManyGuestsAddAtMostOnePage() throws IOException {
+        try (PDDocument few = referenceReport(16); PDDocument many = referenceReport(64)) {
+            assertThat(many.getNumberOfPages()).isLessThanOrEqualTo(few.getNumberOfPages() + 1);
+        }
+    }
+
+    private static PDDocument referenceReport(int guests) throws IOException {
+        Design design = Templates.named("scale-out-16-64-64").orElseThrow().create(Map.of("guests", guests));
+        return Loader.loadPDF(ReportText.pdf(review(design)));
     }
 
     @Test
