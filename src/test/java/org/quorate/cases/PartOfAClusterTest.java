@@ -94,7 +94,6 @@ class PartOfAClusterTest {
     }
 
     @Test
-    @Tag("slow")
     void commandsThatBuildAFaultDoNotPass() {
         assertThat(CheckAnswer.typing(NODES + DEVICE).code()).isOne();
         assertThat(CheckAnswer.typing("crm configure primitive disks stonith:fence_scsi params devices=/dev/sdb").code()).isOne();

@@ -57,7 +57,6 @@ class GoalVerdictsTest {
     }
 
     @ParameterizedTest
-    @Tag("slow")
     @CsvSource({"two-node-qdevice, 158, 120", "stretched-two-site, 299, 180", "scale-out-16-64-64, 635, 300"})
     void theEarlierSamplesMissTheirFailoverTime(String sample, String actual, String limit) {
         CheckAnswer answer = CheckAnswer.to(SAMPLES + sample + ".yaml", "--fail-on", "warning");

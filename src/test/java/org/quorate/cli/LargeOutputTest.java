@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.Designs;
@@ -20,7 +19,6 @@ import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
 
 /// Checks that the output for people does not grow with alike nodes.
-@Tag("slow")
 class LargeOutputTest {
 
     @TempDir

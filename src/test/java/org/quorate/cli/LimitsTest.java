@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,7 +113,6 @@ class LimitsTest {
 
     @ParameterizedTest(name = "{index}")
     @MethodSource("deeplyNested")
-    @Tag("slow")
     void deepNestingIsAnErrorInEveryFormat(String text) throws IOException {
         Answer answer = check(text);
 

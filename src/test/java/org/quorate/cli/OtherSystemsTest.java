@@ -12,14 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.importing.source.Source;
 import org.quorate.platform.OperatingSystem;
 
 /// Runs commands in JVMs that have the properties of other systems.
-@Tag("slow")
 class OtherSystemsTest {
 
     private static final String DESIGN = "src/test/resources/fixed-designs/two-node-qdevice.yaml";

@@ -21,7 +21,6 @@ import org.apache.commons.io.file.PathUtils;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Row;
 import org.dhatim.fastexcel.reader.Sheet;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +34,6 @@ import org.quorate.finding.UnusableFileException;
 /// Holds the program against each release. A release's folder has designs that it wrote, and `calls.txt`: calls, and below each what a
 /// script could rely on in the release's answer. More may be answered now, and nothing less. In a call with `&&`, the answer is
 /// that of the exported script.
-@Tag("slow")
 class ReleasedTest {
 
     private static final Path RELEASES = Path.of("src/test/resources/releases");

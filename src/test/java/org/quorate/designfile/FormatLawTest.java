@@ -30,7 +30,6 @@ import org.quorate.finding.UnusableFileException;
 import org.quorate.template.Templates;
 
 /// However a design was written, a comment at the end of a line stays with its element in the program's own form.
-@Tag("slow")
 class FormatLawTest {
 
     private static final List<String> NAMES = List.of("name", "primitive", "group", "clone", "bundle", "template", "location", "colocation",

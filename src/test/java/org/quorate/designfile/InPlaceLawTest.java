@@ -36,7 +36,6 @@ import org.quorate.model.Design;
 import org.quorate.template.Templates;
 
 /// Whatever is changed in a design, its text is changed in that place, however it was written.
-@Tag("slow")
 class InPlaceLawTest {
 
     private static final Pattern COMMENT = Pattern.compile("# c[0-9]+\\.");

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,7 +26,6 @@ import org.quorate.model.Design;
 ///
 /// The test edits one value of each kind in the YAML tree. [RandomDesign] is built from the components of the model, so a new key is
 /// covered too.
-@Tag("slow")
 class MergeConflictLawTest {
 
     private static final int SEEDS = 5;

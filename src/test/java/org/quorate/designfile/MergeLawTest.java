@@ -9,12 +9,10 @@ import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
-import net.jqwik.api.Tag;
 import org.quorate.designfile.yaml.TreeMerge.Side;
 import org.quorate.finding.UnusableFileException;
 
 /// What two people write by hand at different things stands in the merged text as each has written it.
-@Tag("slow")
 class MergeLawTest {
 
     private static final String BASE =

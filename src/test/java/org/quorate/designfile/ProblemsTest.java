@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -111,7 +110,6 @@ class ProblemsTest {
     }
 
     @Test
-    @Tag("slow")
     void of_a_bomb_cost_nothing() {
         String bomb = "quorate: 1\na: &a [x, x]\n" + "b: [*a, *a]\n".repeat(50);
         assertThat(problems(bomb)).hasSize(101).startsWith("Line 2, column 4: YAML anchors are not supported. Remove &a.")

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -55,7 +54,6 @@ class RangeMergeTest {
 
     @ParameterizedTest(name = "{index}: {0}")
     @MethodSource("pairs")
-    @Tag("slow")
     void theMergeIsWhatOneAfterTheOtherWouldHaveMade(String id, String other) throws UnusableFileException {
         String renamed = renamed(BASE, id);
         for (String merged : List.of(merged(renamed, other), merged(other, renamed))) {

@@ -7,7 +7,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.StringLength;
 import org.quorate.designfile.yaml.Comments;
 import org.quorate.finding.UnusableFileException;
@@ -22,7 +21,6 @@ import org.quorate.model.Resource;
 import org.quorate.model.Unmodelled;
 
 /// What is written is read as what it was.
-@Tag("slow")
 class RoundTripTest {
 
     @Property(tries = 100, seed = "1")

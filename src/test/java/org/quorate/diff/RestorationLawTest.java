@@ -10,7 +10,6 @@ import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
-import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
@@ -26,7 +25,6 @@ import org.quorate.model.edit.Edit;
 import org.quorate.template.Templates;
 
 /// Whichever differences are taken back, the design can be saved and opened.
-@Tag("slow")
 class RestorationLawTest {
 
     private static final List<String> SHAPES = List.of("three-node-remotes-guests", "two-node-qdevice", "stretched-two-site");
@@ -50,7 +48,6 @@ class RestorationLawTest {
     }
 
     @Test
-    @org.junit.jupiter.api.Tag("slow")
     void aNodeBringsItsHostWhichStandsInNoRackThatIsGone() {
         Design whole = sample(SHAPES.getFirst());
         Host host = whole.topology().named(Host.class, "node3").orElseThrow();

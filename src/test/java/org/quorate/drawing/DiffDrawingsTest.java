@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.FixedDesigns;
 import org.quorate.RandomShop;
@@ -106,7 +105,6 @@ class DiffDrawingsTest {
 
     /// Whatever two designs have in common, they can be drawn over each other at every zoom, and nothing lies over its neighbour.
     @Test
-    @Tag("slow")
     void anyTwoDesignsCanBeLaidOver() {
         for (int seed = 1; seed <= 25; seed++) {
             check("seed " + seed, RandomShop.of(seed), RandomShop.of(seed + 1000));

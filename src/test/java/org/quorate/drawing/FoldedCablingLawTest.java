@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -41,7 +40,6 @@ import org.quorate.model.Topology;
 
 /// Zoomed out, a reader who follows a bundle's line finds the switch of its cables, and its count is right.
 /// At the zoom that fits a window, no bundle, uplink, site link or name is missing.
-@Tag("slow")
 class FoldedCablingLawTest {
 
     private static final TextMeasure FONTS = new BundledFonts();

@@ -23,7 +23,6 @@ import org.quorate.model.Design;
 import org.quorate.model.FencingLevel;
 
 /// Tries every fix, suggestion and adding action on random and imported designs.
-@Tag("slow")
 class NeverWeakerLawTest {
 
     private static final int WAYS = TargetNaming.ALL.size();

@@ -16,7 +16,6 @@ import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
 
 /// Only what is shown gets a tick, and no later page contradicts page 1.
-@Tag("slow")
 @Tag("wording")
 class ConditionsOnPageOneTest {
 

@@ -34,7 +34,6 @@ import org.quorate.rules.Rules;
 import org.quorate.template.Templates;
 
 /// Page 1 tells what is promised and what must be decided, and the other pages agree with it.
-@Tag("slow")
 @Tag("wording")
 class SignOffTest {
 

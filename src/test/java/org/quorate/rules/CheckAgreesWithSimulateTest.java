@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
@@ -38,7 +37,6 @@ import org.quorate.simulate.whatif.placement.FateReason;
 import org.quorate.simulate.whatif.state.Warning;
 
 /// The rules on quorum, fencing, eligible nodes and capacity report a failure that they cover exactly if the prediction shows it.
-@Tag("slow")
 class CheckAgreesWithSimulateTest {
 
     private static final int DESIGNS = Integer.getInteger("quorate.designs", 200);

@@ -21,7 +21,6 @@ class FencingSwitchedOffTest {
     }
 
     @Test
-    @Tag("slow")
     void noFindingSpeaksOfFencing() {
         assertThat(LongStream.range(0, 200).boxed().flatMap(FencingSwitchedOffTest::sentences).distinct())
                 .contains("Fencing is disabled for the whole cluster.")

@@ -14,7 +14,6 @@ import net.jqwik.api.lifecycle.AfterProperty;
 import org.quorate.simulate.schedule.CrmSimulate;
 
 /// Checks that no fix makes a design with a random fault worse.
-@Tag("slow")
 class RandomFaultLawTest {
 
     /// A ping clone has `remote-node`. One choice of REM-09 removes the clone, which a location rule needs (RES-43).

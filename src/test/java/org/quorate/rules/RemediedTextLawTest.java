@@ -1,7 +1,6 @@
 package org.quorate.rules;
 
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.designfile.DesignText;
@@ -12,7 +11,6 @@ import org.quorate.finding.Fix;
 import org.quorate.finding.UnusableFileException;
 
 /// A remedy changes only the lines of its objects, however the design was written.
-@Tag("slow")
 class RemediedTextLawTest {
 
     static LongStream seeds() {

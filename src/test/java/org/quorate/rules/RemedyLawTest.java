@@ -31,7 +31,6 @@ import org.quorate.template.Edition;
 import org.quorate.template.Templates;
 
 /// Whatever a remedy is applied to, it never makes it worse.
-@Tag("slow")
 class RemedyLawTest {
 
     /// files, and a folder with the two files of one cluster

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.RealTool;
 import org.quorate.analysis.Facts;
@@ -186,7 +185,6 @@ class TwoRoomsFindingsTest {
     }
 
     @Test
-    @Tag("slow")
     void noFixMakesTheDesignWorse() throws IOException {
         assertThat(RemedyLaw.broken(read("rooms-final"), Optional.empty())).isEmpty();
     }

@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -357,7 +356,6 @@ class PaletteDropTest {
 
     @ParameterizedTest
     @EnumSource(PaletteItem.class)
-    @Tag("slow")
     void every_drop_onto_everything_is_refused_with_a_reason_or_makes_what_it_says(PaletteItem item) {
         for (Template template : Templates.all()) {
             Design design = template.create(Map.of());

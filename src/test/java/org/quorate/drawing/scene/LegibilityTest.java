@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -45,7 +44,6 @@ import org.quorate.simulate.Placement;
 import org.quorate.template.Template;
 import org.quorate.template.Templates;
 
-@Tag("slow")
 public class LegibilityTest {
 
     private static final TextMeasure FONTS = new BundledFonts();

@@ -13,7 +13,6 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import net.jqwik.api.Tag;
 import org.quorate.cib.CibImport;
 import org.quorate.export.ExportOptions;
 import org.quorate.finding.UnusableFileException;
@@ -39,7 +38,6 @@ import org.quorate.model.Score;
 import org.quorate.model.Value;
 
 /// What a design says of a cluster survives being written as a CIB and read again, whatever the values are.
-@Tag("slow")
 class CibLawTest {
 
     @Property(tries = 200)

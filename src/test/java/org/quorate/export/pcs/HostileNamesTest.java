@@ -116,7 +116,6 @@ class HostileNamesTest {
                 Optional.of(new TimeParts(Optional.empty(), Map.of("months", months))));
     }
 
-    @net.jqwik.api.Tag("slow")
     @Property(tries = 40)
     void bashHandsOnWhatWasPlanned(@ForAll("texts") List<String> texts) {
         RealTool.require("bash");

@@ -10,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,7 +58,6 @@ class SourceTest {
     }
 
     @Test
-    @Tag("slow")
     void ofThousandsOfCibsInALogTheLatestCounts() throws Exception {
         String cib = "<cib epoch=\"%d\"><configuration/></cib>\n";
         Source source = read("log\n" + cib.formatted(1).repeat(10_000) + cib.formatted(2) + cib.formatted(1));

@@ -42,7 +42,6 @@ import org.quorate.simulate.whatif.placement.Engine;
 import org.quorate.template.Templates;
 
 /// What every suggestion promises, tried on random failures of the samples as they are and of the same with something missing.
-@Tag("slow")
 class SuggestionLawTest {
 
     /// a word that no dictionary has: a name or an option

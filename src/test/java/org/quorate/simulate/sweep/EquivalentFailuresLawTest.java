@@ -7,7 +7,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -30,7 +29,6 @@ import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.impact.ServiceResult;
 
 /// The shortcuts of a sweep give the same results as a simulation of each failure. `-Dquorate.sweep.seeds=N` tries more designs.
-@Tag("slow")
 class EquivalentFailuresLawTest {
 
     private static final int PAIRS = 30;

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -15,7 +14,6 @@ import org.quorate.analysis.Facts;
 import org.quorate.simulate.maintenance.RollingUpdate;
 import org.quorate.simulate.whatif.WhatIf;
 
-@Tag("slow")
 class EquivalentRemotesTest {
 
     @ParameterizedTest

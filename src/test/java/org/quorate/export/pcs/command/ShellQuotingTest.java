@@ -14,7 +14,6 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
 import org.junit.jupiter.api.Test;
@@ -43,19 +42,16 @@ class ShellQuotingTest {
         return Arbitraries.oneOf(hostile, any, known).list().ofMinSize(170).ofMaxSize(200);
     }
 
-    @Tag("slow")
     @Property(tries = 60)
     void bashReadsBackExactlyTheSame(@ForAll("texts") List<String> texts) throws IOException {
         assertThat(readBack(texts.stream().map(ShellQuoting::word).collect(Collectors.joining(" ")))).isEqualTo(texts);
     }
 
-    @Tag("slow")
     @Property(tries = 30)
     void bashReadsBackABlockExactlyTheSame(@ForAll("texts") List<String> texts) throws IOException {
         assertThat(readBack(texts.stream().map(ShellQuoting::block).collect(Collectors.joining(" ")))).isEqualTo(texts);
     }
 
-    @Tag("slow")
     @Property(tries = 60)
     void aCommentStaysAComment(@ForAll("texts") List<String> texts) throws IOException {
         String comments = texts.stream().map(text -> "# " + ShellQuoting.comment(text)).collect(Collectors.joining("\n"));
