@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.Designs;
+import org.quorate.ProofSize;
 import org.quorate.analysis.Facts;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.corosync.CorosyncExporter;
@@ -71,12 +72,14 @@ class VotesAgainstCorosyncTest {
 
     @Test
     void corosyncCountsAsPredictedInManyMoreCases() {
-        assertThat(differences(IntStream.range(0, 32).mapToObj(seed -> any(seed, false)).toList(), NODES, false)).isEmpty();
+        IntStream seeds = IntStream.range(0, ProofSize.CURRENT.of(32));
+        assertThat(differences(seeds.mapToObj(seed -> any(seed, false)).toList(), NODES, false)).isEmpty();
     }
 
     @Test
     void qnetdGivesItsVoteAsPredictedInManyMoreCases() {
-        assertThat(differences(IntStream.range(100, 128).mapToObj(seed -> any(seed, true)).toList(), NODES, true)).isEmpty();
+        IntStream seeds = IntStream.range(100, 100 + ProofSize.CURRENT.of(28));
+        assertThat(differences(seeds.mapToObj(seed -> any(seed, true)).toList(), NODES, true)).isEmpty();
     }
 
     private List<String> differences(List<Course> courses, int nodes, boolean withDevice) {
