@@ -132,6 +132,21 @@ list_due() {
     fi
 }
 
+# list_affected COMMIT: lists the parts whose guarded paths differ between the commit and the working tree, whatever their results.
+list_affected() {
+    local part minutes lines=()
+    if ! git rev-parse --quiet --verify --end-of-options "$1^{commit}" > /dev/null; then
+        echo ".ci/full: $1 is not a commit of this repository." >&2
+        return 2
+    fi
+    for part in "${parts[@]}"; do
+        [[ -n $(changed_files "$part" "$1") ]] || continue
+        minutes=$(minutes_of "$part" 1)
+        lines+=("$(printf '  %-15s %3s min' "$part" "${minutes:-?}")")
+    done
+    printf '%s\n' "The changes since $1 affect ${#lines[@]} of ${#parts[@]} parts." "${lines[@]}"
+}
+
 # Names the parts that run before each release, and have not run at any size since the previous one.
 list_not_run() {
     local release part full reduced old=()

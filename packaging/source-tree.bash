@@ -59,12 +59,12 @@ build_if_stale() {
 # Reads Maven's output, announces each step of the build, and prints Maven's errors for the caller to keep.
 follow_build() {
     local line downloads=0
-    say "step 1 of 3: finding the libraries; the first time, this downloads them ..."
+    say "build step 1 of 3: finding the libraries; the first time, this downloads them ..."
     while IFS= read -r line; do
         case $line in
             *'[INFO] Downloaded from '*) ((++downloads % 100)) || say "$downloads files downloaded ..." ;;
-            *'[INFO] --- '*':compile '*) say "step 2 of 3: compiling; this can take a few minutes ..." ;;
-            *'[INFO] --- '*':copy-dependencies '*) say "step 3 of 3: creating target/quorate.jar ..." ;;
+            *'[INFO] --- '*':compile '*) say "build step 2 of 3: compiling; this can take a few minutes ..." ;;
+            *'[INFO] --- '*':copy-dependencies '*) say "build step 3 of 3: creating target/quorate.jar ..." ;;
             *'[INFO]'* | *'[WARNING]'*) ;;
             *) printf '%s\n' "$line" ;;
         esac
@@ -117,7 +117,7 @@ train() (
 train_if_stale() {
     local tried=$root/target/$1.trained
     [[ -w $root/target ]] && is_stale "$tried" "$root"/target/{quorate.jar,lib} "$root/packaging/$1.options" || return 0
-    say "creating the start-up cache of the $1 ..."
+    say "creating the start-up cache of the $1; this takes about half a minute ..."
     train "$1" "$2" "$root/target" || say "the start-up cache could not be created, so Quorate starts more slowly. See $root/target/$1.log."
     touch "$tried"
 }

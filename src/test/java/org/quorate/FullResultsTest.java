@@ -151,6 +151,15 @@ class FullResultsTest {
     }
 
     @Test
+    void aCommitSelectsThePartsThatLaterChangesAffect() throws IOException {
+        commit();
+        script("src/main/java/org/quorate/three/A.java", "changed");
+
+        assertThat(lines(".ci/full --due HEAD")).containsExactly("The changes since HEAD affect 1 of 5 parts.", "three ? min");
+        assertThat(run(".ci/full --due no-such-commit").exit()).isEqualTo(2);
+    }
+
+    @Test
     void theReasonNamesAChangedFileAndCountsTheOthers() throws IOException {
         script("src/main/java/org/quorate/three/A.java", "deleted later");
         String commit = allPassed();
