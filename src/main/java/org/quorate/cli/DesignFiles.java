@@ -182,12 +182,13 @@ final class DesignFiles {
         List<NamedText> now = texts(after);
         List<Design> both = comparable(before, after, old, now);
         return new Pair(both.getFirst(), both.getLast(), Importer.status(old),
-                DesignText.looksLikeDesign(now.getFirst().text()) ? after : before);
+                DesignText.looksLikeDesign(now.getFirst().text()) ? after : before, !DesignText.looksLikeDesign(old.getFirst().text()));
     }
 
     /// @param status how the cluster of the first stands, if its files say so
     /// @param designFile the file that the settings of the second come from
-    record Pair(Design before, Design after, Optional<XmlElement> status, String designFile) {
+    /// @param isOfCluster whether the first comes from a cluster's files
+    record Pair(Design before, Design after, Optional<XmlElement> status, String designFile, boolean isOfCluster) {
     }
 
     private List<Design> comparable(String before, String after, List<NamedText> old, List<NamedText> now) throws Refusal, IOException, UnusableFileException {

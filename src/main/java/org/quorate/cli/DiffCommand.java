@@ -47,6 +47,11 @@ final class DiffCommand implements Callable<Integer> {
             description = "Create the script even if the change loses fencing or quorum, or requires a cluster stop.")
     private boolean unsafe;
 
+    @Option(names = "--clear-operator-settings",
+            description = "If the old version is a cluster's files, also end its maintenance, standby, bans and moves, and enable and "
+                    + "manage its resources. By default, these settings are kept unless the design sets them.")
+    private boolean clearsSettings;
+
     @Option(names = "-o", paramLabel = "OUT", description = "The output file (default: standard output).")
     private @Nullable String output;
 
@@ -62,7 +67,9 @@ final class DiffCommand implements Callable<Integer> {
     public Integer call() throws Refusal, IOException, UnusableFileException {
         DesignFiles.Pair pair = files.readPair(inputs.get(0), inputs.get(1));
         Checker checker = search.apply(ProfileOption.checkerOf(pair.after(), pair.designFile(), streams));
-        Comparison comparison = Comparison.of(pair.before(), pair.after(), Status.of(pair.status()), checker);
+        Comparison comparison = pair.isOfCluster() && !clearsSettings
+                ? Comparison.keepingSettings(pair.before(), pair.after(), Status.of(pair.status()), checker)
+                : Comparison.of(pair.before(), pair.after(), Status.of(pair.status()), checker);
         String name = Optional.ofNullable(output).orElse("-");
         if (format == Format.pcs) {
             script(comparison, name);
@@ -85,6 +92,12 @@ final class DiffCommand implements Callable<Integer> {
         }
         if (comparison.isSame()) {
             streams.notes().println(Terminal.line(comparison.sameness()));
+            return;
+        }
+        comparison.keptSettings().forEach(setting -> streams.notes().println("kept: " + Terminal.line(setting.line())));
+        if (!comparison.needsScript()) {
+            streams.err().println("No script was created, because only settings of operators differ. "
+                    + "To end them with a script, use --clear-operator-settings.");
             return;
         }
         comparison.interruptions().forEach(sentence -> streams.notes().println("warning: " + Terminal.line(sentence)));

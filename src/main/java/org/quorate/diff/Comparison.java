@@ -21,6 +21,8 @@ import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.SbdValues;
 import org.quorate.export.pcs.ChangeScript;
+import org.quorate.export.pcs.OperatorSetting;
+import org.quorate.export.pcs.OperatorSettings;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.model.edit.Edit;
@@ -45,7 +47,8 @@ public final class Comparison {
 
     private final Design before;
     private final Design after;
-    /// the later design with the state that agents have written into the earlier one, which scripts keep
+    private final List<OperatorSetting> kept;
+    /// the later design with what scripts keep of the earlier one: these settings, and the state that agents have written
     private final Design deployed;
     private final Optional<Observed> status;
     private final Checker checker;
@@ -68,15 +71,17 @@ public final class Comparison {
     private record Impact(List<Failures.Pair> pairs, WorseResults results, List<Consequence> consequences) {
     }
 
-    private Comparison(Design before, Design after, Optional<Observed> status, Checker checker) {
+    private Comparison(Design before, Design after, Optional<Observed> status, Checker checker, List<OperatorSetting> kept) {
         this.before = before;
         this.after = after;
+        this.kept = kept;
         this.checker = checker.forCluster();
         // the earlier design decides, so that both sides begin in the same state
         this.status = startingStatus(checker.described(before), status);
-        deployed = after.withTopology(
+        Design withState = after.withTopology(
                 RuntimeValues.withNamedStateOf(RuntimeValues.withUnchangedState(after.topology(), before.topology()), before.topology()));
-        changes = Differences.between(before, deployed);
+        deployed = OperatorSettings.keep(kept, withState);
+        changes = Differences.between(before, withState);
         paperwork = MetadataChanges.between(before, after);
         elsewhere = elsewhere(before, after);
         // Goals, typical times and accepted risks can change a result although the cluster is the same.
@@ -93,7 +98,27 @@ public final class Comparison {
     ///
     /// @param status how it stands, if its CIB says so
     public static Comparison of(Design before, Design after, Optional<Observed> status, Checker checker) {
-        return new Comparison(SbdValues.withTieBreakerOf(after, before), SbdValues.withTieBreakerOf(before, after), status, checker);
+        return of(before, after, status, checker, List.of());
+    }
+
+    /// Compares a cluster's files with a design. The settings of the cluster's operators are listed as differences, but the script keeps
+    /// them, and so does every prediction.
+    public static Comparison keepingSettings(Design cluster, Design after, Optional<Observed> status, Checker checker) {
+        return of(cluster, after, status, checker, OperatorSettings.missingIn(after, cluster));
+    }
+
+    private static Comparison of(Design before, Design after, Optional<Observed> status, Checker checker, List<OperatorSetting> kept) {
+        return new Comparison(SbdValues.withTieBreakerOf(after, before), SbdValues.withTieBreakerOf(before, after), status, checker, kept);
+    }
+
+    /// Returns the settings of operators that are among the [#changes], but that the script does not change.
+    public List<OperatorSetting> keptSettings() {
+        return kept;
+    }
+
+    /// Whether anything but kept settings differs.
+    public boolean needsScript() {
+        return !changes.isEmpty() && (kept.isEmpty() || !Differences.between(before, deployed).isEmpty());
     }
 
     /// How the cluster of the earlier design stands, if its CIB says so.
@@ -109,7 +134,7 @@ public final class Comparison {
         Verdicts now = Verdicts.of(aligned.after(), later, checker, Scope.everything(List.of()));
         return new Judged(aligned, old, now, new GoalComparison(checker, aligned, old, now),
                 changes.isEmpty() ? List.of() : List.copyOf(new ResourceMoves(earlier, later).all()),
-                changes.isEmpty() ? List.of() : Hazards.of(before, after, changes, earlier, later));
+                changes.isEmpty() ? List.of() : Hazards.of(before, OperatorSettings.keep(kept, after), changes, earlier, later));
     }
 
     private Facts facts(Design design) {
@@ -255,7 +280,7 @@ public final class Comparison {
 
     /// The same for variants of the two designs, such as those with hidden passwords.
     public ExportResult script(Design earlier, Design later, ExportOptions options) {
-        return ChangeScript.of(checker.described(earlier), checker.described(later), changes, options);
+        return ChangeScript.of(checker.described(earlier), checker.described(OperatorSettings.keep(kept, later)), changes, kept, options);
     }
 
     /// How many objects stand elsewhere on the canvas, which means nothing.

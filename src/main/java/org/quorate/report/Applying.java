@@ -62,6 +62,7 @@ record Applying(Comparison comparison, List<String> sources, List<Finding> refut
                     + "First check that all cluster nodes are online. Afterwards, check the votes with pcs quorum status."));
         }
         refuted.forEach(finding -> lines.add(Html.of("li", "Before you run the script, fix this on the host: " + finding.message())));
+        comparison.keptSettings().forEach(setting -> lines.add(Html.of("li", "The script keeps this setting: " + setting.line())));
         rewired().ifPresent(text -> lines.add(Html.of("li", text)));
         newAddresses().forEach(text -> lines.add(Html.of("li", text)));
         comparison.script(Optional.empty()).leftOut().forEach(work -> lines.add(Html.of("li", "Manual step: " + work.message())));

@@ -116,13 +116,15 @@ public record Review(
     /// The same, naming the files that the earlier design is from.
     ///
     /// @param earlier the cluster of those files, with what only this design knows
-    /// @param alone   what the files say by themselves
+    /// @param alone   what the files say by themselves; for a design file, the same object as `earlier`
     public Review since(Design earlier, Design alone, List<String> sources, Checker checker) {
         Origins said = Facts.of(alone.topology()).origins();
         Optional<String> lacked = facts.origins().cib() && !said.cib() ? Optional.of("The CIB")
                 : Optional.of("corosync.conf").filter(_ -> facts.origins().corosync() && !said.corosync());
-        Comparison comparison = sources.isEmpty() ? Comparison.of(earlier, design, facts.observed(), checker)
-                : Comparison.of(RuntimeValues.deployed(earlier, alone), RuntimeValues.deployed(design, alone), facts.observed(), checker);
+        Design before = sources.isEmpty() ? earlier : RuntimeValues.deployed(earlier, alone);
+        Design after = sources.isEmpty() ? design : RuntimeValues.deployed(design, alone);
+        Comparison comparison = earlier == alone ? Comparison.of(before, after, facts.observed(), checker)
+                : Comparison.keepingSettings(before, after, facts.observed(), checker);
         Changes changed = Changes.of(comparison, alone, sources.isEmpty() ? checker : checker.forCluster(), sources, lacked);
         return new Review(design, hash, facts, this.checker, result, causes, whatIf, goals, fresh, failures, quorum, Optional.of(changed),
                 facts.observed().isPresent() ? stayed

@@ -224,8 +224,8 @@ class DiffCommandTest {
     void hasTheDocumentedFields() throws IOException {
         JsonNode report = new ObjectMapper().readTree(Answer.to("diff", SAMPLE, changed, "--format", "json").out());
 
-        assertThat(report.fieldNames()).toIterable().containsExactly("same", "elsewhere", "changes", "besides", "resources", "consequences",
-                "cutShort", "unsafe");
+        assertThat(report.fieldNames()).toIterable().containsExactly("same", "elsewhere", "changes", "kept", "besides", "resources",
+                "consequences", "cutShort", "unsafe");
         assertThat(report.at("/changes/0/object").asText()).isEqualTo("resource vm-guest1");
         assertThat(report.at("/changes/0/values/0/after").asText()).isEqualTo("600s");
     }

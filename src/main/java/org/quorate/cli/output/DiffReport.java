@@ -15,6 +15,7 @@ import org.quorate.diff.ResourceMove;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.ObjectChange.Kind;
 import org.quorate.export.change.ValueChange;
+import org.quorate.export.pcs.OperatorSetting;
 import org.quorate.finding.Severity;
 import org.quorate.model.ElementId;
 import org.quorate.text.Identifiers;
@@ -62,6 +63,7 @@ public final class DiffReport {
             json.writeBooleanField("same", comparison.isSame());
             json.writeNumberField("elsewhere", comparison.elsewhere());
             list(json, "changes", comparison.changes(), this::change);
+            list(json, "kept", comparison.keptSettings(), DiffReport::setting);
             list(json, "besides", comparison.paperwork(), this::change);
             list(json, "resources", comparison.moves(), DiffReport::move);
             list(json, "consequences", comparison.consequences(), this::consequence);
@@ -96,6 +98,11 @@ public final class DiffReport {
             into.writeStringField("before", value.before().orElse(null));
             into.writeStringField("after", value.after().orElse(null));
         });
+    }
+
+    private static void setting(JsonGenerator json, OperatorSetting setting) throws IOException {
+        json.writeStringField("setting", setting.description());
+        json.writeStringField("endWith", setting.command());
     }
 
     private static void move(JsonGenerator json, ResourceMove move) throws IOException {

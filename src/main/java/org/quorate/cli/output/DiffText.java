@@ -40,6 +40,8 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         consequences("Worse after the change", consequences(false));
         actions();
         changes("Changes", comparison.changes());
+        heading("Kept by the change script, unless you use --clear-operator-settings", comparison.keptSettings());
+        comparison.keptSettings().forEach(setting -> out.unwrapped("  ", Style.PLAIN, setting.line(), ""));
         changes("Design only (no effect on the cluster)", comparison.paperwork());
         List<Consequence> gains = consequences(true);
         List<Consequence> shown = gains.stream().filter(gain -> out.isVerbose() || gain.isOfGoals()).toList();
@@ -161,7 +163,9 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         heading(title, changes);
         for (List<ObjectChange> similar : out.folded(changes, ChangePattern::of)) {
             ObjectChange change = similar.getFirst();
-            DiffReport.lines(change).stream().limit(change.kind() == Kind.REMOVED && !out.isVerbose() ? 1 : Long.MAX_VALUE)
+            // The title of properties and defaults does not say what is removed.
+            boolean isTitleEnough = change.kind() == Kind.REMOVED && change.element().isPresent() && !out.isVerbose();
+            DiffReport.lines(change).stream().limit(isTitleEnough ? 1 : Long.MAX_VALUE)
                     .forEach(line -> out.unwrapped("  ", Style.PLAIN, line, ""));
             Folds.others(similar, "change", ObjectChange::title).ifPresent(others -> out.field("    and ", others));
         }

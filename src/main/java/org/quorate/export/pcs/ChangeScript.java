@@ -48,6 +48,7 @@ import org.quorate.export.pcs.command.Spelling;
 import org.quorate.export.pcs.command.Step;
 import org.quorate.finding.LeftOut;
 import org.quorate.model.Bundle;
+import org.quorate.model.CibBoolean;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
@@ -70,6 +71,8 @@ public final class ChangeScript {
 
     private final Design after;
     private final List<String> tasks;
+    private final List<OperatorSetting> kept;
+    private final List<OperatorSetting> ended;
     private final ExportOptions options;
     private final List<LeftOut> byHand = new ArrayList<>();
     private final Map<LeftOut, List<ElementId>> origins = new HashMap<>();
@@ -89,8 +92,10 @@ public final class ChangeScript {
     private final Spelling spelling;
     private final ScriptText text = new ScriptText();
 
-    private ChangeScript(Design before, Design after, List<ObjectChange> changes, ExportOptions options) {
+    private ChangeScript(Design before, Design after, List<ObjectChange> changes, List<OperatorSetting> kept, ExportOptions options) {
         this.after = after;
+        this.kept = kept;
+        ended = OperatorSettings.missingIn(after, before);
         this.options = options;
         tasks = TaskNotice.added(before.info(), after.info());
         version = Adapted.of(after, options.target()).version();
@@ -154,7 +159,13 @@ public final class ChangeScript {
     /// @param changes what differs between the two
     /// @throws IllegalArgumentException if pcs has no such target
     public static ExportResult of(Design before, Design after, List<ObjectChange> changes, ExportOptions options) {
-        return new ChangeScript(before, after, changes, options).render();
+        return of(before, after, changes, List.of(), options);
+    }
+
+    /// @param kept the settings of operators that `after` has taken over from `before`, for the header
+    public static ExportResult of(Design before, Design after, List<ObjectChange> changes, List<OperatorSetting> kept,
+            ExportOptions options) {
+        return new ChangeScript(before, after, changes, kept, options).render();
     }
 
     /// Whether pcs stops and starts corosync-qdevice on all nodes on the way. Its help asks for a stopped cluster; its code does not.
@@ -173,7 +184,7 @@ public final class ChangeScript {
 
     /// Which comes first and why, where a change needs both a push and a stop of the whole cluster.
     public static Optional<String> order(Design before, Design after, List<ObjectChange> changes) {
-        return new ChangeScript(before, after, changes, ExportOptions.DEFAULT).order.map(StopOrder::sentence);
+        return new ChangeScript(before, after, changes, List.of(), ExportOptions.DEFAULT).order.map(StopOrder::sentence);
     }
 
     /// The earlier configuration with those resources disabled that the script removes; empty if it removes none.
@@ -361,6 +372,8 @@ public final class ChangeScript {
         if (join.isPresent()) {
             text.lines("#\n#   " + FormingText.DEFAULT_CLUSTER_NOTICE);
         }
+        text.list("This change ends these settings of operators:", ended.stream().map(OperatorSetting::description).toList());
+        text.list("These settings of operators are kept:", kept.stream().map(OperatorSetting::line).toList());
         text.paragraph(stages.description());
         text.paragraph(tasks);
         text.paragraph(WatchdogNotice.unchecked(after.topology(), ExportOptions.DEFAULT));
@@ -400,7 +413,8 @@ public final class ChangeScript {
         if (!commands.isEmpty()) {
             text.lines("\n" + STOPPED + "() {");
             refuseValuesByHand();
-            String ending = start.allNodes() + "\npcs property set maintenance-mode=";
+            boolean staysInMaintenance = after.topology().cluster().property("maintenance-mode").filter(CibBoolean::isTrue).isPresent();
+            String ending = start.allNodes() + (staysInMaintenance ? "" : "\npcs property set maintenance-mode=");
             text.line(INDENTATION + "trap 'echo \"Not finished. To start the cluster again, run:  " + ending.replace("\n", "; ")
                     + "\" >&2' EXIT");
             text.lines(INDENTATION + "pcs property set maintenance-mode=true\n" + INDENTATION + "pcs cluster stop --all");

@@ -28,6 +28,16 @@ class ClusterStartTest {
     }
 
     @Test
+    void aRestartEndsOnlyTheMaintenanceModeThatItBegan() {
+        String ending = "pcs property set maintenance-mode=\n";
+        Designs inMaintenance = delayed(3).property("maintenance-mode", "true");
+        Designs changed = delayed(3).property("maintenance-mode", "true").quorum("wait_for_all", "1");
+
+        assertThat(change(delayed(3), delayed(3).quorum("wait_for_all", "1"))).contains(ending);
+        assertThat(change(inMaintenance, changed)).contains("pcs cluster stop --all").doesNotContain(ending);
+    }
+
+    @Test
     void aRestartAllowsForTheDelayThatIsStillInForce() {
         Designs after = delayed(3).sbdOption("SBD_DELAY_START", "no").quorum("wait_for_all", "1");
 

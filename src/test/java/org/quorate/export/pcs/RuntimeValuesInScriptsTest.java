@@ -101,7 +101,7 @@ class RuntimeValuesInScriptsTest {
         String cib = file("live.xml", text("paf-running.xml").replace("</constraints>", ban + "</constraints>"));
         assertThat(guarded(path("paf.yaml"), "cib", "--plan")).contains("pcs resource clear pg-ip pg2");
 
-        file("change.bash", Answer.to("diff", cib, path("paf.yaml"), "--format", "pcs").out());
+        file("change.bash", Answer.to("diff", cib, path("paf.yaml"), "--format", "pcs", "--clear-operator-settings").out());
         assertThat(change("build")).contains("! The push removes cli-ban-pg-ip-on-pg2");
     }
 

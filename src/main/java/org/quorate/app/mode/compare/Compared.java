@@ -30,16 +30,17 @@ record Compared(FileLines earlier, FileLines later, Comparison comparison, DiffD
         Design before = earlier.design();
         Design wanted = later.found().isPresent() ? RuntimeValues.imported(later.design(), before) : later.design();
         Design after = earlier.found().isPresent() ? RuntimeValues.deployed(wanted, before) : wanted;
-        Comparison comparison = Comparison.of(before, after, earlier.status(), checker);
+        Comparison comparison = earlier.found().isPresent() ? Comparison.keepingSettings(before, after, earlier.status(), checker)
+                : Comparison.of(before, after, earlier.status(), checker);
         // This starts the simulations, which must not run on the application thread.
         comparison.consequences();
         List<ElementId> changed = comparison.all().stream().flatMap(change -> change.element().stream()).toList();
-        ExportResult script = comparison.isSame() ? NOTHING : comparison.script(Optional.empty());
+        ExportResult script = comparison.needsScript() ? comparison.script(Optional.empty()) : NOTHING;
         return new Compared(FileLines.of(earlier), FileLines.of(later), comparison,
                 DiffDrawings.of(Scene.of(checker.described(before), comparison.status()),
                         Scene.of(checker.described(after), comparison.status()), changed, new BundledFonts()),
                 script,
-                ChangeLines.linked(comparison.isSame() ? NOTHING : shown(comparison, script), comparison), Optional.empty());
+                ChangeLines.linked(comparison.needsScript() ? shown(comparison, script) : NOTHING, comparison), Optional.empty());
     }
 
     private static ExportResult shown(Comparison comparison, ExportResult script) {

@@ -29,6 +29,7 @@ import org.quorate.app.widget.control.Labels;
 import org.quorate.diff.Hazard;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.ValueChange;
+import org.quorate.export.pcs.OperatorSetting;
 import org.quorate.finding.LeftOut;
 import org.quorate.model.ElementId;
 import org.quorate.text.Names;
@@ -47,6 +48,7 @@ final class ScriptPane extends VBox {
     /// made for the first comparison, since it takes long
     private @Nullable ScriptView script;
     private final Label hands = state("compare-hands", "mdi2h-hand-back-right-outline", "told");
+    private final Label kept = state("compare-kept", "mdi2p-pause-circle-outline", "told");
     private final Label wrong = state("compare-errors", "mdi2a-alert-octagon", "wrong");
     private final Label unsafe = state("compare-unsafe", "mdi2a-alert", "incomplete");
     private final Label stops = state("compare-interruptions", "mdi2r-restart", "incomplete");
@@ -64,7 +66,7 @@ final class ScriptPane extends VBox {
         write.setId("compare-save");
         HBox head = new HBox(Labels.of("Change script", "pane-title"), new Spacer(), copy, write);
         head.getStyleClass().add("compare-script-head");
-        getChildren().addAll(head, stops, unsafe, wrong, hands);
+        getChildren().addAll(head, stops, unsafe, wrong, kept, hands);
         getStyleClass().add("compare-script-pane");
         setMinHeight(0);
     }
@@ -107,8 +109,11 @@ final class ScriptPane extends VBox {
         tell(wrong, "Errors in the new design: ", compared.comparison().errors(), compared.comparison().errors());
         List<String> hazards = compared.comparison().hazards().stream().map(Hazard::told).toList();
         tell(unsafe, "Risks during the change: ", hazards, hazards);
-        copy.setDisable(compared.comparison().isSame());
-        write.setDisable(compared.comparison().isSame());
+        List<OperatorSetting> settings = compared.comparison().keptSettings();
+        tell(kept, "Settings of operators that are kept: ", settings.stream().map(OperatorSetting::description).toList(),
+                settings.stream().map(OperatorSetting::line).toList());
+        copy.setDisable(compared.script().text().isEmpty());
+        write.setDisable(compared.script().text().isEmpty());
     }
 
     /// What is done with each thing of the machine room, without all of its values, and what else no command does.

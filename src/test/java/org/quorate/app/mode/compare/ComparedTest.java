@@ -36,6 +36,17 @@ class ComparedTest {
     }
 
     @Test
+    void theScriptFromAClusterKeepsTheSettingsOfOperators() throws IOException, UnusableFileException {
+        Opened cluster = FileReading.read(List.of(Path.of("src/test/resources/cases/changes/operator.xml")));
+        Opened design = FileReading.read(List.of(Path.of("src/test/resources/cases/changes/library.yaml")));
+
+        Compared compared = Compared.of(cluster, design, new Checker(Rules.standard()));
+
+        assertThat(compared.comparison().keptSettings()).hasSize(4);
+        assertThat(compared.script().text()).doesNotContain("birch standby=\n", "new constraint remove cli-ban");
+    }
+
+    @Test
     void revertingToTheClusterCopiesNoState() throws IOException, UnusableFileException {
         var comparison = Compared.of(opened("paf-running.xml"), Opened.fresh(Design.EMPTY, List.of()), new Checker(Rules.standard()))
                 .comparison();
