@@ -77,7 +77,7 @@ class RandomInputTest {
                 TimeUnit.MILLISECONDS.sleep(30);
             }
         }
-        Frames.until(() -> !played.isBusy());
+        assertThatNoException().as(input::story).isThrownBy(() -> Frames.until(() -> !played.isBusy()));
         Frames.after(() -> {
             List.copyOf(Window.getWindows()).stream().filter(other -> other != stage).forEach(Window::hide);
             undoAndRedo(session);
