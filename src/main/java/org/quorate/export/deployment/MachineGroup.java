@@ -42,7 +42,7 @@ record MachineGroup(List<PreparedHost> hosts) {
     String loop(String command, String listFile, DeploymentFiles files) {
         List<String> names = hosts.stream().map(MachineGroup::sshName).distinct().toList();
         if (names.size() <= Folds.MOST_LISTED) {
-            String words = names.stream().map(ShellQuoting::word).collect(Collectors.joining(" "));
+            String words = ShellQuoting.words(names);
             return "for host in %s; do %s; done".formatted(words, command);
         }
         files.add(listFile, names.stream().map(name -> ShellQuoting.comment(name) + "\n").collect(Collectors.joining()));

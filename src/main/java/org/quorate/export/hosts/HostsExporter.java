@@ -65,7 +65,7 @@ public final class HostsExporter implements Exporter {
         text.shortcomings(options.findings(), List.of());
         text.lines("\n# shellcheck disable=SC1003,SC2016,SC2034,SC2088,SC2317  # values of the design are not meant to expand");
         text.line("TOOL=" + (facts.software().usesCrmsh() ? "crmsh" : "pcs"));
-        text.line("PROVIDED=(" + line(providedPaths(facts)) + ")");
+        text.line("PROVIDED=(" + ShellQuoting.words(providedPaths(facts)) + ")");
         text.function("machines", () -> roles.forEach(role -> role.hosts().forEach(host -> machine(text, host))));
         Set<String> libraries = new LinkedHashSet<>(List.of("main", "cluster"));
         roles.forEach(role -> text.function(CheckCall.function(role.role()), () -> libraries.addAll(needs(text, role, fencing))));
@@ -104,7 +104,7 @@ public final class HostsExporter implements Exporter {
 
     private static void machine(ScriptText text, PreparedHost host) {
         Stream<String> words = Stream.of("machine", host.name(), CheckCall.function(host.role()), host.otherName());
-        text.block(ScriptText.INDENTATION + line(Stream.concat(words, host.addresses().stream()).toList()),
+        text.block(ScriptText.INDENTATION + ShellQuoting.words(Stream.concat(words, host.addresses().stream()).toList()),
                 List.of(new ExportResult.Origin(1, 1, List.of(host.element()))));
     }
 
@@ -114,7 +114,7 @@ public final class HostsExporter implements Exporter {
         role.needs().forEach((need, machines) -> {
             CheckCall call = CheckCall.of(need, fencing);
             libraries.add(call.library());
-            text.line(ScriptText.INDENTATION + condition(role, machines) + line(call.words()));
+            text.line(ScriptText.INDENTATION + condition(role, machines) + ShellQuoting.words(call.words()));
         });
         return libraries;
     }
@@ -125,13 +125,9 @@ public final class HostsExporter implements Exporter {
             return "";
         }
         if (2 * machines.size() <= role.hosts().size()) {
-            return "on " + line(machines) + " && ";
+            return "on " + ShellQuoting.words(machines) + " && ";
         }
         Set<String> included = Set.copyOf(machines);
-        return "on " + line(role.names().stream().filter(name -> !included.contains(name)).toList()) + " || ";
-    }
-
-    private static String line(List<String> words) {
-        return words.stream().map(ShellQuoting::word).collect(Collectors.joining(" "));
+        return "on " + ShellQuoting.words(role.names().stream().filter(name -> !included.contains(name)).toList()) + " || ";
     }
 }

@@ -207,7 +207,8 @@ public final class ChangeScript {
         if (change.kind() == ObjectChange.Kind.REMOVED) {
             return (parts.isEmpty() ? "Run: " : "After the push: ") + "pcs stonith sbd disable" + restart;
         }
-        return (parts.isEmpty() ? "Run: " : "Before the build: ") + newDisks(old) + "pcs " + words(enable) + restart + restoreWait(old);
+        return (parts.isEmpty() ? "Run: " : "Before the build: ") + newDisks(old) + "pcs " + ShellQuoting.words(enable) + restart
+                + restoreWait(old);
     }
 
     /// `pcs stonith sbd enable` removes the property. A new one is left to the push, which checks the remote nodes first.
@@ -229,12 +230,9 @@ public final class ChangeScript {
         Optional<List<String>> had = Facts.of(old.topology()).sbd().disks().value();
         return whole.setup().flatMap(Setup::sbd).stream().flatMap(sbd -> sbd.disks().entrySet().stream())
                 .filter(disk -> had.filter(disks -> disks.contains(disk.getKey())).isEmpty())
-                .map(disk -> "if the disk has no SBD header, pcs %s, which overwrites that disk; ".formatted(words(disk.getValue())))
+                .map(disk -> "if the disk has no SBD header, pcs %s, which overwrites that disk; "
+                        .formatted(ShellQuoting.words(disk.getValue())))
                 .collect(Collectors.joining());
-    }
-
-    private static String words(List<String> command) {
-        return command.stream().map(ShellQuoting::word).collect(Collectors.joining(" "));
     }
 
     private Side side(Design design) {

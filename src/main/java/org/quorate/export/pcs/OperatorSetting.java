@@ -2,7 +2,6 @@ package org.quorate.export.pcs;
 
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.quorate.export.pcs.command.ShellQuoting;
 import org.quorate.model.Topology;
 
@@ -19,7 +18,7 @@ public record OperatorSetting(String description, List<String> ending, UnaryOper
 
     /// Returns the command that ends the setting, quoted for a shell.
     public String command() {
-        return "pcs " + ending.stream().map(ShellQuoting::word).collect(Collectors.joining(" "));
+        return "pcs " + ShellQuoting.words(ending);
     }
 
     /// Returns the setting with the command that ends it.

@@ -35,12 +35,13 @@ record Compared(FileLines earlier, FileLines later, Comparison comparison, DiffD
         // This starts the simulations, which must not run on the application thread.
         comparison.consequences();
         List<ElementId> changed = comparison.all().stream().flatMap(change -> change.element().stream()).toList();
-        ExportResult script = comparison.needsScript() ? comparison.script(Optional.empty()) : NOTHING;
+        boolean needsScript = comparison.needsScript();
+        ExportResult script = needsScript ? comparison.script(Optional.empty()) : NOTHING;
         return new Compared(FileLines.of(earlier), FileLines.of(later), comparison,
                 DiffDrawings.of(Scene.of(checker.described(before), comparison.status()),
                         Scene.of(checker.described(after), comparison.status()), changed, new BundledFonts()),
                 script,
-                ChangeLines.linked(comparison.needsScript() ? shown(comparison, script) : NOTHING, comparison), Optional.empty());
+                ChangeLines.linked(needsScript ? shown(comparison, script) : NOTHING, comparison), Optional.empty());
     }
 
     private static ExportResult shown(Comparison comparison, ExportResult script) {

@@ -2,9 +2,11 @@ package org.quorate.export.pcs.command;
 
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// Text that bash reads back exactly as it is, and comments that stay comments. The only place where a design's strings
 /// become shell code.
@@ -39,6 +41,11 @@ public final class ShellQuoting {
     /// One argument that may span lines, for text that was made here and not taken from a design (XML).
     static String block(String text) {
         return text.lines().allMatch(line -> line.codePoints().noneMatch(ShellQuoting::isUnseen)) ? quoted(text) : word(text);
+    }
+
+    /// Quotes each word, and separates the words with spaces.
+    public static String words(List<String> words) {
+        return words.stream().map(ShellQuoting::word).collect(Collectors.joining(" "));
     }
 
     /// The rest of a line behind `# `.
