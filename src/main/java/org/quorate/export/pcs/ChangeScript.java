@@ -3,7 +3,6 @@ package org.quorate.export.pcs;
 import static org.quorate.export.pcs.command.ScriptText.INDENTATION;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,9 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AttributeWriterTable;
 import org.quorate.agents.RuntimeWriters;
-import org.quorate.analysis.Encryption;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.SbdFacts;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.XmlText;
 import org.quorate.corosync.PcsDefaults;
@@ -25,9 +22,7 @@ import org.quorate.export.TaskNotice;
 import org.quorate.export.WatchdogNotice;
 import org.quorate.export.change.AttributeStages;
 import org.quorate.export.change.CorosyncValues;
-import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
-import org.quorate.export.change.ObjectKey;
 import org.quorate.export.cib.CibElements;
 import org.quorate.export.cib.PacemakerTarget;
 import org.quorate.export.corosync.CorosyncExporter;
@@ -46,12 +41,10 @@ import org.quorate.export.pcs.command.Secrets;
 import org.quorate.export.pcs.command.ShellQuoting;
 import org.quorate.export.pcs.command.Spelling;
 import org.quorate.export.pcs.command.Step;
-import org.quorate.finding.LeftOut;
 import org.quorate.model.Bundle;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
-import org.quorate.model.ElementId;
 import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
@@ -74,8 +67,7 @@ public final class ChangeScript {
     private final List<OperatorSetting> kept;
     private final List<OperatorSetting> ended;
     private final ExportOptions options;
-    private final List<LeftOut> byHand = new ArrayList<>();
-    private final Map<LeftOut, List<ElementId>> origins = new HashMap<>();
+    private final ManualSteps manualSteps;
     private final PcsVersion version;
     private final PcsPlan whole;
     private final ClusterStart start;
@@ -127,31 +119,9 @@ public final class ChangeScript {
         spelling = Spelling.plain(secrets, version);
         join = joining.isEmpty() ? Optional.empty() : Optional.of(new JoinText(first, joining, entries(old, now, joining.keySet()),
                 whole.setup().flatMap(Setup::sbd).map(PcsPlan.Watchdogs::enable).orElse(List.of()), start, spelling));
-        changes.stream().filter(change -> change.part() == ObjectChange.Part.MACHINE_ROOM)
-                .forEach(change -> addManual(change.key(), new LeftOut(change.element(), told(change))));
-        changes.stream().filter(Differences::isOfSbd)
-                .forEach(change -> addManual(change.key(), LeftOut.of(told(change) + ". " + sbd(change, old))));
-        corosync.stream().filter(Command::byHand).forEach(command -> addManual(ObjectKey.Type.COROSYNC.key(),
-                LeftOut.of("corosync.conf: %s (now %s)%s".formatted(String.join(" ", command.words()), command.now(),
-                        command.live() ? "" : ", on every node, while the whole cluster is stopped"))));
-        if (needsKey(after) && !needsKey(before)) {
-            byHand.add(LeftOut.of("Corosync now needs a key and does not start without it. First check that every node "
-                    + "has the same %s (corosync-keygen creates one)".formatted(
-                            after.topology().cluster().corosync().totem().getOrDefault("keyfile", "/etc/corosync/authkey"))));
-        }
-        after.topology().all(ClusterNode.class).filter(node -> joining.containsKey(node.name()) && node.addresses().isEmpty())
-                .forEach(node -> byHand.add(LeftOut.of(node.id(),
-                        "The addresses of " + node.name() + " are unknown. In the join function, add an addr= for each link")));
-        byHand.addAll(turnover.remotes().manualSteps());
-    }
-
-    private void addManual(ObjectKey object, LeftOut step) {
-        byHand.add(step);
-        origins.put(step, List.of(step.element().orElseGet(object::anchor)));
-    }
-
-    private static boolean needsKey(Design design) {
-        return Encryption.of(design.topology()).needsKey();
+        manualSteps = new ManualSteps(before, after, changes,
+                new ManualSteps.Script(whole.setup().flatMap(Setup::sbd), corosync, joining.keySet(), !parts.isEmpty()),
+                turnover.remotes().manualSteps());
     }
 
     /// What is left out of it is work for hands.
@@ -198,41 +168,6 @@ public final class ChangeScript {
         return before.all(Resource.class)
                 .filter(resource -> resource instanceof Bundle || resource instanceof Primitive primitive && !primitive.isFenceDevice())
                 .filter(resource -> after.named(resource.getClass(), resource.name()).isEmpty());
-    }
-
-    /// Pacemaker stops where it is to wait for watchdogs and finds no SBD, so the order counts.
-    private String sbd(ObjectChange change, Side old) {
-        List<String> enable = whole.setup().flatMap(Setup::sbd).map(PcsPlan.Watchdogs::enable).orElse(List.of("stonith", "sbd", "enable"));
-        String restart = "; then stop and start the cluster on all nodes";
-        if (change.kind() == ObjectChange.Kind.REMOVED) {
-            return (parts.isEmpty() ? "Run: " : "After the push: ") + "pcs stonith sbd disable" + restart;
-        }
-        return (parts.isEmpty() ? "Run: " : "Before the build: ") + newDisks(old) + "pcs " + ShellQuoting.words(enable) + restart
-                + restoreWait(old);
-    }
-
-    /// `pcs stonith sbd enable` removes the property. A new one is left to the push, which checks the remote nodes first.
-    ///
-    /// Source: pcs 0.11.5 lib/commands/sbd.py (`enable_sbd`), lib/sbd.py (`validate_stonith_watchdog_timeout`)
-    private String restoreWait(Side old) {
-        SbdFacts sbd = Facts.of(after.topology()).sbd();
-        Optional<String> wait = sbd.wanted().filter(value -> sbd.waits() && !value.isBlank());
-        if (wait.isEmpty() || !Facts.of(old.topology()).sbd().waits()) {
-            return "";
-        }
-        boolean needsForce = !sbd.isWithoutDisks() || !wait.get().matches("\\d+");
-        return "; then pcs property set %s%s (pcs removes this property, and watchdog fencing is off without it)"
-                .formatted(ShellQuoting.word(sbd.option() + "=" + wait.get()), needsForce ? " --force" : "");
-    }
-
-    /// sbd takes no disk without a header. Where the earlier disks are not known, any may be in use.
-    private String newDisks(Side old) {
-        Optional<List<String>> had = Facts.of(old.topology()).sbd().disks().value();
-        return whole.setup().flatMap(Setup::sbd).stream().flatMap(sbd -> sbd.disks().entrySet().stream())
-                .filter(disk -> had.filter(disks -> disks.contains(disk.getKey())).isEmpty())
-                .map(disk -> "if the disk has no SBD header, pcs %s, which overwrites that disk; "
-                        .formatted(ShellQuoting.words(disk.getValue())))
-                .collect(Collectors.joining());
     }
 
     private Side side(Design design) {
@@ -297,17 +232,6 @@ public final class ChangeScript {
         return conf;
     }
 
-    private static String told(ObjectChange change) {
-        String values = change.kind() != ObjectChange.Kind.CHANGED ? "" : change.values().stream()
-                .map(value -> "%s: %s -> %s".formatted(value.name(), value.before().orElse("nothing"), value.after().orElse("nothing")))
-                .collect(Collectors.joining("; "));
-        return switch (change.kind()) {
-            case ADDED -> change.title() + " is new";
-            case REMOVED -> change.title() + " is removed";
-            case CHANGED -> change.title() + ": " + values;
-        };
-    }
-
     private ExportResult render() {
         List<Command> live = corosync.stream().filter(command -> command.live() && !command.byHand()).toList();
         List<Command> stopped = corosync.stream().filter(command -> !command.live() && !command.byHand()).toList();
@@ -342,7 +266,7 @@ public final class ChangeScript {
             text.line("    back) \"$@\" ;;");
         }
         text.lines("    *) grep '^#  ' \"$0\"; exit 2 ;;\nesac");
-        return text.result(byHand);
+        return text.result(manualSteps.asLeftOut());
     }
 
     /// `push` and what follows it need no secrets: they are in new.xml by then.
@@ -378,8 +302,7 @@ public final class ChangeScript {
         text.list("This change requires stopping the whole cluster:", order.map(StopOrder::sentence).stream().toList());
         text.list("Goals (simulated):", options.goals());
         text.shortcomings(options.findings(), List.of());
-        text.paragraph(byHand.isEmpty() ? List.of() : List.of("Manual steps:"));
-        byHand.stream().distinct().forEach(step -> text.item(step.message(), origins.getOrDefault(step, List.of())));
+        manualSteps.write(text);
         text.lines("""
 
                 # shellcheck disable=SC2016,SC2088,SC2317    # values of the design are not meant to expand

@@ -9,7 +9,6 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Remote;
 import org.quorate.export.pcs.command.ScriptText;
 import org.quorate.export.pcs.command.Spelling;
-import org.quorate.finding.LeftOut;
 import org.quorate.model.Topology;
 
 /// Checks, before a push, the remote and guest nodes to which that push makes Pacemaker connect. Pacemaker fences a remote node whose
@@ -74,8 +73,8 @@ final class RemoteChecks {
     }
 
     /// The manual step for each node, with its risk and what the script checks of it.
-    List<LeftOut> manualSteps() {
-        return checks.stream().map(check -> LeftOut.of(
+    List<ManualStep> manualSteps() {
+        return checks.stream().map(check -> ManualStep.before(
                 "%s: before the push, copy this node's /etc/pacemaker/authkey there and start pacemaker_remote. Otherwise Pacemaker %s. %s"
                         .formatted(check.endpoint().node(),
                                 check.kind() == Node.Kind.GUEST ? "fences the guest node: it restarts the VM" : "may fence the host",
