@@ -72,7 +72,7 @@ public final class StartState {
                     .filter(live.placedAnew()::contains).toList();
             return "services placed as in the CIB status"
                     + (estimated.isEmpty() ? "" : " (estimated for %s)".formatted(Names.listed(estimated, 3)))
-                    + (live.off().isEmpty() ? "" : " and %s down".formatted(Names.listed(List.copyOf(live.off()), 3)));
+                    + (live.down().isEmpty() ? "" : " and %s down".formatted(Names.listed(live.down(), 3)));
         });
     }
 
@@ -87,7 +87,7 @@ public final class StartState {
     }
 
     private boolean isHealthy(Status known) {
-        return facts.keep(Health.class, () -> new Health(!hasTrouble(known.cib()) && live(known).off().isEmpty()
+        return facts.keep(Health.class, () -> new Health(!hasTrouble(known.cib()) && live(known).down().isEmpty()
                 && running(placement(live(known))).equals(running(placement(FreshStart.unblocked(facts)))))).isGood();
     }
 

@@ -53,7 +53,7 @@ public record Prospect(Standings now, Optional<Standings> then, boolean reserves
         StartState.of(scene.facts()).imported().ifPresent(live -> {
             live.standby().forEach(name -> mark.accept(name, new Standing(Standing.State.RESTING, "standby")));
             live.maintenance().forEach(name -> mark.accept(name, new Standing(Standing.State.RESTING, "maintenance")));
-            live.off().forEach(name -> mark.accept(name, new Standing(Standing.State.FENCED, "down")));
+            live.down().forEach(name -> mark.accept(name, new Standing(Standing.State.FENCED, "down")));
         });
         return states.isEmpty() ? NONE : new Prospect(new Standings(states, Map.of(), List.of(), Set.of()), Optional.empty(), false, true);
     }

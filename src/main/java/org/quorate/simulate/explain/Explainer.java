@@ -43,7 +43,7 @@ public final class Explainer {
 
     /// the reasons that the score table details
     private static final Set<Reason> NO_ELIGIBLE_NODE =
-            Set.of(Reason.BANNED, Reason.COLOCATION, Reason.NO_NODE, Reason.CAPACITY, Reason.FAILED);
+            Set.of(Reason.BANNED, Reason.COLOCATION, Reason.NO_NODE, Reason.CAPACITY, Reason.FAILED, Reason.KEPT_DOWN);
 
     private static final int MOST_UNHEALTHY = 3;
 

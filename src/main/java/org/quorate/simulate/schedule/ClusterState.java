@@ -399,6 +399,18 @@ public final class ClusterState {
         return new ClusterState(problem, quorum, nodes, changed, granted, standbyTickets, hasRun, beyondFencing, false, limits);
     }
 
+    /// Returns the resources that [#banning] has named.
+    List<String> banned() {
+        return problem.items.stream().filter(item -> activity(item).marks().contains(Activity.Mark.NOWHERE)).map(item -> item.id).toList();
+    }
+
+    /// Undoes [#banning] for resources that do not run.
+    public ClusterState withoutBans() {
+        List<Activity> changed = new ArrayList<>(activities);
+        changed.replaceAll(each -> each.nodes().isEmpty() && each.marks().contains(Activity.Mark.NOWHERE) ? Activity.NONE : each);
+        return changed.equals(activities) ? this : consistent(nodes, changed);
+    }
+
     /// Lost nodes whose fencing fails: what may still run on them runs nowhere else, and starts wait for it. To be said last.
     public ClusterState beyondFencing(Collection<String> names) {
         return new ClusterState(problem, quorum, nodes, activities, granted, standbyTickets, hasRun, Set.copyOf(names), isComplete, limits);

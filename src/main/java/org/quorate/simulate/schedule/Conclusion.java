@@ -62,6 +62,9 @@ final class Conclusion {
             return new Placed(node, role, before, Optional.of(Reason.COLOCATION), held || unfenced >= 0, rsc.tie, rsc.uncertain,
                     Obstacle.of(missing.get().id(), missing.get().primary()));
         }
+        if (reason == Reason.BANNED && work.marks(rsc).contains(Activity.Mark.NOWHERE)) {
+            reason = Reason.KEPT_DOWN;
+        }
         return new Placed(node, role, before, runs ? Optional.empty() : Optional.of(reason), held || unfenced >= 0, rsc.tie, rsc.uncertain,
                 runs ? interruption(rsc) : obstacle(rsc, reason), runs && restarts.starts(rsc));
     }

@@ -78,9 +78,11 @@ final class Consequences {
         boolean up = !connection.nodes().isEmpty() && !container.nodes().isEmpty();
         if (!up) {
             forget(node.index());
-            // The state entry of a node that was once connected remains. With fencing, the scheduler reads it and so knows the node's name.
+            // The state entry of a node that was once connected remains. With fencing, the scheduler reads it and so knows the node's name
+            // and its standby.
             boolean known = node.listed() || (before.known() && problem.options.fencing());
-            nodes[node.index()] = new NodeState(false, false, false, false, false, false, false, known, false, false, Map.of());
+            boolean standby = known && before.standby() && problem.options.fencing();
+            nodes[node.index()] = new NodeState(false, false, false, standby, false, false, false, known, false, false, Map.of());
             return;
         }
         boolean guest = item.container != null;
@@ -89,7 +91,8 @@ final class Consequences {
         boolean containerFailed = guest && container.marks().contains(Activity.Mark.FAILED);
         boolean failed = containerFailed || hostLost || connection.marks().contains(Activity.Mark.FAILED);
         boolean inside = failed && !itemsOn(node.index()).isEmpty();
-        boolean standby = before.known() ? before.standby() : isOn(node, "standby");
+        boolean connects = before.isOff() && !before.reset();
+        boolean standby = before.known() && !connects ? before.standby() : before.standby() || isOn(node, "standby");
         boolean maintenance = (before.known() ? before.maintenance() : isOn(node, "maintenance")) || !item.managed || host.maintenance();
         boolean fence = inside && !guest && problem.options.fencing();
         nodes[node.index()] = new NodeState(!failed, fence, false, standby, maintenance, before.shutdown(), false, true, before.fenced(),

@@ -9,8 +9,11 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
 import org.quorate.cib.XmlElement;
+import org.quorate.model.CibBoolean;
 
 /// The state of a running cluster, read from the `<status>` section of its CIB, after the scheduler's pending actions.
 ///
@@ -18,15 +21,17 @@ import org.quorate.cib.XmlElement;
 /// @param off     cluster nodes that are down; one that is lost counts as fenced
 /// @param granted the tickets that the cluster has
 /// @param placedAnew the resources that come to run on a node where the status does not have them
+/// @param stopped the resources that a failure keeps stopped, with their remote and guest nodes
+/// @param connecting the remote nodes and failed guest nodes that are up only if the pending actions succeed
 public record LiveClusterState(Startup start, Set<String> off, Set<String> standby, Set<String> maintenance, Set<String> granted,
-        Set<String> placedAnew) {
+        Set<String> placedAnew, List<StoppedByFailure> stopped, List<String> connecting) {
 
     /// what a CIB says of itself, and not of its configuration
     private static final List<String> OF_THE_MOMENT = List.of("have-quorum", "dc-uuid", "execution-date");
 
     /// @param cib with the status; the configuration is that of the design, with the state that agents have written into this CIB
     public static LiveClusterState of(Facts facts, XmlElement cib) {
-        return of(facts, cib, known -> new Settling(known.problem()).settled(known));
+        return of(facts, cib, known -> Startup.from(known.banning(StoppedByFailure.forbidden(known))));
     }
 
     /// The same, but running resources keep the scores and attributes that their agents have reported.
@@ -47,9 +52,28 @@ public record LiveClusterState(Startup start, Set<String> off, Set<String> stand
         Startup start = settling.apply(known);
         return new LiveClusterState(start,
                 set(problem, node -> !node.isRemote() && !known.node(node.index()).online()),
-                set(problem, node -> known.node(node.index()).standby()), set(problem, node -> known.node(node.index()).maintenance()),
+                set(problem, node -> known.node(node.index()).standby() || isSetWhileAway(known, node, "standby")),
+                set(problem, node -> known.node(node.index()).maintenance() || isSetWhileAway(known, node, "maintenance")),
                 problem.tickets.stream().map(TicketUse::ticket).filter(known::isGranted).collect(Collectors.toSet()),
-                placedAnew(known, start.assignment()));
+                placedAnew(known, start.assignment()), StoppedByFailure.in(known, start.assignment()),
+                names(problem, node -> isDisconnected(read, node) && start.state().node(node.index()).online()));
+    }
+
+    /// The scheduler may not read the attributes of a remote or guest node until it is connected.
+    private static boolean isSetWhileAway(ClusterState status, SchedulerNode node, String attribute) {
+        return node.isRemote() && !status.node(node.index()).online()
+                && CibBoolean.isTrue(node.attributes().getOrDefault(attribute, "false"));
+    }
+
+    /// A guest node whose VM has not started yet is an ordinary pending action.
+    private static boolean isDisconnected(ClusterState status, SchedulerNode node) {
+        NodeState state = status.node(node.index());
+        return !state.online() && (node.kind() == Node.Kind.REMOTE || (node.kind() == Node.Kind.GUEST && state.reset()));
+    }
+
+    /// Returns the nodes of all kinds that are down.
+    public List<String> down() {
+        return Stream.concat(off.stream(), stopped.stream().flatMap(each -> each.node().stream())).toList();
     }
 
     private static Set<String> placedAnew(ClusterState seen, Assignment atRest) {

@@ -22,6 +22,8 @@ public enum Reason {
     BANNED("location constraints allow no node"),
     /// too often, by `migration-threshold` and `start-failure-is-fatal`
     FAILED("the resource has failed on the remaining eligible nodes and needs a cleanup"),
+    /// by `on-fail` or `reconnect_interval`, or because its host is down
+    KEPT_DOWN("a failure keeps the resource stopped"),
     NO_NODE("no eligible node is online"),
     QUORUM("the cluster has no quorum"),
     ORDER("a resource that must start first is stopped"),

@@ -67,7 +67,9 @@ final class Settling {
     }
 
     private ClusterState next(ClusterState start, ClusterState now, Assignment plan) {
-        return reported.isPresent() ? running(now, plan) : ReplicaMeta.keepingRefusals(start, running(now, plan));
+        ClusterState reached = reported.isPresent() ? running(now, plan) : ReplicaMeta.keepingRefusals(start, running(now, plan));
+        List<String> banned = start.banned();
+        return banned.isEmpty() ? reached : reached.banning(banned);
     }
 
     private Assignment plan(ClusterState start, ClusterState now, PlacementRules rules) {

@@ -77,7 +77,8 @@ public final class StatusWriting {
 
     /// Startup fencing leaves an entry for a remote node that was never connected.
     private boolean hasEntry(SchedulerNode node, NodeState now) {
-        return isConnected(node) || (now.known() && !node.listed()) || (!probed.isEmpty() && node.kind() == Node.Kind.REMOTE);
+        return isConnected(node) || (now.known() && (!node.listed() || now.standby()))
+                || (!probed.isEmpty() && node.kind() == Node.Kind.REMOTE);
     }
 
     private boolean isConnected(SchedulerNode node) {

@@ -26,6 +26,7 @@ import org.quorate.simulate.StartState;
 import org.quorate.simulate.quorum.VoteRules;
 import org.quorate.simulate.quorum.VoteState;
 import org.quorate.simulate.schedule.Assignment;
+import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.schedule.Decision;
 import org.quorate.simulate.schedule.FreshStart;
 import org.quorate.simulate.schedule.LiveClusterState;
@@ -33,6 +34,7 @@ import org.quorate.simulate.schedule.PathLimits;
 import org.quorate.simulate.schedule.Placed;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.schedule.Startup;
+import org.quorate.simulate.schedule.StoppedByFailure;
 import org.quorate.simulate.schedule.VersionCaveats;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.EventWords;
@@ -83,9 +85,11 @@ public final class WhatIf implements Baseline {
     private final PlacementStage placementStage;
     private final ClusterCondition running;
     private final RunningPaths runningPaths;
+    private final List<Gap> startGaps;
 
-    private WhatIf(Facts facts, SchedulingProblem problem, Engine engine, Function<WhatIf, ClusterCondition> start) {
+    private WhatIf(Facts facts, SchedulingProblem problem, Engine engine, Function<WhatIf, ClusterCondition> start, List<Gap> startGaps) {
         this.facts = facts;
+        this.startGaps = startGaps;
         versions = new VersionCaveats(problem);
         this.problem = problem;
         words = new EventWords(facts, Names.of(facts.topology().elements()));
@@ -114,7 +118,7 @@ public final class WhatIf implements Baseline {
         return StartState.of(facts).imported().map(live -> now(facts, engine, live))
                 .orElseGet(() -> {
                     FreshStart fresh = FreshStart.of(facts);
-                    return new WhatIf(facts, fresh.problem(), engine, whatIf -> whatIf.startWithPaths(fresh.startup()));
+                    return new WhatIf(facts, fresh.problem(), engine, whatIf -> whatIf.startWithPaths(fresh.startup()), List.of());
                 });
     }
 
@@ -125,19 +129,25 @@ public final class WhatIf implements Baseline {
         Startup begun = Startup.of(SchedulingProblem.of(earlier));
         Startup rest = between.map(each -> begun.changedTo(SchedulingProblem.of(each))).orElse(begun)
                 .changedTo(SchedulingProblem.of(facts));
-        return new WhatIf(facts, rest.state().problem(), Engine.BUILT_IN, whatIf -> whatIf.start(rest));
+        return new WhatIf(facts, rest.state().problem(), Engine.BUILT_IN, whatIf -> whatIf.start(rest), List.of());
     }
 
     /// Begins with how a running cluster stands, and not with all of it up.
     public static WhatIf now(Facts facts, Engine engine, LiveClusterState present) {
-        return new WhatIf(facts, present.problem(), engine, whatIf -> whatIf.start(present));
+        return new WhatIf(facts, present.problem(), engine, whatIf -> whatIf.start(present), StatusCaveats.of(present));
     }
 
     private ClusterCondition start(LiveClusterState present) {
         Set<String> up = names(facts.nodes().clusterNodes());
         up.removeAll(present.off());
-        return new ClusterCondition(Set.of(), present.off(), present.standby(), present.maintenance(), present.granted(), List.of(), Set.of(), up,
-                VoteState.running(VoteRules.of(facts)).without(present.off()), present.start().state(), placement(present.start().assignment().places()),
+        Set<Part> failed = new LinkedHashSet<>();
+        for (StoppedByFailure stopped : present.stopped()) {
+            facts.resources().find(stopped.resource()).ifPresent(resource -> failed.add(Part.of(resource.id())));
+        }
+        // The failed parts replace the bans, so that a return ends them.
+        ClusterState state = present.start().state().withoutBans();
+        return new ClusterCondition(failed, present.off(), present.standby(), present.maintenance(), present.granted(), List.of(), Set.of(), up,
+                VoteState.running(VoteRules.of(facts)).without(present.off()), state, placement(present.start().assignment().places()),
                 Set.of(), Map.of(), Set.of(), Replication.at(facts, present.start().state()), Set.of(), PathEffects.NONE);
     }
 
@@ -290,7 +300,7 @@ public final class WhatIf implements Baseline {
                 .map(each -> Map.entry(each.node(), each.attempts()));
         Set<String> moved = outcomes.stream().flatMap(outcome -> Stream.concat(outcome.fates(Turn.MOVED), outcome.fates(Turn.MIGRATED)))
                 .map(Fate::resource).collect(Collectors.toSet());
-        return Stream.of(facts.gaps().stream(), order.gap(fenced).stream(), new WatchdogWait(facts).gap(beforeWatchdog).stream(), machines,
+        return Stream.of(startGaps.stream(), facts.gaps().stream(), order.gap(fenced).stream(), new WatchdogWait(facts).gap(beforeWatchdog).stream(), machines,
                 PredictionCaveats.ofRemoteSbd(facts, outcomes).stream(),
                 PathCaveats.ofCabling(facts, outcomes.stream().map(Outcome::after).toList()).stream(), PathCaveats.ofDisks(facts, moved).stream(),
                 versions.of(outcomes.stream().filter(outcome -> outcome.engine().equals(Assignment.BUILT_IN)).map(Outcome::decision).toList()),

@@ -57,7 +57,8 @@ class ReasonsTest {
         assertThat(Stream.of(Reason.values()).map(FateReason.Unplaced::new).map(FateReason::word)).containsExactly("to-be-stopped",
                 "refused", "no-notifications", "node-not-named", "misconfigured", "no-fence-device", "starts-wait", "starts-wait",
                 "unmanaged", "stop-all-resources",
-                "ticket", "shutdown-lock", "capacity", "colocation", "enough-instances", "group", "banned", "failed-everywhere", "no-node",
+                "ticket", "shutdown-lock", "capacity", "colocation", "enough-instances", "group", "banned", "failed-everywhere", "banned",
+                "no-node",
                 "no-quorum", "order", "machine-down", "circle", "deadlock", "starts-wait", "may-still-run", "held", "node-joining");
         assertThat(Reason.values()).extracting(Reason::text).doesNotHaveDuplicates();
     }

@@ -83,6 +83,9 @@ final class Happenings {
                         facts.nodes().clusterNodes().stream().filter(node -> node.machine().filter(part.element()::equals).isPresent())
                                 .map(Node::element).map(Part::of).forEach(failed::remove);
                     }
+                    // The status shows only the failed resource of a remote or guest node, and not whether its host or VM is down.
+                    facts.nodes().all().stream().filter(node -> !node.isClusterNode() && node.machine().filter(part.element()::equals).isPresent())
+                            .forEach(node -> failed.remove(Part.of(node.element())));
                     facts.topology().find(part.element(), Resource.class).ifPresent(resource -> {
                         facts.resources().primitives(resource).map(Resource::name).forEach(name -> {
                             operations.cleanUp(name);

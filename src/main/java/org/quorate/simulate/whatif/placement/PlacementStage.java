@@ -106,7 +106,7 @@ public final class PlacementStage {
         if (plan.isDeadlocked()) {
             return false;
         }
-        return problem.needsAnotherPlan(state, plan)
+        return problem.needsAnotherPlan(state, plan) || situation.overlooksStandby(state, plan)
                 || situation.gone().stream().filter(problem::isConnection).map(plan::place).anyMatch(each -> each != null && each.runs())
                 || plan.places().values().stream()
                         .anyMatch(placed -> placed.isUndone() || situation.gone().contains(placed.node().orElse("")));
@@ -150,7 +150,8 @@ public final class PlacementStage {
     private static Fate withCutPath(PathEffects paths, Fate fate) {
         boolean isSymptom = switch (fate.reason().orElse(null)) {
             case null -> fate.turn() == Turn.MOVED || fate.turn() == Turn.MIGRATED;
-            case FateReason.Unplaced(Reason why) -> Set.of(Reason.BANNED, Reason.FAILED, Reason.NO_NODE, Reason.COLOCATION).contains(why);
+            case FateReason.Unplaced(Reason why) ->
+                    Set.of(Reason.BANNED, Reason.KEPT_DOWN, Reason.FAILED, Reason.NO_NODE, Reason.COLOCATION).contains(why);
             case FateReason.Failed _, FateReason.MachineUnreachable _, FateReason.NowhereLeft _, FateReason.StartedInVain _ -> true;
             default -> false;
         };

@@ -24,7 +24,7 @@ final class SchedulerWords {
             case COLOCATION -> "colocation";
             case INSTANCES -> "enough-instances";
             case GROUP -> "group";
-            case BANNED -> "banned";
+            case BANNED, KEPT_DOWN -> "banned";
             case FAILED -> "failed-everywhere";
             case NO_NODE -> "no-node";
             case QUORUM -> "no-quorum";

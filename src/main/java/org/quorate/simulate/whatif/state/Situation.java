@@ -48,7 +48,20 @@ public record Situation(Set<String> returned, Set<String> gone, Set<String> left
 
     /// Returns the state after a transition, in which the nodes were fenced or have shut down.
     public ClusterState after(ClusterState before, Assignment plan) {
-        return before.running(plan).without(gone);
+        ClusterState state = before.running(plan).without(gone);
+        Map<String, UnaryOperator<NodeState>> connected = new LinkedHashMap<>();
+        for (String name : state.problem().nodeNames()) {
+            if (state.node(name).online() && state.node(name).standby() != standby.contains(name) && !before.node(name).online()) {
+                connected.put(name, now -> now.resting(standby.contains(name), now.maintenance()));
+            }
+        }
+        return connected.isEmpty() ? state : state.with(connected);
+    }
+
+    /// Whether a plan uses a remote or guest node whose standby the scheduler sees only after it has connected.
+    public boolean overlooksStandby(ClusterState before, Assignment plan) {
+        return !standby.isEmpty() && plan.places().values().stream().flatMap(placed -> placed.runsOn().stream())
+                .anyMatch(node -> standby.contains(node) && before.node(node).isOff());
     }
 
     /// Returns the state from which the scheduler plans the recovery. Lost nodes are not fenced yet.

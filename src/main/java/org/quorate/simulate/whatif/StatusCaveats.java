@@ -1,0 +1,76 @@
+package org.quorate.simulate.whatif;
+
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.quorate.analysis.Gap;
+import org.quorate.simulate.schedule.LiveClusterState;
+import org.quorate.simulate.schedule.StoppedByFailure;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
+
+/// States what a prediction assumes about the nodes and resources that are down in the cluster status.
+final class StatusCaveats {
+
+    private static final int NAMED = 3;
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    private StatusCaveats() {
+    }
+
+    static List<Gap> of(LiveClusterState status) {
+        List<Gap> gaps = new ArrayList<>();
+        for (boolean expires : List.of(true, false)) {
+            List<StoppedByFailure> stopped = status.stopped().stream().filter(each -> each.expires() == expires).toList();
+            nodesDown(stopped.stream().filter(each -> each.node().isPresent()).toList()).ifPresent(gaps::add);
+            if (expires) {
+                resourcesStopped(stopped.stream().filter(each -> each.node().isEmpty()).toList()).ifPresent(gaps::add);
+            }
+        }
+        if (!status.connecting().isEmpty()) {
+            gaps.add(connecting(status.connecting()));
+        }
+        return gaps;
+    }
+
+    private static Optional<Gap> nodesDown(List<StoppedByFailure> stopped) {
+        if (stopped.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> nodes = stopped.stream().map(each -> each.node().orElseThrow()).toList();
+        String retry = stopped.getFirst().expires() ? "Pacemaker tries to reconnect " + firstRetry(stopped)
+                : "Pacemaker may need a cleanup of %s to reconnect".formatted(resources(stopped));
+        return Optional.of(new Gap("when %s will return".formatted(String.join(", ", nodes)), "not by itself",
+                "%s %s down. %s: assuming that %s".formatted(Names.listed(nodes, NAMED), Count.form(nodes.size(), "is", "are"), retry,
+                        Count.form(nodes.size(), "the node does not return by itself", "the nodes do not return by themselves"))));
+    }
+
+    private static Optional<Gap> resourcesStopped(List<StoppedByFailure> stopped) {
+        if (stopped.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Gap("whether failed resources start again", "no",
+                "%s %s stopped after a failure. Pacemaker tries again %s: assuming no restart".formatted(resources(stopped),
+                        Count.form(stopped.size(), "is", "are"), firstRetry(stopped))));
+    }
+
+    private static String resources(List<StoppedByFailure> stopped) {
+        return Names.listed(stopped.stream().map(StoppedByFailure::resource).toList(), NAMED);
+    }
+
+    private static String firstRetry(List<StoppedByFailure> stopped) {
+        Optional<Instant> first = stopped.stream().flatMap(each -> each.retryAt().stream()).min(Instant::compareTo);
+        return first.map(time -> Count.form(stopped.size(), "at ", "from ") + TIME.format(time)).orElse("when the failure expires");
+    }
+
+    private static Gap connecting(List<String> nodes) {
+        return new Gap("whether %s will connect".formatted(String.join(", ", nodes)), "yes",
+                "%s %s not connected in the status: assuming that Pacemaker's next attempt succeeds".formatted(Names.listed(nodes, NAMED),
+                        Count.form(nodes.size(), "is", "are")));
+    }
+}
