@@ -76,7 +76,8 @@ final class MetadataJson {
 
     private static Parameter parameter(Map<?, ?> map, String product) {
         return new Parameter(text(map, "name").orElseThrow(), ParameterType.of(text(map, "type").orElse("")), texts(map.get("choices")),
-                text(map, "default"), map.containsKey("required"), map.containsKey("unique"), map.containsKey("deprecated"), text(map, "obsoletes"),
+                text(map, "default"), map.containsKey("required"), map.containsKey("unique"), map.containsKey("reloadable"),
+                map.containsKey("deprecated"), text(map, "obsoletes"),
                 new Releases(product, text(map, "since"), text(map, "optional"), text(map, "removed")), text(map, "text").orElse(""));
     }
 

@@ -29,11 +29,13 @@ final class MetadataXml {
 
     private final AgentName name;
     private final XMLStreamReader xml;
-    private final List<Parameter> parameters = new ArrayList<>();
+    private final List<Draft> parameters = new ArrayList<>();
     private final List<AgentAction> actions = new ArrayList<>();
     private String text = "";
     private @Nullable Draft draft;
     private boolean describing;
+    private String ocfVersion = "";
+    private boolean isInVersion;
 
     /// A parameter as far as it has been read.
     private static final class Draft {
@@ -41,6 +43,7 @@ final class MetadataXml {
         private final String name;
         private final boolean required;
         private final boolean unique;
+        private final boolean reloadable;
         private boolean deprecated;
         private final Optional<String> obsoletes;
         private ParameterType type = ParameterType.STRING;
@@ -52,13 +55,14 @@ final class MetadataXml {
             name = attribute(xml, "name").orElse("");
             required = isYes(attribute(xml, "required")) && !(fencing && GIVEN.contains(name));
             unique = isYes(attribute(xml, "unique")) || attribute(xml, "unique-group").isPresent();
+            reloadable = isYes(attribute(xml, "reloadable"));
             deprecated = isYes(attribute(xml, "deprecated"));
             obsoletes = attribute(xml, "obsoletes");
         }
 
-        Parameter done() {
+        Parameter done(boolean isReloaded) {
             ParameterType known = type == ParameterType.SELECT && choices.isEmpty() ? ParameterType.STRING : type;
-            return new Parameter(name, known, choices, preset, required, unique, deprecated, obsoletes, Releases.ALL, text);
+            return new Parameter(name, known, choices, preset, required, unique, isReloaded, deprecated, obsoletes, Releases.ALL, text);
         }
     }
 
@@ -81,10 +85,20 @@ final class MetadataXml {
             // what stands before it is the document type and the like, and is of no use
             MetadataXml reading = new MetadataXml(name, factory.createXMLStreamReader(new StringReader(output.substring(start))));
             reading.read();
-            return Optional.of(new AgentMetadata(name, reading.text, reading.parameters, reading.actions));
+            List<Parameter> parameters = reading.parameters.stream().map(draft -> draft.done(reading.isReloaded(draft))).toList();
+            return Optional.of(new AgentMetadata(name, reading.text, parameters, reading.actions));
         } catch (XMLStreamException notReadable) {
             return Optional.empty();
         }
+    }
+
+    /// Before OCF 1.1, an agent with a `reload` action reloads each parameter that is not unique.
+    ///
+    /// Source: Pacemaker daemons/controld/controld_metadata.c, controld_execd.c (`append_restart_list`)
+    private boolean isReloaded(Draft parameter) {
+        boolean isLegacy = !ocfVersion.matches("1\\.[1-9].*");
+        String action = isLegacy ? "reload" : "reload-agent";
+        return actions.stream().anyMatch(each -> each.name().equals(action)) && (isLegacy ? !parameter.unique : parameter.reloadable);
     }
 
     private void read() throws XMLStreamException {
@@ -100,6 +114,7 @@ final class MetadataXml {
             } else if (event == XMLStreamConstants.END_ELEMENT) {
                 depth--;
                 describing = false;
+                isInVersion = false;
                 end(xml.getLocalName());
             } else if (event == XMLStreamConstants.ENTITY_REFERENCE || event == XMLStreamConstants.DTD) {
                 throw new XMLStreamException("XML entities are not supported");
@@ -116,6 +131,7 @@ final class MetadataXml {
             case "parameter" -> draft = new Draft(xml, name.standard().equals("stonith"));
             case "action" -> actions.add(new AgentAction(attribute(xml, "name").orElse(""), attribute(xml, "interval"), attribute(xml, "timeout"),
                     attribute(xml, "role"), attribute(xml, "depth").filter(monitorDepth -> !monitorDepth.equals("0"))));
+            case "version" -> isInVersion = true;
             case "content" -> content();
             case "option" -> option();
             case "deprecated" -> deprecate();
@@ -125,6 +141,9 @@ final class MetadataXml {
     }
 
     private void describe(String words) {
+        if (isInVersion) {
+            ocfVersion = shortened(ocfVersion + words);
+        }
         if (!describing || words.isBlank()) {
             return;
         }
@@ -156,7 +175,7 @@ final class MetadataXml {
 
     private void end(String element) {
         if (element.equals("parameter") && draft != null && !draft.name.isEmpty()) {
-            parameters.add(draft.done());
+            parameters.add(draft);
             draft = null;
         }
     }

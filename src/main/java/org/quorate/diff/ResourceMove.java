@@ -18,7 +18,7 @@ public record ResourceMove(String resource, Kind kind, List<String> from, List<S
 
     /// As crm_simulate calls it.
     public enum Kind {
-        START, STOP, RESTART, MOVE, PROMOTE, DEMOTE;
+        START, STOP, RESTART, MOVE, PROMOTE, DEMOTE, MIGRATE, RELOAD;
 
         /// `Restart`
         public String word() {
@@ -28,7 +28,10 @@ public record ResourceMove(String resource, Kind kind, List<String> from, List<S
 
     /// Whether something that runs is interrupted.
     public boolean interrupts() {
-        return kind != Kind.START && kind != Kind.PROMOTE;
+        return switch (kind) {
+            case STOP, RESTART, MOVE, DEMOTE -> true;
+            case START, PROMOTE, MIGRATE, RELOAD -> false;
+        };
     }
 
     /// `node1 -> node2`; many nodes as ranges
@@ -38,9 +41,9 @@ public record ResourceMove(String resource, Kind kind, List<String> from, List<S
 
     private String places(String source, String target) {
         return switch (kind) {
-            case MOVE -> source + " -> " + target;
+            case MOVE, MIGRATE -> source + " -> " + target;
             case STOP, DEMOTE -> source;
-            case START, RESTART, PROMOTE -> target;
+            case START, RESTART, PROMOTE, RELOAD -> target;
         };
     }
 

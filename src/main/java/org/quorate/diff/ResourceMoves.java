@@ -13,15 +13,14 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Lazy;
+import org.quorate.analysis.Node;
 import org.quorate.cib.XmlElement;
 import org.quorate.diff.ResourceMove.Kind;
 import org.quorate.export.change.AttributeStages;
 import org.quorate.export.pcs.ChangeScript;
 import org.quorate.model.ClusterNode;
-import org.quorate.model.Nv;
-import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
-import org.quorate.model.Value;
 import org.quorate.simulate.Status;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.ClusterState;
@@ -37,16 +36,17 @@ import org.quorate.simulate.schedule.Startup;
 /// What Pacemaker does when everything runs as one design says, and the change script leads to another one: what that
 /// removes is stopped first, then the new configuration is pushed in its [AttributeStages].
 ///
-/// Source: a resource is restarted when parameters of its agent change, `op-digest` in lib/pacemaker/pcmk_sched_recurring.c and
-/// pcmk_sched_primitive.c; held against crm_simulate
+/// Source: held against crm_simulate
 final class ResourceMoves {
 
     private final Facts before;
     private final Facts after;
+    private final ChangedDefinitions definitions;
 
     ResourceMoves(Facts before, Facts after) {
         this.before = before;
         this.after = after;
+        definitions = new ChangedDefinitions(before, after);
     }
 
     /// Where a resource runs.
@@ -62,25 +62,44 @@ final class ResourceMoves {
         Startup initial = reported.orElseGet(() -> FreshStart.unblocked(before).startup());
         Map<String, Places> from = places(initial.state());
         Startup started = withAttributes(initial, stages::withCopies);
-        Optional<Startup> cleared = ChangeScript.beforeThePush(stages.held(), after.topology())
-                .map(topology -> SchedulingProblem.of(Facts.of(topology))).map(problem -> settled(started.given(problem), isReported));
+        Optional<ClusterState> disabled = ChangeScript.beforeThePush(stages.held(), after.topology())
+                .map(topology -> started.given(SchedulingProblem.of(Facts.of(topology))));
+        Optional<Startup> cleared = disabled.map(state -> settled(state, isReported));
         Map<String, Places> meanwhile = cleared.map(rest -> places(rest.state())).orElse(from);
-        Set<String> changed = changed();
         SchedulingProblem last = FreshStart.unblocked(after).problem();
         Optional<SchedulingProblem> early = stages.early().map(topology -> SchedulingProblem.of(Facts.of(topology)));
-        ClusterState pushed = cleared.orElse(started).given(early.orElse(last)).restarting(changed);
+        ClusterState given = cleared.orElse(started).given(early.orElse(last));
+        Set<String> changed = restarted(given);
+        ClusterState pushed = given.restarting(changed);
         Map<String, String> restarts = restarts(pushed.problem(), Scheduler.assign(pushed.problem(), pushed), changed);
         Startup applied = settled(pushed, isReported);
         Map<String, Places> between = places(applied.state());
-        Map<String, Places> to = stages.changesAttributes() && stages.isPredictable()
-                ? places(settled(withAttributes(applied, stages::withoutUnwritten).given(last), isReported).state()) : between;
+        Optional<ClusterState> released = stages.changesAttributes() && stages.isPredictable()
+                ? Optional.of(withAttributes(applied, stages::withoutUnwritten).given(last)) : Optional.empty();
+        Map<String, Places> to = released.map(state -> places(settled(state, isReported).state())).orElse(between);
+        Lazy<Set<String>> migrating =
+                new Lazy<>(() -> LiveMigrations.in(Stream.of(disabled, Optional.of(pushed), released).flatMap(Optional::stream).toList()));
         cleared.ifPresent(rest -> takenAlong(rest, from, meanwhile, to).forEach(restarts::putIfAbsent));
         takenAlong(applied, from, between, to).forEach(restarts::putIfAbsent);
         Set<String> names = new LinkedHashSet<>(to.keySet());
         names.addAll(from.keySet());
         List<ResourceMove> moves = new ArrayList<>();
-        names.forEach(name -> moves.addAll(moves(name, of(from, name), of(meanwhile, name), of(to, name), restarts)));
+        names.forEach(name -> moves.addAll(moves(name, of(from, name), of(meanwhile, name), of(to, name), restarts, migrating)));
         return moves;
+    }
+
+    /// A resource that migrates live takes its new parameters along, without a restart.
+    private Set<String> restarted(ClusterState pushed) {
+        Set<String> names = new HashSet<>(definitions.restarted());
+        if (names.stream().anyMatch(pushed.problem()::isMigratable)) {
+            names.removeAll(LiveMigrations.in(List.of(pushed)));
+        }
+        return names;
+    }
+
+    private static Optional<String> guestVm(Facts facts, String node) {
+        return facts.nodes().find(node).filter(found -> found.kind() == Node.Kind.GUEST)
+                .flatMap(found -> facts.topology().find(found.element(), Primitive.class)).map(Primitive::name);
     }
 
     private static Startup settled(ClusterState state, boolean isReported) {
@@ -141,8 +160,9 @@ final class ResourceMoves {
         Map<String, Places> places = new LinkedHashMap<>();
         Scheduler.assign(problem, state).places().forEach((instance, placed) -> {
             String resource = problem.configured(instance);
-            boolean known = before.resources().exists(resource) || after.resources().exists(resource);
-            if (known && !problem.isImplied(instance) && placed.runs()) {
+            boolean known = problem.isImplied(instance) ? guestVm(before, resource).or(() -> guestVm(after, resource)).isPresent()
+                    : before.resources().exists(resource) || after.resources().exists(resource);
+            if (known && placed.runs()) {
                 Places own = places.computeIfAbsent(resource, _ -> new Places());
                 placed.runsOn().ifPresent(node -> {
                     own.nodes.add(node);
@@ -153,22 +173,6 @@ final class ResourceMoves {
             }
         });
         return places;
-    }
-
-    /// The primitives that run with other parameters, or another agent.
-    private Set<String> changed() {
-        Set<String> names = new HashSet<>();
-        after.topology().all(Primitive.class).forEach(now -> before.topology().named(Primitive.class, now.name())
-                .filter(old -> !old.agent().equals(now.agent())
-                        || !values(old.instanceAttributes()).equals(values(now.instanceAttributes())))
-                .ifPresent(_ -> names.add(now.name())));
-        return names;
-    }
-
-    private static Map<String, Value> values(List<NvSet> sets) {
-        Map<String, Value> values = new HashMap<>();
-        sets.stream().flatMap(set -> set.pairs().stream()).forEach((Nv pair) -> values.putIfAbsent(pair.name(), pair.value()));
-        return values;
     }
 
     /// each resource that starts anew where it runs, with what does so before it; itself when it is the first
@@ -182,17 +186,17 @@ final class ResourceMoves {
         });
         Map<String, String> guests = new HashMap<>();
         after.topology().all(Primitive.class)
-                .filter(vm -> restarts.containsKey(vm.name()) || isHeir(vm) || rebootsElsewhere(vm, problem, plan))
+                .filter(vm -> restarts.containsKey(vm.name()) || isHeir(vm) || rebootsElsewhere(vm, plan))
                 .forEach(vm -> vm.guestNode().ifPresent(node -> guests.put(node, vm.name())));
         plan.places().forEach(
                 (instance, placed) -> guest(placed, guests).ifPresent(vm -> restarts.putIfAbsent(problem.configured(instance), vm)));
         return restarts;
     }
 
-    private static boolean rebootsElsewhere(Primitive vm, SchedulingProblem problem, Assignment plan) {
+    private static boolean rebootsElsewhere(Primitive vm, Assignment plan) {
         Placed placed = plan.places().get(vm.name());
         return placed != null && !placed.before().isEmpty() && placed.runsOn().filter(node -> !placed.before().contains(node)).isPresent()
-                && !problem.isMigratable(vm.name());
+                && placed.starts();
     }
 
     /// whether it starts a guest node that another resource started before, which Pacemaker stops
@@ -210,11 +214,14 @@ final class ResourceMoves {
         return after.resources().cloneOf(name).isEmpty() && after.resources().find(name).filter(Primitive.class::isInstance).isPresent();
     }
 
-    private List<ResourceMove> moves(String name, Places from, Places meanwhile, Places to, Map<String, String> restarts) {
+    private List<ResourceMove> moves(String name, Places from, Places meanwhile, Places to, Map<String, String> restarts,
+            Lazy<Set<String>> migrating) {
         List<String> started = to.nodes.stream().filter(node -> !from.nodes.contains(node)).toList();
         List<String> stopped = from.nodes.stream().filter(node -> !to.nodes.contains(node)).toList();
         if (from.nodes.size() == 1 && to.nodes.size() == 1 && !started.isEmpty()) {
-            return List.of(new ResourceMove(name, Kind.MOVE, stopped, started, Optional.empty()));
+            // The connection of a guest node follows its VM.
+            Kind kind = migrating.get().contains(guestVm(after, name).orElse(name)) ? Kind.MIGRATE : Kind.MOVE;
+            return List.of(new ResourceMove(name, kind, stopped, started, Optional.empty()));
         }
         List<ResourceMove> moves = new ArrayList<>();
         if (!started.isEmpty()) {
@@ -228,6 +235,8 @@ final class ResourceMoves {
         String cause = wasCloned ? name : restarts.get(name);
         if (cause != null && !kept.isEmpty()) {
             moves.add(new ResourceMove(name, Kind.RESTART, kept, kept, Optional.of(cause).filter(other -> !other.equals(name))));
+        } else if (definitions.reloaded().contains(name) && !kept.isEmpty()) {
+            moves.add(new ResourceMove(name, Kind.RELOAD, kept, kept, Optional.empty()));
         }
         List<String> changing =
                 kept.stream().filter(node -> !Stream.of(from, meanwhile, to).allMatch(each -> each.promoted.contains(node))).toList();

@@ -88,8 +88,8 @@ class AgentCatalogueTest {
 
     @Test
     void anAgentOfThisMachineIsRightAboutFactsAndTheBundledOneExplains() {
-        Parameter renamed = new Parameter("ip", ParameterType.STRING, List.of(), Optional.of("10.0.0.1"), false, false, false, Optional.empty(),
-                Releases.ALL, "a long text");
+        Parameter renamed = new Parameter("ip", ParameterType.STRING, List.of(), Optional.of("10.0.0.1"), false, false, false, false,
+                Optional.empty(), Releases.ALL, "a long text");
         AgentCatalogue merged = catalogue.with(new AgentMetadata(ADDRESS, "long", List.of(renamed), List.of()));
         Parameter ip = merged.find(ADDRESS).orElseThrow().parameter("ip").orElseThrow();
         assertThat(ip.preset()).contains("10.0.0.1");

@@ -68,7 +68,7 @@ public final class CatalogueWriter {
 
     private static Parameter withPreset(Parameter parameter, Optional<String> preset) {
         return new Parameter(parameter.name(), parameter.type(), parameter.choices(), preset, parameter.required(), parameter.unique(),
-                parameter.deprecated(), parameter.obsoletes(), parameter.releases(), parameter.text());
+                parameter.reloadable(), parameter.deprecated(), parameter.obsoletes(), parameter.releases(), parameter.text());
     }
 
     /// The sentences of others stay with them.
@@ -128,6 +128,9 @@ public final class CatalogueWriter {
         }
         if (parameter.unique()) {
             flags.add("unique");
+        }
+        if (parameter.reloadable()) {
+            flags.add("reloadable");
         }
         if (parameter.deprecated()) {
             flags.add("deprecated");

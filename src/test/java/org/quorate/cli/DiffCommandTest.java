@@ -103,6 +103,27 @@ class DiffCommandTest {
     }
 
     @Test
+    void aReloadAndALiveMigrationInterruptNothing() throws IOException {
+        String design = """
+                quorate: 4
+                cluster:
+                  nodes: [{node: a}, {node: b}]
+                  resources: [{primitive: vm, agent: "ocf:heartbeat:Dummy", meta: {allow-migrate: "true"}},
+                              {primitive: web, agent: "ocf:heartbeat:Dummy", parameters: {fake: one}}]
+                  properties: {stonith-enabled: "false"}
+                  constraints: [{location: here, resource: vm, node: a, score: 500}, {location: there, resource: web, node: a, score: 500}]
+                """;
+        String before = file("before.yaml", design);
+        String after = file("after.yaml", design.replace("fake: one", "fake: two").replace("vm, node: a", "vm, node: b"));
+        JsonNode report = new ObjectMapper().readTree(Answer.to("diff", before, after, "--format", "json").out());
+
+        assertThat(report.get("resources")).singleElement().extracting(each -> each.get("action").asText() + " " + each.get("interrupts"))
+                .isEqualTo("move false");
+        assertThat(report.at("/reloads/0/resource").asText()).isEqualTo("web");
+        assertThat(Answer.to("diff", before, after).out()).contains("interrupts no service", "Migrate  vm", "Reload   web");
+    }
+
+    @Test
     void whatPacemakerDoesBeginsWithTheStatusOfACib() throws IOException {
         String now = "src/test/resources/cases/status-now.xml";
         String banned = file("banned.xml", Files.readString(Path.of(now)).replace("<constraints/>",
@@ -225,7 +246,7 @@ class DiffCommandTest {
         JsonNode report = new ObjectMapper().readTree(Answer.to("diff", SAMPLE, changed, "--format", "json").out());
 
         assertThat(report.fieldNames()).toIterable().containsExactly("same", "elsewhere", "changes", "kept", "besides", "resources",
-                "consequences", "cutShort", "unsafe");
+                "reloads", "consequences", "cutShort", "unsafe");
         assertThat(report.at("/changes/0/object").asText()).isEqualTo("resource vm-guest1");
         assertThat(report.at("/changes/0/values/0/after").asText()).isEqualTo("600s");
     }

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.Designs;
+import org.quorate.model.Design;
 
 @Tag("wording")
 class FixInterruptionsTest {
@@ -48,6 +51,14 @@ class FixInterruptionsTest {
     @Test
     void aFixThatInterruptsNothingIsQuiet() throws IOException {
         assertThat(Answer.to("fix", design(DESIGN), "QUO-22").err()).contains("Set no-quorum-policy").doesNotContain("quorate diff");
+    }
+
+    @Test
+    void aReloadNeedsNoMaintenanceWindow() {
+        Designs cluster = Designs.cluster().nodes(2).remote("dune").fenceEach();
+        Design before = cluster.design();
+
+        assertThat(FixInterruptions.lines(before, cluster.param("dune", "reconnect_interval", "60s").design(), Optional.empty())).isEmpty();
     }
 
     @Test

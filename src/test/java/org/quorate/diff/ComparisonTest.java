@@ -130,7 +130,7 @@ class ComparisonTest {
     @Test
     void aFenceDeviceThatRestartsInterruptsNothing() {
         Designs after =
-                Designs.cluster().nodes(2).fenceEach().resource("web").param("fence-node1", "lanplus", "1").param("web", "fake", "x");
+                Designs.cluster().nodes(2).fenceEach().resource("web").param("fence-node1", "lanplus", "1").param("web", "state", "/x");
 
         Comparison comparison = compared(Designs.cluster().nodes(2).fenceEach().resource("web").design(), after.design());
 

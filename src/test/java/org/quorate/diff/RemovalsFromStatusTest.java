@@ -84,7 +84,7 @@ class RemovalsFromStatusTest {
                 <rsc_location id="home" rsc="vm" node="n1" score="50"/><rsc_location id="pin" rsc="vm" node="n2" score="100"/>
                 </constraints></configuration></cib>""";
 
-        assertThat(predicted(cib, "<rsc_location id=\"pin\"[^>]*>")).containsExactlyInAnyOrder("move vm", "restart web");
+        assertThat(predicted(cib, "<rsc_location id=\"pin\"[^>]*>")).containsExactlyInAnyOrder("move vm", "move guest", "restart web");
     }
 
     @Test

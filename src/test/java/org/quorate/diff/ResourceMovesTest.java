@@ -3,7 +3,6 @@ package org.quorate.diff;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -11,27 +10,20 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.Designs;
-import org.quorate.OnlineCib;
 import org.quorate.RandomShop;
-import org.quorate.RealTool;
 import org.quorate.analysis.Facts;
 import org.quorate.diff.ResourceMove.Kind;
-import org.quorate.export.ExportOptions;
-import org.quorate.export.cib.CibExporter;
-import org.quorate.export.pcs.ChangeScript;
 import org.quorate.model.Design;
 
 /// What the cluster does with a new configuration, as Pacemaker's own scheduler plans it.
 class ResourceMovesTest {
 
     private static final int PAIRS = 25;
-    private static final Pattern INTERRUPTED = Pattern.compile("\\* (?:Stop|Restart|Move|Migrate|Recover|Demote) +([^ :]+)");
+    private static final Set<String> HARMLESS = Set.of("Start", "Reload", "Migrate");
     /// Seed 6: Pacemaker moves d only in its second transition, after the clone that is colocated with d has started on more nodes.
     /// The test reads the first transition.
     private static final Map<Integer, Mismatch> KNOWN_MISMATCHES = Map.of(6, new Mismatch(Set.of("d"), Set.of()));
@@ -53,7 +45,7 @@ class ResourceMovesTest {
         Design before = cluster.design();
 
         List<ResourceMove> moves =
-                moves(before, cluster.param("db", "fake", "x").operation("other", "stop", "0s", "timeout", "90s").design());
+                moves(before, cluster.param("db", "state", "/x").operation("other", "stop", "0s", "timeout", "90s").design());
 
         assertThat(moves).extracting(ResourceMove::resource, ResourceMove::kind, move -> move.why().orElse(""))
                 .containsExactly(org.assertj.core.groups.Tuple.tuple("db", Kind.RESTART, ""),
@@ -92,26 +84,8 @@ class ResourceMovesTest {
         return rest;
     }
 
-    /// The earlier configuration is started in a simulation, whose status then stands under each later one.
     private Set<String> planned(Design before, Design after) throws IOException {
-        RealTool simulate = RealTool.require("crm_simulate");
-        Files.writeString(folder.resolve("before.xml"), OnlineCib.of(cib(before)));
-        simulate.run(folder, "-S", "-x", "before.xml", "-O", "running.xml");
-        Set<String> interrupted = new TreeSet<>();
-        for (Design next : Stream.concat(ChangeScript.beforeThePush(before.topology(), after.topology()).map(before::withTopology).stream(),
-                Stream.of(after)).toList()) {
-            String running = Files.readString(folder.resolve("running.xml"));
-            String configured = cib(next);
-            Files.writeString(folder.resolve("after.xml"),
-                    configured.substring(0, configured.indexOf("<status")).replaceFirst("<cib ", "<cib have-quorum=\"1\" ")
-                            + running.substring(running.indexOf("<status")));
-            String plan = simulate.run(folder, "-S", "-x", "after.xml", "-O", "running.xml").output();
-            INTERRUPTED.matcher(plan).results().forEach(found -> interrupted.add(found.group(1)));
-        }
-        return interrupted;
-    }
-
-    private static String cib(Design design) {
-        return new CibExporter().export(design, ExportOptions.DEFAULT).text();
+        return PlannedActions.between(before, after, folder).stream().filter(action -> !HARMLESS.contains(action.verb()))
+                .map(PlannedActions.Action::resource).collect(Collectors.toCollection(TreeSet::new));
     }
 }

@@ -300,7 +300,7 @@ class ReportTextTest {
                 node 2: b
                 node 3: c
                 primitive f stonith:fence_virsh params ip=192.0.2.1 username=u identity_file=/root/key pcmk_host_list="a b c"
-                primitive web ocf:pacemaker:Dummy params fake=%s
+                primitive web ocf:pacemaker:Dummy params state=%s
                 """;
         Design old = imported(cluster.formatted("old"));
         assertThat(text(ReportText.html(review(imported(cluster.formatted("new"))).since(old, old, List.of("crm.txt"),

@@ -65,7 +65,8 @@ public final class DiffReport {
             list(json, "changes", comparison.changes(), this::change);
             list(json, "kept", comparison.keptSettings(), DiffReport::setting);
             list(json, "besides", comparison.paperwork(), this::change);
-            list(json, "resources", comparison.moves(), DiffReport::move);
+            list(json, "resources", moves(false), DiffReport::move);
+            list(json, "reloads", moves(true), DiffReport::reload);
             list(json, "consequences", comparison.consequences(), this::consequence);
             OutcomeJson.texts(json, "cutShort", comparison.cutShort());
             list(json, "unsafe", comparison.hazards(), DiffReport::hazard);
@@ -105,9 +106,20 @@ public final class DiffReport {
         json.writeStringField("endWith", setting.command());
     }
 
+    /// The values of `action` are released, so reloads have a list of their own, and a live migration is a `move`.
+    private List<ResourceMove> moves(boolean reloads) {
+        return comparison.moves().stream().filter(move -> (move.kind() == ResourceMove.Kind.RELOAD) == reloads).toList();
+    }
+
+    private static void reload(JsonGenerator json, ResourceMove reload) throws IOException {
+        json.writeStringField("resource", reload.resource());
+        OutcomeJson.texts(json, "nodes", reload.to());
+    }
+
     private static void move(JsonGenerator json, ResourceMove move) throws IOException {
         json.writeStringField("resource", move.resource());
-        json.writeStringField("action", Identifiers.of(move.kind()));
+        json.writeStringField("action", Identifiers.of(move.kind() == ResourceMove.Kind.MIGRATE ? ResourceMove.Kind.MOVE : move.kind()));
+        json.writeBooleanField("interrupts", move.interrupts());
         OutcomeJson.texts(json, "from", move.from());
         OutcomeJson.texts(json, "to", move.to());
         json.writeStringField("after", move.why().orElse(null));
