@@ -111,7 +111,8 @@ final class RuntimeMerge {
         excluded.removeAll(remoteNodes(target));
         target.all(RemoteNodeEntry.class).forEach(entry -> excluded.add(entry.name()));
         return source.all(RemoteNodeEntry.class).filter(entry -> !excluded.contains(entry.name()))
-                .map(entry -> mergedEntry(entry.withAttributes(List.of()).withUtilization(List.of()))).filter(RuntimeMerge::hasValues);
+                .map(entry -> mergedEntry(entry.withAttributes(List.of()).withUtilization(List.of()).withPlatform(Optional.empty())))
+                .filter(RuntimeMerge::hasValues);
     }
 
     private static Set<String> remoteNodes(Topology topology) {
@@ -134,7 +135,8 @@ final class RuntimeMerge {
                     Optional.of(node.withAttributes(merged(Place.NODE_ATTRIBUTE, node, ClusterNode.class, ClusterNode::attributes))
                             .withUtilization(merged(Place.NODE_UTILIZATION, node, ClusterNode.class, ClusterNode::utilization)));
             case RemoteNodeEntry entry -> Optional.of(mergedEntry(entry))
-                    .filter(rest -> hasValues(rest) || !hasValues(entry) || sourceElements.containsKey(key(entry)));
+                    .filter(rest -> hasValues(rest) || rest.platform().isPresent() || !hasValues(entry)
+                            || sourceElements.containsKey(key(entry)));
             default -> Optional.of(element);
         };
     }

@@ -62,7 +62,8 @@ public final class ClusterSoftware {
         return PCS_SERIES.matcher(text.strip()).lookingAt();
     }
 
-    private static PacemakerVersion ofPlatform(String platform) {
+    /// Returns the Pacemaker version that a platform names, or that its distribution has.
+    public static PacemakerVersion ofPlatform(String platform) {
         String packaged = Distribution.find(platform).map(Distribution::pacemaker).orElse("");
         return PacemakerVersion.parse(platform).narrowedTo(PacemakerVersion.parse(packaged));
     }

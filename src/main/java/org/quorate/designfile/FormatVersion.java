@@ -22,7 +22,7 @@ final class FormatVersion {
     static final int LEAST = 1;
 
     /// The newest version that is read and written.
-    static final int NEWEST = 5;
+    static final int NEWEST = 6;
 
     /// From this version on a file may leave out what follows from the rest.
     static final int OF_SHORT_FORMS = 2;

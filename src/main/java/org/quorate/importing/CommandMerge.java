@@ -70,7 +70,7 @@ public final class CommandMerge {
         if (!before.corosync().equals(after.corosync())) {
             files.add(new NamedText("corosync.conf", draft.corosync().isEmpty() ? new CorosyncDraft().text() : draft.corosync()));
         }
-        return new Reimport(into, Importer.read(files, false)).merged().topology();
+        return Importer.reimported(into, Importer.read(files, false)).topology();
     }
 
     private List<Element> renamedObjects() {

@@ -188,7 +188,11 @@ public final class Importer {
 
     /// Imports into a design that is there: see [Reimport].
     public static Merged into(Design existing, Imported imported) {
-        return Merged.of(existing, imported.survey().in(new Reimport(existing, imported).merged()));
+        return Merged.of(existing, imported.survey().in(reimported(existing, imported)));
+    }
+
+    static Design reimported(Design existing, Imported imported) {
+        return KeptPlatforms.in(new Reimport(existing, imported).merged(), existing);
     }
 
     /// Adds what nodes say of themselves to a design that is there.
@@ -198,7 +202,7 @@ public final class Importer {
 
     /// The design as the cluster is now. That a cluster says more of its machines than the design does is no difference.
     public static Design drifted(Design existing, Imported imported) {
-        Design merged = Merged.of(existing, imported.survey().against(new Reimport(existing, imported).merged())).design();
+        Design merged = Merged.of(existing, imported.survey().against(reimported(existing, imported))).design();
         Elements elements = KeptPasswords.restore(merged.topology().elements(), existing.topology());
         return merged.withTopology(merged.topology().withElements(Machines.onlyWhereKnown(elements, existing.topology())));
     }

@@ -13,6 +13,7 @@ import org.quorate.model.ClusterNode;
 import org.quorate.model.ColocationConstraint;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.Primitive;
+import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.Score;
 import org.quorate.text.Names;
 import org.quorate.text.Ranges;
@@ -88,7 +89,9 @@ final class Software {
     private static List<String> platforms(Review review) {
         Map<Optional<String>, List<String>> alike = review.design().topology().all(ClusterNode.class).collect(
                 Collectors.groupingBy(ClusterNode::platform, LinkedHashMap::new,
-                        Collectors.mapping(ClusterNode::name, Collectors.toList())));
+                        Collectors.mapping(ClusterNode::name, Collectors.toCollection(ArrayList::new))));
+        review.design().topology().all(RemoteNodeEntry.class)
+                .forEach(entry -> alike.computeIfAbsent(entry.platform(), _ -> new ArrayList<>()).add(entry.name()));
         List<String> known = alike.entrySet().stream().flatMap(each -> each.getKey()
                 .map(platform -> "The platform of %s is %s.".formatted(Ranges.of(each.getValue()), platform)).stream()).toList();
         return !known.isEmpty() ? known : review.design().topology().cluster().property("dc-version")

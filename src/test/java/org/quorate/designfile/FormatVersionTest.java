@@ -73,6 +73,8 @@ class FormatVersionTest {
             4 | topology: {virtualMachines: [{name: a}], storage: [{name: b, place: a}]}
             4 | topology: {storage: [{name: a}, {name: b, luns: [{name: c, mirrors: [a]}]}]}
             5 | goals: [{survive: [host, return]}]
+            6 | cluster: {nodes: [{entry: a, platform: Debian 13}]}
+            1 | cluster: {nodes: [{entry: a, attributes: {room: 7}}]}
             5 | goals: [{survive: [cold-start]}]
             5 | scenarios: [{scenario: a, steps: [[cold-start]]}]
             5 | scenarios: [{scenario: a, steps: [["cold-start-without:a"]]}]

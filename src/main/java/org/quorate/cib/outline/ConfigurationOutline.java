@@ -92,7 +92,8 @@ final class ConfigurationOutline {
     private Stream<XmlElement> child(String section, ClusterElement element) {
         return switch (element) {
             case ClusterNode node when section.equals("nodes") -> Stream.of(building.from(node.id(), node(node)));
-            case RemoteNodeEntry entry when section.equals("nodes") -> Stream.of(building.from(entry.id(), remote(entry)));
+            case RemoteNodeEntry entry when section.equals("nodes") && entry.isInCib() ->
+                    Stream.of(building.from(entry.id(), remote(entry)));
             case Constraint constraint when section.equals("constraints") -> Stream.of(constraints.constraint(constraint));
             case FencingLevel level when section.equals("fencing-topology") -> Stream.of(constraints.level(level));
             case Tag tag when section.equals("tags") -> Stream.of(administration.tag(tag));

@@ -8,6 +8,7 @@ import org.quorate.analysis.MachineRole;
 import org.quorate.analysis.Node;
 import org.quorate.compose.Draft;
 import org.quorate.compose.Offer;
+import org.quorate.compose.RemotePlatforms;
 import org.quorate.compose.Verdict;
 import org.quorate.compose.Words;
 import org.quorate.model.ClusterNode;
@@ -109,8 +110,9 @@ public final class RoleChange {
             }
             addresses.addFirst(known);
         });
-        put(machines.node(name, machine.id(), addresses).withAttributes(before.facts().nodes().attributes(name))
-                .withUtilization(before.facts().nodes().utilization(name)));
+        ClusterNode member = machines.node(name, machine.id(), addresses).withAttributes(before.facts().nodes().attributes(name))
+                .withUtilization(before.facts().nodes().utilization(name));
+        put(RemotePlatforms.carriedTo(member, before.topology().named(RemoteNodeEntry.class, name)));
         before.all(RemoteNodeEntry.class).filter(entry -> entry.name().equals(name)).forEach(entry -> remove(entry.id()));
     }
 

@@ -6,6 +6,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.quorate.address.PaddedAddress;
 import org.quorate.analysis.Addresses;
+import org.quorate.compose.RemotePlatforms;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.ClusterNode;
@@ -86,8 +87,8 @@ final class RoleWriter {
         old.ifPresent(inventory::remove);
         switch (role) {
             case CLUSTER_NODE -> {
-                ClusterNode node = inventory.fresh().clusterNode(name, row.id());
                 Optional<RemoteNodeEntry> entry = inventory.named(RemoteNodeEntry.class, name);
+                ClusterNode node = RemotePlatforms.carriedTo(inventory.fresh().clusterNode(name, row.id()), entry);
                 entry.ifPresent(inventory::remove);
                 inventory.putMember(row.id(),
                         entry.map(each -> node.withAttributes(each.attributes()).withUtilization(each.utilization())).orElse(node));

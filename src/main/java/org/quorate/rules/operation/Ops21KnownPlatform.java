@@ -1,14 +1,18 @@
 package org.quorate.rules.operation;
 
+import java.util.List;
 import java.util.stream.Stream;
+import org.quorate.analysis.ClusterSoftware;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.UnknownPlatform;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.ElementId;
+import org.quorate.model.RemoteNodeEntry;
 import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
+import org.quorate.text.Names;
 
 final class Ops21KnownPlatform implements Rule {
 
@@ -24,7 +28,17 @@ final class Ops21KnownPlatform implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return UnknownPlatform.all(facts.topology()).stream().map(Ops21KnownPlatform::problem);
+        List<RemoteNodeEntry> remotes = facts.topology().all(RemoteNodeEntry.class)
+                .filter(entry -> entry.platform().filter(text -> !ClusterSoftware.ofPlatform(text).isKnown()).isPresent()).toList();
+        return Stream.concat(UnknownPlatform.all(facts.topology()).stream().map(Ops21KnownPlatform::problem),
+                Problem.byCause(remotes, RemoteNodeEntry::platform, Ops21KnownPlatform::ofRemotes));
+    }
+
+    private static Problem ofRemotes(List<RemoteNodeEntry> alike) {
+        String names = Names.listed(alike.stream().map(RemoteNodeEntry::name).toList(), 3);
+        return Problem.of("Quorate does not know the platform \"%s\" of %s.".formatted(alike.getFirst().platform().orElseThrow(), names),
+                alike.stream().map(RemoteNodeEntry::id).toList()).at("platform").withCase("remote").as(Severity.INFO)
+                .because("Its Pacemaker version cannot be compared with that of the cluster nodes.");
     }
 
     private static Problem problem(UnknownPlatform unknown) {

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.quorate.FixedDesigns;
 import org.quorate.analysis.MachineRole;
 import org.quorate.compose.Offer;
+import org.quorate.compose.RemotePlatforms;
 import org.quorate.compose.Verdict;
 import org.quorate.designfile.DesignText;
 import org.quorate.designfile.yaml.Comments;
@@ -44,8 +45,9 @@ class RoleChangeTest {
         assertThat(after.topology().named(Primitive.class, "node1").orElseThrow().parameter("server")).contains("10.0.0.11");
         assertThat(change(after, id("node2"), MachineRole.REMOTE).sentence()).startsWith("node2 is the only cluster node");
 
-        Design back = changed(after, id("node1"), MachineRole.MEMBER);
+        Design back = changed(RemotePlatforms.set("node1", Optional.of("RHEL 9")).apply(after), id("node1"), MachineRole.MEMBER);
         ClusterNode node = back.topology().named(ClusterNode.class, "node1").orElseThrow();
+        assertThat(node.platform()).contains("RHEL 9");
         assertThat(node.addresses()).startsWith("10.0.0.11");
         assertThat(NvSet.text(node.attributes(), "room")).contains("7");
         assertThat(back.topology().all(RemoteNodeEntry.class)).isEmpty();

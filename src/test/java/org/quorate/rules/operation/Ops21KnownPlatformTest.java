@@ -3,11 +3,13 @@ package org.quorate.rules.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.rules.ExpectedProblem.on;
 
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Designs;
 import org.quorate.Versioned;
+import org.quorate.compose.RemotePlatforms;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.formats.Exporters;
 import org.quorate.finding.Severity;
@@ -26,6 +28,15 @@ class Ops21KnownPlatformTest {
     void theFindingNamesTheAssumedVersions() {
         RuleVerdict.of(rule, running("Fedora 44"))
                 .finds(on("node1", "node2").at("platform").ofCase("version-assumed").stating("Fedora 44", "2.1", "0.11"));
+    }
+
+    @Test
+    void theVersionOfARemoteNodeIsUnknown() {
+        Design design = Designs.cluster().nodes(2).remote("far").design();
+
+        RuleVerdict.of(rule, RemotePlatforms.set("far", Optional.of("Fedora 44")).apply(design))
+                .finds(on("entry.far").at("platform").ofCase("remote").as(Severity.INFO));
+        RuleVerdict.of(rule, RemotePlatforms.set("far", Optional.of("Fedora 44, Pacemaker 3.0.1")).apply(design)).findsNothing();
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.util.function.UnaryOperator;
 import org.quorate.app.panel.inspector.editor.Field;
 import org.quorate.app.panel.inspector.editor.Form;
 import org.quorate.app.panel.inspector.form.Forms;
+import org.quorate.compose.RemotePlatforms;
 import org.quorate.compose.Verdict;
 import org.quorate.compose.drop.NeededType;
 import org.quorate.compose.naming.Naming;
@@ -41,7 +42,7 @@ final class ElementEdits {
     static <R extends Record> Edit of(Form<R> form, List<R> records, UnaryOperator<R> change, Design design) {
         Edit edit = changing(form, records, change, design);
         return edit.assuming(AgentChange.assumed(design, edit.apply(design))).completed(NeededType::complete)
-                .completed(AgentPaths::complete);
+                .completed(AgentPaths::complete).completed(RemotePlatforms::withoutEmptied);
     }
 
     private static <R extends Record> Edit changing(Form<R> form, List<R> records, UnaryOperator<R> change, Design design) {

@@ -70,6 +70,7 @@ import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
 import org.quorate.model.Primitive;
+import org.quorate.model.RemoteNodeEntry;
 import org.quorate.model.Resource;
 import org.quorate.model.edit.References;
 import org.quorate.rules.CheckResult;
@@ -284,6 +285,7 @@ public final class InspectorPanel implements Panel {
         fencing.show(elements.size() == 1 && elements.getFirst() instanceof ClusterNode ? List.of() : elements, session.facts());
         List<Object> wanted = new ArrayList<>();
         Stream.concat(elements.stream(), parts.stream()).forEach(element -> wanted.add(List.of(element.id(), element.getClass())));
+        wanted.add(needsPlatformField(elements, parts));
         if (!wanted.equals(built) || shows.isEmpty()) {
             built = wanted;
             build(elements, parts);
@@ -416,6 +418,16 @@ public final class InspectorPanel implements Panel {
             body.getChildren().add(partTitle(part));
             addSections(formOf(part).asPart(), List.of(part));
         }
+        if (needsPlatformField(elements, parts)) {
+            PlatformField platform = new PlatformField(forms.get().of(RemoteNodeEntry.class), elements.getFirst().id(), context, session);
+            shows.add(platform::show);
+            body.getChildren().add(platform.node());
+        }
+    }
+
+    private boolean needsPlatformField(List<Element> elements, List<Element> parts) {
+        return elements.size() == 1 && parts.stream().noneMatch(RemoteNodeEntry.class::isInstance)
+                && PlatformField.remoteNode(elements.getFirst().id(), session).isPresent();
     }
 
     private Form<?> formOf(Element element) {

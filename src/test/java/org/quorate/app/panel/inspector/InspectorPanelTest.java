@@ -2,7 +2,9 @@ package org.quorate.app.panel.inspector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TextField;
@@ -12,10 +14,12 @@ import org.quorate.Designs;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
 import org.quorate.app.action.Command;
+import org.quorate.designfile.DesignFile;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
+import org.quorate.model.RemoteNodeEntry;
 
 /// The fields of what is selected.
 @ExtendWith(WindowExtension.class)
@@ -51,6 +55,21 @@ class InspectorPanelTest {
             assertThat(window.lookup("#field-pcs .text-field").queryAs(TextField.class).getPromptText()).contains(versions.getLast());
             assertThat(window.lookup("#status-problems").query().getAccessibleHelp())
                     .contains("Pacemaker %s and pcs %s".formatted(versions.toArray()));
+        }
+    }
+
+    @Test
+    void aRemoteOrGuestNodeGetsAPlatformWithoutHavingAnEntry(TestWindow window) throws Exception {
+        window.open(DesignFile.read(Path.of("src/test/resources/cases/changes/library.yaml")).design());
+        Design before = window.design();
+        for (String selected : List.of("dune", "resource.vm-elm")) {
+            window.select(ElementId.of(selected));
+            window.enter(window.lookup("#field-platform .text-field").queryAs(TextField.class), "Debian 13");
+            assertThat(window.design().topology().all(RemoteNodeEntry.class)).singleElement()
+                    .matches(entry -> selected.endsWith(entry.name()) && entry.platform().equals(Optional.of("Debian 13")));
+
+            window.enter(window.lookup("#field-platform .text-field").queryAs(TextField.class), "");
+            assertThat(window.design().topology()).isEqualTo(before.topology());
         }
     }
 

@@ -61,6 +61,8 @@ final class ClusterForms {
     static final Field NAME = Field.of("name", "Name", Editors.required("A name")).help("Name in the cluster configuration. Renaming also updates all references.");
     private static final Field AGENT =
             Field.of("agent", "Agent", AgentEditor.type()).help("Agent that starts, stops and monitors the resource, as class:provider:type");
+    private static final Field PLATFORM = Field.of("platform", "OS and architecture", Editors.optionalText("unknown"))
+            .help("Architecture, operating system and Pacemaker version. Use identical text for identical nodes.");
     static final Form.Section RAW = section("Preserved XML", Field.of("foreign", "", Editors.foreign())).when(record -> !Components.get(record, "foreign").equals(Foreign.NONE));
 
     private ClusterForms() {
@@ -81,7 +83,7 @@ final class ClusterForms {
                         Field.of("machine", "Host or VM", Controls.reference("unknown", Host.class, VirtualMachine.class)).help("Host or virtual machine on which this node runs"),
                         Field.of("nodeId", "Node ID", Editors.optionalText("assigned on export")).help("Corosync nodeid. It must not change while the node is in the cluster."),
                         Field.of("votes", "Quorum votes", Editors.optional(Codec.number(0, 255, ""), "1 (default)")).help("Number of quorum votes of this node"),
-                        Field.of("platform", "OS and architecture", Editors.optionalText("unknown")).help("Architecture, operating system and Pacemaker version. Use identical text for identical nodes."),
+                        PLATFORM,
                         Field.of("corosync", "Other Corosync options of this node", CorosyncOptions.of("nodelist.node")).help("Other options in this node's nodelist entry in corosync.conf"),
                         Field.of("deviations", "corosync.conf differences", Editors.texts("differing option")).help("Imported options whose value differs in this node's corosync.conf")).folded(),
                 RAW));
@@ -92,6 +94,7 @@ final class ClusterForms {
                 Form.general(NAME),
                 section("Node attributes", Field.of("attributes", "", SetForms.sets("standby", "maintenance"))),
                 section("Capacity (utilization)", Field.of("utilization", "", SetForms.sets("cpu", "memory"))),
+                section("Platform", PLATFORM),
                 RAW));
     }
 
