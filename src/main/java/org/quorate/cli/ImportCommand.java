@@ -23,6 +23,7 @@ import org.quorate.designfile.yaml.Comments;
 import org.quorate.diff.Restoration;
 import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
+import org.quorate.export.drift.DriftImport;
 import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.Form;
@@ -44,7 +45,7 @@ import picocli.CommandLine.Parameters;
 
 /// `quorate import`
 @Command(name = "import", description = {"Create a design from a cluster's files, pcs or crm text, or a spreadsheet.",
-        "If the design exists, replace what the files define and keep the rest.",
+        "If the design exists, take over the differences that diff lists and keep the rest.",
         "A spreadsheet of hosts and VMs (.xlsx or CSV) is merged by name, and deletes nothing."}, mixinStandardHelpOptions = true)
 final class ImportCommand implements Callable<Integer> {
 
@@ -170,7 +171,7 @@ final class ImportCommand implements Callable<Integer> {
         if (texts.stream().anyMatch(text -> Form.of(text.text()) != Form.SURVEY)) {
             Imported cluster = imported(texts);
             log.add(Severity.INFO, () -> files.tellRuntimeValues(cluster, design));
-            return Importer.into(design, cluster.withDesign(RecordedReplicas.specified(cluster.design())));
+            return DriftImport.into(design, cluster);
         }
         log.printShortfall("import", streams.errorText());
         Survey survey = new Survey(texts);

@@ -1,6 +1,7 @@
 package org.quorate.designfile;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -11,6 +12,7 @@ import org.quorate.designfile.yaml.Node.Mapping;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
+import org.quorate.model.FencingLevel;
 import org.quorate.model.Machine;
 import org.quorate.model.Port;
 import org.quorate.model.edit.Edit;
@@ -76,7 +78,7 @@ final class TextChange {
                 old = forms.cutsFor(present, after).in(old).orElse(old);
                 forms = old.shortForms();
             }
-            Set<String> followers = isSettled ? forms.devicesAlike(present, after) : devices;
+            Set<String> followers = isSettled ? stillFollowing(forms.devicesAlike(present, after), old.design()) : devices;
             ShortForms.Pair trees = forms.inShapeOfText(present,
                     old.version() >= FormatVersion.OF_SHORT_FORMS ? forms.likeNeighbours(after, present) : after, keep, followers);
             Optional<DesignText.Parsed> changed = InPlace.change(old.comments().text(), trees.old(), trees.next(), old.comments())
@@ -90,6 +92,16 @@ final class TextChange {
             old = isStuck ? old : changed.get();
         }
         return Optional.empty();
+    }
+
+    /// Listed levels replace all that follow for their node. So a node that loses a level has its other levels written out.
+    private Set<String> stillFollowing(Set<String> alike, Design present) {
+        Set<FencingLevel.Target> reduced = present.topology().all(FencingLevel.class)
+                .filter(level -> !next.topology().elements().contains(level.id())).map(FencingLevel::target).collect(Collectors.toSet());
+        Set<String> following = new HashSet<>(alike);
+        next.topology().all(FencingLevel.class).filter(level -> reduced.contains(level.target()))
+                .forEach(level -> following.remove(level.id().value()));
+        return following;
     }
 
     /// Returns the nodes in short form whose addresses change together with their ports, each with its old addresses.

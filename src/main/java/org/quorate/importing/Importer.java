@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.quorate.agents.RuntimeValues;
 import org.quorate.cib.CibImport;
@@ -186,7 +187,7 @@ public final class Importer {
         return Form.of(file.text()).isConfiguration();
     }
 
-    /// Imports into a design that is there: see [Reimport].
+    /// Replaces in a design all that the files define: see [Reimport]. To take over only drift, use `export.drift.DriftImport`.
     public static Merged into(Design existing, Imported imported) {
         return Merged.of(existing, imported.survey().in(reimported(existing, imported)));
     }
@@ -202,9 +203,20 @@ public final class Importer {
 
     /// The design as the cluster is now. That a cluster says more of its machines than the design does is no difference.
     public static Design drifted(Design existing, Imported imported) {
-        Design merged = Merged.of(existing, imported.survey().against(reimported(existing, imported))).design();
+        return asCluster(existing, imported, imported.survey()::against);
+    }
+
+    /// The same, but with all that the nodes report of their hardware and software.
+    public static Design surveyed(Design existing, Imported imported) {
+        return asCluster(existing, imported, imported.survey()::in);
+    }
+
+    private static Design asCluster(Design existing, Imported imported, UnaryOperator<Design> survey) {
+        Design configured = reimported(existing, imported);
+        Design merged = Merged.of(existing, survey.apply(configured)).design();
         Elements elements = KeptPasswords.restore(merged.topology().elements(), existing.topology());
-        return merged.withTopology(merged.topology().withElements(Machines.onlyWhereKnown(elements, existing.topology())));
+        return merged.withTopology(
+                merged.topology().withElements(Machines.onlyWhereKnown(elements, existing.topology(), configured.topology())));
     }
 
     /// The designs of two imports, where what one of them does not know is no difference.

@@ -40,10 +40,13 @@ final class Machines {
     }
 
     /// Without the machines that were made up for nodes and resources to which the design gives none.
-    static Elements onlyWhereKnown(Elements elements, Topology design) {
+    ///
+    /// @param unsurveyed the same before the reports of nodes were read: a machine that they describe stays
+    static Elements onlyWhereKnown(Elements elements, Topology design, Topology unsurveyed) {
         Elements known = elements;
         for (Element element : elements) {
             Optional<ElementId> madeUp = References.machine(element).filter(id -> !design.elements().contains(id))
+                    .filter(id -> elements.find(id).equals(unsurveyed.find(id)))
                     .filter(_ -> design.find(element.id()).filter(own -> References.machine(own).isEmpty()).isPresent());
             if (madeUp.isPresent()) {
                 known = known.without(List.of(madeUp.get())).with(element instanceof ClusterNode node ? node.withMachine(Optional.empty())

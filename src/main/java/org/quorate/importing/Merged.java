@@ -13,7 +13,7 @@ public record Merged(Design design, List<String> changes) {
         changes = List.copyOf(changes);
     }
 
-    static Merged of(Design before, Design after) {
+    public static Merged of(Design before, Design after) {
         List<String> changes = new ArrayList<>(new Changes(before.topology(), after.topology()).sentences());
         if (!before.info().equals(after.info())) {
             changes.add("The target versions now match the versions on the nodes.");

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.quorate.agents.SecretParameters;
 import org.quorate.cib.SecretPlaceholder;
 import org.quorate.model.Alert;
 import org.quorate.model.ClusterElement;
@@ -67,6 +68,13 @@ final class SecretNames {
     private static Nv kept(List<NvSet> old, Nv pair) {
         Optional<Value> known = old.stream().flatMap(set -> set.pair(pair.name()).stream()).map(Nv::value)
                 .filter(Value.Secret.class::isInstance).findFirst();
-        return pair.value() instanceof Value.Secret && known.isPresent() ? new Nv(pair.name(), known.get(), pair.id()) : pair;
+        return known.isPresent() && (pair.value() instanceof Value.Secret || isUndetected(pair))
+                ? new Nv(pair.name(), known.get(), pair.id()) : pair;
+    }
+
+    /// Any parameter can be a secret in a design, but an import recognises only the usual ones.
+    private static boolean isUndetected(Nv pair) {
+        return pair.text().filter(text -> !text.isEmpty() && !SecretPlaceholder.isKeptOutside(text)
+                && !SecretParameters.isSecret(pair.name(), text)).isPresent();
     }
 }

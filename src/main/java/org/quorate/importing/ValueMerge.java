@@ -95,7 +95,7 @@ final class ValueMerge {
     }
 
     /// Empty: a list of such items is replaced as a whole.
-    private static Optional<String> name(Object item) {
+    static Optional<String> name(Object item) {
         return switch (item) {
             case Nv pair -> Optional.of(pair.name());
             case Operation operation -> Optional.of(operation.name());

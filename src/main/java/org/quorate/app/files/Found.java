@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.agents.RuntimeValues;
-import org.quorate.analysis.RecordedReplicas;
 import org.quorate.cib.XmlElement;
+import org.quorate.export.drift.DriftImport;
 import org.quorate.importing.Imported;
 import org.quorate.importing.Importer;
 import org.quorate.importing.Merged;
@@ -73,7 +73,7 @@ public record Found(List<Import> imports, Optional<Path> folder) {
 
     /// Merges the last import into a design.
     Merged into(Design design) {
-        return Importer.into(design, last().withDesign(RecordedReplicas.specified(last().design())));
+        return DriftImport.into(design, last());
     }
 
     /// The cluster with all that only a design of it knows.
