@@ -214,9 +214,9 @@ final class DesignFiles {
                 : List.of(RuntimeValues.deployed(other, cluster.design()), RuntimeValues.deployed(design, cluster.design()));
     }
 
-    /// @param alone what the files themselves say; the rest is that of the later design
+    /// @param alone what a cluster's files say by themselves, the rest being that of the later design; empty for a design file
     /// @param status how the cluster stood, if they say so
-    record Earlier(Design design, Design alone, Optional<XmlElement> status) {
+    record Earlier(Design design, Optional<Design> alone, Optional<XmlElement> status) {
     }
 
     /// What a design is compared with: another design, or the files of a cluster.
@@ -224,10 +224,10 @@ final class DesignFiles {
         List<NamedText> texts = texts(names);
         if (DesignText.looksLikeDesign(texts.getFirst().text())) {
             Design design = readOne(names).design();
-            return new Earlier(design, design, Optional.empty());
+            return new Earlier(design, Optional.empty(), Optional.empty());
         }
         Imported imported = imported(texts);
-        return new Earlier(Importer.drifted(later, imported), imported.design(), Importer.status(texts));
+        return new Earlier(Importer.drifted(later, imported), Optional.of(imported.design()), Importer.status(texts));
     }
 
     private Imported imported(List<NamedText> files) throws UnusableFileException {

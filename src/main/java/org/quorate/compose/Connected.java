@@ -1,10 +1,7 @@
 package org.quorate.compose;
 
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -12,11 +9,11 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.model.Clone;
 import org.quorate.model.ClusterNode;
-import org.quorate.model.Components;
 import org.quorate.model.Constraint;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.ElementIds;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Group;
 import org.quorate.model.LocationConstraint;
@@ -52,7 +49,7 @@ public final class Connected {
         Stream<ElementId> named = names(element).flatMap(this::find);
         boolean link = element instanceof Constraint || element instanceof FencingLevel || element instanceof SiteLink;
         Stream<ElementId> own = link ? Stream.empty() : Stream.of(machine(element));
-        return Stream.of(own, named, within(element).filter(id -> !id.equals(element.id()))).flatMap(each -> each)
+        return Stream.of(own, named, ElementIds.within(element).filter(id -> !id.equals(element.id()))).flatMap(each -> each)
                 .collect(Collectors.toSet());
     }
 
@@ -84,18 +81,6 @@ public final class Connected {
             case ClusterNode node -> node.machine().orElse(node.id());
             case Primitive primitive -> primitive.machine().orElse(primitive.id());
             default -> element.id();
-        };
-    }
-
-    /// the ids in a record and its parts
-    private static Stream<ElementId> within(Object value) {
-        return switch (value) {
-            case ElementId id -> Stream.of(id);
-            case Optional<?> optional -> optional.stream().flatMap(Connected::within);
-            case List<?> list -> list.stream().flatMap(Connected::within);
-            case Record record -> Arrays.stream(record.getClass().getRecordComponents())
-                    .flatMap(component -> within(Components.get(record, component.getName())));
-            default -> Stream.empty();
         };
     }
 }

@@ -23,6 +23,7 @@ import org.quorate.export.change.SbdValues;
 import org.quorate.export.pcs.ChangeScript;
 import org.quorate.export.pcs.OperatorSetting;
 import org.quorate.export.pcs.OperatorSettings;
+import org.quorate.finding.LeftOut;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.model.edit.Edit;
@@ -104,7 +105,8 @@ public final class Comparison {
     /// Compares a cluster's files with a design. The settings of the cluster's operators are listed as differences, but the script keeps
     /// them, and so does every prediction.
     public static Comparison keepingSettings(Design cluster, Design after, Optional<Observed> status, Checker checker) {
-        return of(cluster, after, status, checker, OperatorSettings.missingIn(after, cluster));
+        return of(cluster, after, status, checker,
+                OperatorSettings.missingIn(after, cluster).stream().filter(OperatorSetting::canBeKept).toList());
     }
 
     private static Comparison of(Design before, Design after, Optional<Observed> status, Checker checker, List<OperatorSetting> kept) {
@@ -281,6 +283,11 @@ public final class Comparison {
     /// The same for variants of the two designs, such as those with hidden passwords.
     public ExportResult script(Design earlier, Design later, ExportOptions options) {
         return ChangeScript.of(checker.described(earlier), checker.described(OperatorSettings.keep(kept, later)), changes, kept, options);
+    }
+
+    /// Returns the work that the script leaves to the administrator, in order.
+    public List<String> manualSteps() {
+        return needsScript() ? script(before, after, ExportOptions.DEFAULT).leftOut().stream().map(LeftOut::message).toList() : List.of();
     }
 
     /// How many objects stand elsewhere on the canvas, which means nothing.

@@ -9,9 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Nodes;
 import org.quorate.diff.Comparison;
 import org.quorate.diff.Hazard;
 import org.quorate.diff.ResourceMove;
@@ -64,8 +62,10 @@ record Applying(Comparison comparison, List<String> sources, List<Finding> refut
         refuted.forEach(finding -> lines.add(Html.of("li", "Before you run the script, fix this on the host: " + finding.message())));
         comparison.keptSettings().forEach(setting -> lines.add(Html.of("li", "The script keeps this setting: " + setting.line())));
         rewired().ifPresent(text -> lines.add(Html.of("li", text)));
-        newAddresses().forEach(text -> lines.add(Html.of("li", text)));
-        comparison.script(Optional.empty()).leftOut().forEach(work -> lines.add(Html.of("li", "Manual step: " + work.message())));
+        List<Html> steps = comparison.manualSteps().stream().<Html>map(step -> Html.of("li", step)).toList();
+        if (!steps.isEmpty()) {
+            lines.add(Html.of("li", "Manual steps, in this order:", Html.of("ol", steps)));
+        }
         String command = "quorate diff %s DESIGN --format pcs%s".formatted(sources.size() == 1 ? word(sources.getFirst()) : "FOLDER",
                 comparison.hazards().isEmpty() ? "" : " --allow-unsafe");
         return List.of(Html.of("h2", "Apply the changes"),
@@ -87,15 +87,6 @@ record Applying(Comparison comparison, List<String> sources, List<Finding> refut
         return "If services are placed %s, %s.".formatted(
                 comparison.status().isPresent() ? "as in the CIB status" : "as after a fresh start of the unchanged cluster",
                 deeds.isEmpty() ? "the script does not stop or move any service" : "Pacemaker will " + String.join("; ", deeds));
-    }
-
-    /// No script gives a machine its address.
-    private Stream<String> newAddresses() {
-        Nodes old = Facts.of(comparison.before().topology()).nodes();
-        return Facts.of(comparison.after().topology()).nodes().all().stream().flatMap(node -> old.find(node.name()).stream()
-                .flatMap(earlier -> Inventory.addresses(comparison.after().topology(), node).stream()
-                        .filter(address -> !Inventory.addresses(comparison.before().topology(), earlier).contains(address)))
-                .map(address -> "Before you run the script, check that %s is reachable at %s.".formatted(node.name(), address)));
     }
 
     /// Whether a device reaches the machine that it names is in no file.

@@ -20,7 +20,6 @@ import org.quorate.model.ManagementController;
 import org.quorate.model.Port;
 import org.quorate.model.PowerSupply;
 import org.quorate.model.Primitive;
-import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
 import org.quorate.text.Count;
 import org.quorate.text.MemorySize;
@@ -168,11 +167,7 @@ final class Inventory {
 
     /// how the cluster reaches a node
     private List<String> addresses(Node node) {
-        return addresses(review.design().topology(), node);
-    }
-
-    static List<String> addresses(Topology topology, Node node) {
-        return switch (topology.find(node.element()).orElse(null)) {
+        return switch (review.design().topology().find(node.element()).orElse(null)) {
             case ClusterNode member -> member.addresses();
             case Primitive connection ->
                     Stream.of(connection.parameter("server"), connection.meta("remote-addr")).flatMap(Optional::stream).limit(1).toList();

@@ -110,20 +110,21 @@ public record Review(
     ///
     /// @param earlier design of the same cluster
     public Review since(Design earlier, Checker checker) {
-        return since(earlier, earlier, List.of(), checker);
+        return since(earlier, Optional.empty(), List.of(), checker);
     }
 
     /// The same, naming the files that the earlier design is from.
     ///
     /// @param earlier the cluster of those files, with what only this design knows
-    /// @param alone   what the files say by themselves; for a design file, the same object as `earlier`
-    public Review since(Design earlier, Design alone, List<String> sources, Checker checker) {
+    /// @param cluster what a cluster's files say by themselves; empty: the earlier design is from a design file
+    public Review since(Design earlier, Optional<Design> cluster, List<String> sources, Checker checker) {
+        Design alone = cluster.orElse(earlier);
         Origins said = Facts.of(alone.topology()).origins();
         Optional<String> lacked = facts.origins().cib() && !said.cib() ? Optional.of("The CIB")
                 : Optional.of("corosync.conf").filter(_ -> facts.origins().corosync() && !said.corosync());
         Design before = sources.isEmpty() ? earlier : RuntimeValues.deployed(earlier, alone);
         Design after = sources.isEmpty() ? design : RuntimeValues.deployed(design, alone);
-        Comparison comparison = earlier == alone ? Comparison.of(before, after, facts.observed(), checker)
+        Comparison comparison = cluster.isEmpty() ? Comparison.of(before, after, facts.observed(), checker)
                 : Comparison.keepingSettings(before, after, facts.observed(), checker);
         Changes changed = Changes.of(comparison, alone, sources.isEmpty() ? checker : checker.forCluster(), sources, lacked);
         return new Review(design, hash, facts, this.checker, result, causes, whatIf, goals, fresh, failures, quorum, Optional.of(changed),

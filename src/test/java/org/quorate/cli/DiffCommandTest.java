@@ -96,10 +96,11 @@ class DiffCommandTest {
     void anotherNodeIdNeedsAnOutageAndAHand() throws IOException {
         String text = Files.readString(Path.of(SAMPLE));
         String renumbered = file("ids.yaml", text.replaceFirst("nodeId: 3", "nodeId: 7"));
-        assertThat(Answer.to("diff", SAMPLE, renumbered).out()).contains("~ node node3 nodeid: 3 -> 7");
+        assertThat(Answer.to("diff", SAMPLE, renumbered).out()).contains("~ node node3 nodeid: 3 -> 7",
+                "2. Before the script: In corosync.conf on every node");
         assertThat(Answer.to("diff", SAMPLE, renumbered, "--format", "pcs", "--allow-unsafe").out())
-                .contains("No commands: pcs does not support", "Manual steps:",
-                        "corosync.conf: node node3 nodeid=7 (now 3), on every node, while the whole cluster is stopped");
+                .contains("No commands: pcs does not support", "Manual steps before the script:",
+                        "2. In corosync.conf on every node, set node node3 nodeid to 7 (now 3).");
     }
 
     @Test

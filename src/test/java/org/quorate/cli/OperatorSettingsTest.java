@@ -9,8 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.Designs;
 import org.quorate.PreloadedPcs;
 import org.quorate.RealTool;
+import org.quorate.export.pcs.OperatorSettings;
+import org.quorate.model.Design;
+import org.quorate.model.Operation;
+import org.quorate.model.Primitive;
 
 /// Changes a cluster in which operators have left maintenance mode, a standby node, a disabled service and a ban.
 class OperatorSettingsTest {
@@ -100,6 +105,32 @@ class OperatorSettingsTest {
         String cluster = Files.move(folder.resolve("new.xml"), folder.resolve("unmanaged.xml")).toString();
 
         assertThat(built(cluster, script(cluster, changedDesign()))).contains("name=\"is-managed\"", "enabled=\"false\"", "10.61.0.81");
+    }
+
+    @Test
+    void onlyTheSameUnreadableIntervalIsPaused() {
+        Design cluster = Designs.cluster().nodes(1).resource("web").meta("web", "is-managed", "false")
+                .operation("web", "monitor", "often", "enabled", "false").design();
+        Design design = Designs.cluster().nodes(1).resource("web").operation("web", "monitor", "often")
+                .operation("web", "monitor", "rarely").design();
+
+        Design kept = OperatorSettings.keep(OperatorSettings.missingIn(design, cluster), design);
+
+        assertThat(kept.topology().named(Primitive.class, "web").orElseThrow().operations())
+                .filteredOn(operation -> operation.options().containsKey("enabled")).extracting(Operation::interval)
+                .containsExactly("often");
+    }
+
+    @Test
+    void theHeaderNamesASettingWithARuleThatEnds() throws IOException {
+        String rule = "<rule id='night' score='INFINITY'><date_expression id='from' operation='gt' start='2099-01-01'/></rule>";
+        String cluster = Files.writeString(folder.resolve("ruled.xml"), Files.readString(Path.of(CLUSTER)).replaceFirst(
+                "<primitive [^>]*id=\"catalog-app\"[^>]*>", "$0<meta_attributes id='nightly'>" + rule
+                        + "<nvpair id='pause' name='is-managed' value='false'/></meta_attributes>")).toString();
+
+        assertThat(script(cluster, DESIGN))
+                .containsSubsequence("ends these settings", "catalog-app: is-managed=false, in a set with a rule",
+                        "are kept").doesNotContain("rule. To end it");
     }
 
     @Test

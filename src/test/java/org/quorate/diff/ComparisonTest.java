@@ -181,8 +181,8 @@ class ComparisonTest {
         assertThat(compared(without, with).hazards())
                 .anyMatch(hazard -> hazard.isStop() && hazard.what().contains("SBD") && hazard.instead().isEmpty());
         assertThat(compared(without, with).script(Optional.empty()).text())
-                .contains("sbd is new. Run: pcs stonith sbd enable SBD_WATCHDOG_TIMEOUT=7");
-        assertThat(compared(with, without).script(Optional.empty()).text()).contains("Run: pcs stonith sbd disable");
+                .contains("Enable SBD: pcs stonith sbd enable SBD_WATCHDOG_TIMEOUT=7");
+        assertThat(compared(with, without).script(Optional.empty()).text()).contains("Disable SBD: pcs stonith sbd disable");
     }
 
     private static Designs withWatchdogs(String wait) {
@@ -194,9 +194,9 @@ class ComparisonTest {
         Design after = withWatchdogs("20").sbdOption("SBD_WATCHDOG_TIMEOUT", "7").design();
 
         assertThat(compared(withWatchdogs("20").design(), after).script(Optional.empty()).text())
-                .contains("on all nodes; then pcs property set stonith-watchdog-timeout=20 (").doesNotContain("Before the build");
-        assertThat(compared(withWatchdogs("0").design(), after).script(Optional.empty()).text()).contains("Before the build")
-                .doesNotContain("then pcs property set");
+                .containsSubsequence("sbd enable", "cluster start --all", "without it: pcs property set stonith-watchdog-timeout=20\n");
+        assertThat(compared(withWatchdogs("0").design(), after).script(Optional.empty()).text()).contains("steps before the script")
+                .doesNotContain("Restore the property");
     }
 
     @Test

@@ -249,7 +249,7 @@ class ReportTextTest {
                 Importer.into(design, Importer.read(List.of(new NamedText("crm", "property stonith-enabled=false\n")), false)).design();
 
         assertThat(text(
-                ReportText.html(review(design).since(found, found, List.of("case.tgz"), new Checker(Rules.standard())))))
+                ReportText.html(review(design).since(found, Optional.of(found), List.of("case.tgz"), new Checker(Rules.standard())))))
                 .contains("once the changes are applied", "As found in case.tgz, the cluster has 1 error",
                         "network interfaces of node2 and node3 are unknown", "192.0.2.11198.51.100.11");
     }
@@ -260,7 +260,7 @@ class ReportTextTest {
         Host host = alone.topology().named(Host.class, "node1").orElseThrow();
         Design told = alone.withTopology(alone.topology().withElements(alone.topology().elements().with(host.withPorts(List.of()))));
         assertThat(text(
-                ReportText.html(review(told).since(told, alone, List.of("case.tgz"), new Checker(Rules.standard())))))
+                ReportText.html(review(told).since(told, Optional.of(alone), List.of("case.tgz"), new Checker(Rules.standard())))))
                 .contains("once the hosts are reconfigured", "0 errors and 5 warnings. The design assumes",
                         message(alone, "NET-16"),
                         "assume that the quorum device is reachable. The predictions may be wrong");
@@ -276,7 +276,7 @@ class ReportTextTest {
         Design design = sosreport();
         Design accepted = design.withSettings(Settings.DEFAULT.withWaivers(List.of(new Settings.Waiver("FEN-38", Optional.empty(), "so"))));
         assertThat(text(ReportText
-                .html(review(accepted).since(accepted, design, List.of("case.tgz"), new Checker(Rules.standard())))))
+                .html(review(accepted).since(accepted, Optional.of(design), List.of("case.tgz"), new Checker(Rules.standard())))))
                 .contains("the cluster has 0 errors and 5 warnings. The design does not change the cluster.", "The design has 4 warnings")
                 .doesNotContain("changes are applied", "Apply the changes");
     }
@@ -303,7 +303,7 @@ class ReportTextTest {
                 primitive web ocf:pacemaker:Dummy params state=%s
                 """;
         Design old = imported(cluster.formatted("old"));
-        assertThat(text(ReportText.html(review(imported(cluster.formatted("new"))).since(old, old, List.of("crm.txt"),
+        assertThat(text(ReportText.html(review(imported(cluster.formatted("new"))).since(old, Optional.of(old), List.of("crm.txt"),
                 new Checker(Rules.standard()))))).contains("quorate diff crm.txt", "Pacemaker will restart web.", "Changes applied");
     }
 
@@ -327,10 +327,10 @@ class ReportTextTest {
                 found.topology()
                         .withElements(found.topology().elements().with(node.withAddresses(List.of("192.0.2.12", "198.51.100.99")))));
         assertThat(text(ReportText.html(review(moved).since(found, new Checker(Rules.standard())))))
-                .contains("check that node2 is reachable at 198.51.100.99", "Start the cluster again",
+                .contains("Add the address 198.51.100.99 to node2", "Start the cluster again",
                         "you must stop the whole cluster",
                         "--allow-unsafe")
-                .doesNotContain("reachable at 192.0.2.12");
+                .doesNotContain("address 192.0.2.12");
     }
 
     @Test
@@ -428,7 +428,7 @@ class ReportTextTest {
         Design changed = imported(cib.replace("<constraints/>",
                 "<constraints><rsc_location id='no' rsc='web' node='n2' score='-INFINITY'/></constraints>"));
         Optional<Observed> status = Status.ifHealthy(Status.of(Importer.status(List.of(new NamedText("cib.xml", cib)))));
-        assertThat(text(ReportText.html(Review.of(changed, "", status, new Checker(Rules.standard())).since(found, found,
+        assertThat(text(ReportText.html(Review.of(changed, "", status, new Checker(Rules.standard())).since(found, Optional.of(found),
                 List.of("cib.xml"), new Checker(Rules.standard())))))
                 .contains("placed as in the CIB status, Pacemaker will move db; stop web.");
         assertThat(text(ReportText.html(Review.of(found, "", status, new Checker(Rules.standard())))))

@@ -140,7 +140,7 @@ public final class ReportCommand {
         return earlier.map(before -> before.found()
                 .map(found -> reviewed.path().isEmpty() && design.equals(before.design())
                         ? review.importedFrom(found.names())
-                        : review.since(found.drifted(design), before.design(), found.names(), checker))
+                        : review.since(found.drifted(design), Optional.of(before.design()), found.names(), checker))
                 .orElseGet(() -> review.since(before.design(), checker))).orElse(review);
     }
 

@@ -26,6 +26,7 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
     private static final int NAMED = 3;
     /// A longer list of causes may not have been narrowed down.
     private static final int MOST_CAUSES = 20;
+    private static final int MOST_STEPS = 10;
 
     void print() {
         if (comparison.isSame()) {
@@ -40,6 +41,7 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         consequences("Worse after the change", consequences(false));
         actions();
         changes("Changes", comparison.changes());
+        manualSteps();
         heading("Kept by the change script, unless you use --clear-operator-settings", comparison.keptSettings());
         comparison.keptSettings().forEach(setting -> out.unwrapped("  ", Style.PLAIN, setting.line(), ""));
         changes("Design only (no effect on the cluster)", comparison.paperwork());
@@ -143,6 +145,19 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         if (!titles.isEmpty()) {
             out.field("    Cause:  ", (titles.size() > MOST_CAUSES ? "some or all of " : "")
                     + Names.listed(titles, out.isVerbose() ? titles.size() : NAMED));
+        }
+    }
+
+    /// Steps are not wrapped, so that their commands can be copied.
+    private void manualSteps() {
+        List<String> steps = comparison.manualSteps();
+        int shown = out.isVerbose() ? steps.size() : Math.min(steps.size(), MOST_STEPS);
+        heading("Manual steps", steps);
+        for (int i = 0; i < shown; i++) {
+            out.unwrapped("  " + (i + 1) + ". ", Style.PLAIN, steps.get(i), "");
+        }
+        if (shown < steps.size()) {
+            out.line(Style.DIM, Count.of(steps.size() - shown, "more step") + " not shown. Use --verbose for details.");
         }
     }
 

@@ -53,7 +53,7 @@ public final class Differences {
     public static List<ObjectChange> between(Design before, Design after) {
         Differences differences = new Differences();
         differences.add(Part.MACHINE_ROOM, room(before.topology()), room(after.topology()));
-        differences.found.addAll(HardwareLinks.between(before.topology(), after.topology()));
+        differences.found.addAll(HardwareLinks.between(before.topology(), after.topology(), id -> id));
         differences.add(Part.COROSYNC, corosync(before, after), corosync(after, before));
         Map<ObjectKey, Thing> old = cib(PropertyMatch.inWordsOf(after.topology(), before.topology()));
         Map<ObjectKey, Thing> now = cib(after.topology());

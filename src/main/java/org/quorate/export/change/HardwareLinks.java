@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 import org.quorate.export.change.ObjectChange.Kind;
 import org.quorate.export.change.ObjectChange.Part;
 import org.quorate.export.change.ObjectKey.Type;
@@ -28,10 +29,12 @@ public final class HardwareLinks {
     }
 
     private final Topology topology;
+    private final UnaryOperator<ElementId> comparedId;
     private final Map<ObjectKey, Linked> objects = new LinkedHashMap<>();
 
-    private HardwareLinks(Topology topology) {
+    private HardwareLinks(Topology topology, UnaryOperator<ElementId> comparedId) {
         this.topology = topology;
+        this.comparedId = comparedId;
         topology.all(ClusterNode.class)
                 .forEach(node -> object(Type.NODE_HARDWARE.key(node.name()), Optional.of(node.id())).accept("machine", node.machine()));
         topology.all(Primitive.class).forEach(this::addPrimitive);
@@ -43,10 +46,12 @@ public final class HardwareLinks {
     }
 
     /// Lists only objects that both designs have: the links of a new or removed object belong to that change.
-    static List<ObjectChange> between(Topology before, Topology after) {
-        Map<ObjectKey, Linked> earlier = new HardwareLinks(before).objects;
+    ///
+    /// @param laterId gives the id that hardware of the earlier design has in the later one
+    static List<ObjectChange> between(Topology before, Topology after, UnaryOperator<ElementId> laterId) {
+        Map<ObjectKey, Linked> earlier = new HardwareLinks(before, laterId).objects;
         List<ObjectChange> changes = new ArrayList<>();
-        new HardwareLinks(after).objects.forEach((key, now) -> {
+        new HardwareLinks(after, id -> id).objects.forEach((key, now) -> {
             Linked old = earlier.getOrDefault(key, now);
             List<ValueChange> values = ValueChange.between(old.names(), now.names()).stream()
                     .filter(value -> !Optional.ofNullable(old.ids().get(value.key()))
@@ -90,7 +95,7 @@ public final class HardwareLinks {
         Linked linked = new Linked(element, new LinkedHashMap<>(), new LinkedHashMap<>());
         objects.putIfAbsent(key, linked);
         return (option, target) -> target.ifPresent(id -> {
-            linked.ids().put(ValueKey.of(option), id.value());
+            linked.ids().put(ValueKey.of(option), comparedId.apply(id).value());
             linked.names().put(ValueKey.of(option), topology.find(id).map(Element::name).orElse(id.value()));
         });
     }

@@ -1,19 +1,22 @@
 package org.quorate.export.pcs;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.quorate.agents.SecretParameters;
 import org.quorate.analysis.Encryption;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.SbdFacts;
+import org.quorate.export.ExportResult.Origin;
 import org.quorate.export.change.Differences;
+import org.quorate.export.change.HardwareMatch;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.ObjectKey;
 import org.quorate.export.pcs.CorosyncCommands.Command;
+import org.quorate.export.pcs.ManualStep.Moment;
 import org.quorate.export.pcs.command.PcsPlan;
 import org.quorate.export.pcs.command.ScriptText;
 import org.quorate.export.pcs.command.ShellQuoting;
@@ -22,7 +25,7 @@ import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
 
-/// The work that a change script leaves to the administrator.
+/// The work that a change script leaves to the administrator, in an order that fences nothing.
 final class ManualSteps {
 
     /// What the script does itself.
@@ -33,96 +36,159 @@ final class ManualSteps {
     record Script(Optional<PcsPlan.Watchdogs> sbd, List<Command> corosync, Set<String> joining, boolean pushes) {
     }
 
-    private final Design after;
+    private static final String RESTART = "Stop and start the cluster on all nodes: pcs cluster stop --all; pcs cluster start --all";
+
+    private final Facts before;
+    private final Facts after;
     private final Script script;
-    private final List<LeftOut> byHand = new ArrayList<>();
-    private final Map<LeftOut, List<ElementId>> origins = new HashMap<>();
+    private final List<ManualStep> steps = new ArrayList<>();
 
     ManualSteps(Design before, Design after, List<ObjectChange> changes, Script script, List<ManualStep> ofRemoteNodes) {
-        this.after = after;
+        this.before = Facts.of(before.topology());
+        this.after = Facts.of(after.topology());
         this.script = script;
-        changes.stream().filter(change -> change.part() == ObjectChange.Part.MACHINE_ROOM)
-                .forEach(change -> addManual(change.key(), new LeftOut(change.element(), told(change))));
-        changes.stream().filter(Differences::isOfSbd)
-                .forEach(change -> addManual(change.key(), LeftOut.of(told(change) + ". " + sbd(change, before))));
-        script.corosync().stream().filter(Command::byHand).forEach(command -> addManual(ObjectKey.Type.COROSYNC.key(),
-                LeftOut.of("corosync.conf: %s (now %s)%s".formatted(String.join(" ", command.words()), command.now(),
-                        command.live() ? "" : ", on every node, while the whole cluster is stopped"))));
-        if (needsKey(after) && !needsKey(before)) {
-            byHand.add(LeftOut.of("Corosync now needs a key and does not start without it. First check that every node "
-                    + "has the same %s (corosync-keygen creates one)".formatted(
-                            after.topology().cluster().corosync().totem().getOrDefault("keyfile", "/etc/corosync/authkey"))));
-        }
-        after.topology().all(ClusterNode.class).filter(node -> script.joining().contains(node.name()) && node.addresses().isEmpty())
-                .forEach(node -> byHand.add(LeftOut.of(node.id(),
-                        "The addresses of " + node.name() + " are unknown. In the join function, add an addr= for each link")));
-        for (ManualStep step : ofRemoteNodes) {
-            byHand.add(new LeftOut(step.element(), step.text()));
-        }
+        HardwareMatch match = new HardwareMatch(this.before.topology(), this.after.topology());
+        AddressSteps addresses = new AddressSteps(this.before, this.after, match);
+        HardwareSteps hardware = new HardwareSteps(this.before, this.after, match, addresses);
+        // Each group needs those before it, so removals take the opposite order.
+        List<List<ManualStep>> groups = List.of(hardware.objects(), hardware.changes(), addresses.all(), joiningNodes(), corosyncKey(),
+                ofRemoteNodes, sbd(changes), corosyncConf(changes), FenceAddressSteps.between(this.before, this.after, match));
+        steps.addAll(at(Moment.BEFORE, groups.stream().flatMap(List::stream).toList()));
+        steps.addAll(at(Moment.AFTER, groups.reversed().stream().flatMap(List::stream).toList()));
+    }
+
+    private static List<ManualStep> at(Moment moment, List<ManualStep> steps) {
+        return steps.stream().filter(step -> step.moment() == moment).distinct().toList();
     }
 
     /// Writes the steps into the script's header.
     void write(ScriptText text) {
-        text.paragraph(byHand.isEmpty() ? List.of() : List.of("Manual steps:"));
-        byHand.stream().distinct().forEach(step -> text.item(step.message(), origins.getOrDefault(step, List.of())));
-    }
-
-    List<LeftOut> asLeftOut() {
-        return byHand;
-    }
-
-    private void addManual(ObjectKey object, LeftOut step) {
-        byHand.add(step);
-        origins.put(step, List.of(step.element().orElseGet(object::anchor)));
-    }
-
-    private static boolean needsKey(Design design) {
-        return Encryption.of(design.topology()).needsKey();
-    }
-
-    /// Pacemaker stops where it is to wait for watchdogs and finds no SBD, so the order counts.
-    private String sbd(ObjectChange change, Design old) {
-        List<String> enable = script.sbd().map(PcsPlan.Watchdogs::enable).orElse(List.of("stonith", "sbd", "enable"));
-        String restart = "; then stop and start the cluster on all nodes";
-        if (change.kind() == ObjectChange.Kind.REMOVED) {
-            return (!script.pushes() ? "Run: " : "After the push: ") + "pcs stonith sbd disable" + restart;
+        int number = 0;
+        for (Moment moment : Moment.values()) {
+            List<ManualStep> due = at(moment, steps);
+            if (!due.isEmpty()) {
+                text.paragraph(List.of(moment == Moment.BEFORE ? "Manual steps before the script:" : "Manual steps after the script:"));
+            }
+            for (ManualStep step : due) {
+                text.block("#   %d. %s".formatted(++number, ShellQuoting.comment(step.text())),
+                        step.element().map(element -> new Origin(1, 1, List.of(element))).stream().toList());
+            }
         }
-        return (!script.pushes() ? "Run: " : "Before the build: ") + newDisks(old) + "pcs " + ShellQuoting.words(enable) + restart
-                + restoreWait(old);
+    }
+
+    /// The same list for the window, the terminal and the report.
+    List<LeftOut> asLeftOut() {
+        return steps.stream().map(step -> new LeftOut(step.element().filter(this::isElement),
+                (step.moment() == Moment.BEFORE ? "Before the script: " : "After the script: ") + step.text())).toList();
+    }
+
+    private boolean isElement(ElementId id) {
+        return before.topology().elements().contains(id) || after.topology().elements().contains(id);
+    }
+
+    private List<ManualStep> joiningNodes() {
+        return after.topology().all(ClusterNode.class).filter(node -> script.joining().contains(node.name()) && node.addresses().isEmpty())
+                .map(node -> ManualStep.before("In the script's join function, add an addr= for each link of %s. Its addresses are unknown."
+                        .formatted(node.name())).about(node.id()))
+                .toList();
+    }
+
+    private List<ManualStep> corosyncKey() {
+        if (Encryption.of(before.topology()).needsKey() || !Encryption.of(after.topology()).needsKey()) {
+            return List.of();
+        }
+        String file = after.topology().cluster().corosync().totem().getOrDefault("keyfile", "/etc/corosync/authkey");
+        return List.of(ManualStep.before("Check that every node has the same " + file
+                + " (corosync-keygen creates one). Corosync now needs a key and does not start without it."));
+    }
+
+    /// Pacemaker stops where it is to wait for watchdogs and finds no SBD, so SBD comes before the push and goes after it.
+    private List<ManualStep> sbd(List<ObjectChange> changes) {
+        Optional<ObjectChange> found = changes.stream().filter(Differences::isOfSbd).findFirst();
+        if (found.isEmpty()) {
+            return List.of();
+        }
+        ObjectChange change = found.get();
+        boolean isRemoved = change.kind() == ObjectChange.Kind.REMOVED;
+        List<String> texts = new ArrayList<>();
+        if (isRemoved) {
+            texts.addAll(List.of("Disable SBD: pcs stonith sbd disable", RESTART));
+        } else {
+            List<String> enable = script.sbd().map(PcsPlan.Watchdogs::enable).orElse(List.of("stonith", "sbd", "enable"));
+            texts.addAll(newDisks());
+            texts.add(enabling(change) + ": pcs " + ShellQuoting.words(enable));
+            texts.add(RESTART);
+            restoreWait().ifPresent(texts::add);
+        }
+        Moment moment = isRemoved ? Moment.AFTER : Moment.BEFORE;
+        return texts.stream().map(text -> new ManualStep(moment, text, Optional.of(change.key().anchor()))).toList();
+    }
+
+    private static String enabling(ObjectChange change) {
+        return change.kind() == ObjectChange.Kind.ADDED ? "Enable SBD" : change.values().stream()
+                .map(value -> "%s: %s -> %s".formatted(value.name(), value.before().orElse("nothing"), value.after().orElse("nothing")))
+                .collect(Collectors.joining("; ", "Change the SBD settings (", ")"));
+    }
+
+    /// sbd takes no disk without a header. Where the earlier disks are not known, any may be in use.
+    private List<String> newDisks() {
+        List<String> had = before.sbd().disks().value().orElse(List.of());
+        List<String> texts = new ArrayList<>();
+        for (Map.Entry<String, List<String>> disk : script.sbd().map(PcsPlan.Watchdogs::disks).orElse(Map.of()).entrySet()) {
+            if (!had.contains(disk.getKey())) {
+                texts.add("If %s has no SBD header, create one. This overwrites the disk: pcs %s".formatted(disk.getKey(),
+                        ShellQuoting.words(disk.getValue())));
+            }
+        }
+        return texts;
     }
 
     /// `pcs stonith sbd enable` removes the property. A new one is left to the push, which checks the remote nodes first.
     ///
     /// Source: pcs 0.11.5 lib/commands/sbd.py (`enable_sbd`), lib/sbd.py (`validate_stonith_watchdog_timeout`)
-    private String restoreWait(Design old) {
-        SbdFacts sbd = Facts.of(after.topology()).sbd();
+    private Optional<String> restoreWait() {
+        SbdFacts sbd = after.sbd();
         Optional<String> wait = sbd.wanted().filter(value -> sbd.waits() && !value.isBlank());
-        if (wait.isEmpty() || !Facts.of(old.topology()).sbd().waits()) {
-            return "";
+        if (wait.isEmpty() || !before.sbd().waits()) {
+            return Optional.empty();
         }
         boolean needsForce = !sbd.isWithoutDisks() || !wait.get().matches("\\d+");
-        return "; then pcs property set %s%s (pcs removes this property, and watchdog fencing is off without it)"
-                .formatted(ShellQuoting.word(sbd.option() + "=" + wait.get()), needsForce ? " --force" : "");
+        return Optional.of("Restore the property that pcs has removed, because watchdog fencing is off without it: pcs property set "
+                + ShellQuoting.word(sbd.option() + "=" + wait.get()) + (needsForce ? " --force" : ""));
     }
 
-    /// sbd takes no disk without a header. Where the earlier disks are not known, any may be in use.
-    private String newDisks(Design old) {
-        Optional<List<String>> had = Facts.of(old.topology()).sbd().disks().value();
-        return script.sbd().stream().flatMap(sbd -> sbd.disks().entrySet().stream())
-                .filter(disk -> had.filter(disks -> disks.contains(disk.getKey())).isEmpty())
-                .map(disk -> "if the disk has no SBD header, pcs %s, which overwrites that disk; "
-                        .formatted(ShellQuoting.words(disk.getValue())))
-                .collect(Collectors.joining());
+    /// The values for which pcs has no command. They follow the script's own changes of corosync.conf, which can overwrite them.
+    private List<ManualStep> corosyncConf(List<ObjectChange> changes) {
+        List<Command> byHand = script.corosync().stream().filter(Command::byHand).toList();
+        if (byHand.isEmpty()) {
+            return List.of();
+        }
+        List<String> functions = script.corosync().stream().filter(command -> !command.byHand())
+                .map(command -> command.live() ? "corosync" : "outage").distinct().toList();
+        boolean followsScript = script.pushes()
+                ? StopOrder.of(script.corosync(), changes, !script.joining().isEmpty()).filter(StopOrder::pushFirst).isPresent()
+                : !functions.isEmpty() || !script.joining().isEmpty();
+        List<String> texts = new ArrayList<>();
+        if (!followsScript && !functions.isEmpty()) {
+            texts.add("Run only this part of the script now, and the rest after these steps: " + String.join(", then ", functions));
+        }
+        texts.add("Stop the cluster on all nodes: pcs cluster stop --all");
+        byHand.forEach(command -> texts.add(editing(command)));
+        texts.add("Start the cluster: pcs cluster start --all");
+        Moment moment = followsScript ? Moment.AFTER : Moment.BEFORE;
+        return texts.stream().map(text -> new ManualStep(moment, text, Optional.of(ObjectKey.Type.COROSYNC.key().anchor()))).toList();
     }
 
-    private static String told(ObjectChange change) {
-        String values = change.kind() != ObjectChange.Kind.CHANGED ? "" : change.values().stream()
-                .map(value -> "%s: %s -> %s".formatted(value.name(), value.before().orElse("nothing"), value.after().orElse("nothing")))
-                .collect(Collectors.joining("; "));
-        return switch (change.kind()) {
-            case ADDED -> change.title() + " is new";
-            case REMOVED -> change.title() + " is removed";
-            case CHANGED -> change.title() + ": " + values;
-        };
+    private static String editing(Command command) {
+        String[] pair = command.words().getFirst().split("=", 2);
+        String edit;
+        if (pair[1].isEmpty()) {
+            edit = "remove " + pair[0];
+        } else if (SecretParameters.isSecret(pair[0], pair[1])) {
+            edit = "set %s to the design's value".formatted(pair[0]);
+        } else {
+            edit = "set %s to %s (now %s)".formatted(pair[0], pair[1], command.now());
+        }
+        return "In corosync.conf on every node, " + edit + ".";
     }
 }

@@ -72,6 +72,7 @@ public final class OperatorSettings {
     }
 
     private void addMaintenanceMode(List<NvSet> properties) {
+        addConditional("cluster", MAINTENANCE_MODE, properties, later.cluster().properties());
         missing(MAINTENANCE_MODE, properties, later.cluster().properties()).ifPresent(value -> {
             UnaryOperator<Topology> keeping = topology -> topology
                     .withCluster(topology.cluster().withProperties(with(topology.cluster().properties(), MAINTENANCE_MODE, value)));
@@ -87,6 +88,7 @@ public final class OperatorSettings {
         List<NvSet> specified = later.named(ClusterNode.class, node).map(ClusterNode::attributes)
                 .or(() -> later.named(RemoteNodeEntry.class, node).map(RemoteNodeEntry::attributes)).orElse(List.of());
         for (String name : OF_NODES) {
+            addConditional("node " + node, name, attributes, specified);
             Optional<String> value = missing(name, attributes, specified);
             if (value.isPresent()) {
                 found.add(new OperatorSetting("node %s: %s=%s".formatted(node, name, value.get()), List.of("node", "un" + name, node),
@@ -112,6 +114,7 @@ public final class OperatorSettings {
             return;
         }
         for (String name : OF_RESOURCES) {
+            addConditional("resource " + earlier.name(), name, earlier.metaAttributes(), same.get().metaAttributes());
             Optional<String> value = missing(name, earlier.metaAttributes(), same.get().metaAttributes());
             if (value.isPresent()) {
                 found.add(new OperatorSetting("resource %s: %s=%s".formatted(earlier.name(), name, value.get()),
@@ -146,18 +149,38 @@ public final class OperatorSettings {
 
     /// `pcs resource unmanage --monitor` also disables the monitors.
     private static Primitive withPausedMonitors(Primitive resource, Primitive earlier) {
-        List<Optional<Long>> paused = new ArrayList<>();
+        List<String> paused = new ArrayList<>();
         for (Operation operation : earlier.operations()) {
             if (operation.name().equals("monitor") && CibBoolean.isFalse(operation.options().getOrDefault("enabled", "true"))) {
-                paused.add(Durations.millis(operation.interval()));
+                paused.add(interval(operation));
             }
         }
         List<Operation> operations = new ArrayList<>();
         for (Operation operation : resource.operations()) {
-            boolean isPaused = operation.name().equals("monitor") && paused.contains(Durations.millis(operation.interval()));
+            boolean isPaused = operation.name().equals("monitor") && paused.contains(interval(operation));
             operations.add(isPaused && !operation.options().containsKey("enabled") ? operation.withOption("enabled", "false") : operation);
         }
         return resource.withOperationSet(resource.operationSet().withList(operations));
+    }
+
+    /// An interval that cannot be read is compared as it is written.
+    private static String interval(Operation operation) {
+        return Durations.millis(operation.interval()).map(millis -> millis + "ms").orElse(operation.interval());
+    }
+
+    /// No command of an operator writes a rule, and none ends such a setting. It is not kept, but the header names it.
+    private void addConditional(String object, String name, List<NvSet> earlier, List<NvSet> specified) {
+        if (!NvSet.names(withRule(specified), name)) {
+            for (NvSet set : withRule(earlier)) {
+                set.pair(name).flatMap(Nv::text).ifPresent(value -> found.add(
+                        new OperatorSetting("%s: %s=%s, in a set with a rule".formatted(object, name, value), List.of(),
+                                topology -> topology)));
+            }
+        }
+    }
+
+    private static List<NvSet> withRule(List<NvSet> sets) {
+        return sets.stream().filter(set -> set.rule().isPresent()).toList();
     }
 
     private void addConstraint(LocationConstraint constraint) {

@@ -144,7 +144,7 @@ record LineView(Optional<Decisions> decisions) {
     }
 
     /// Where it stands, if that is another place than before.
-    static Optional<ValueChange> place(ObjectChange change) {
+    private static Optional<ValueChange> place(ObjectChange change) {
         return change.part() != ObjectChange.Part.MACHINE_ROOM ? Optional.empty()
                 : change.values().stream()
                         .filter(value -> Stream.of("place", "rack", "site").map(ValueKey::of).anyMatch(value.key()::equals))

@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
@@ -28,13 +26,10 @@ import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
 import org.quorate.diff.Hazard;
 import org.quorate.export.change.ObjectChange;
-import org.quorate.export.change.ValueChange;
 import org.quorate.export.pcs.OperatorSetting;
 import org.quorate.finding.LeftOut;
 import org.quorate.model.ElementId;
-import org.quorate.text.Names;
 import org.quorate.text.Sentence;
-import org.quorate.text.Titles;
 
 /// The script that leads from the earlier design to the later one, below what hands must do.
 final class ScriptPane extends VBox {
@@ -103,8 +98,8 @@ final class ScriptPane extends VBox {
         if (fresh) {
             script().scroll(ChangeLines.first(compared.shown().text()) - 2);
         }
-        tell(hands, "Manual steps (not in the script): ", hands(compared),
-                compared.script().leftOut().stream().map(LeftOut::message).toList());
+        List<String> steps = compared.script().leftOut().stream().map(LeftOut::message).toList();
+        tell(hands, "Manual steps. ", steps, steps);
         tell(stops, "", compared.comparison().interruptions(), compared.comparison().interruptions());
         tell(wrong, "Errors in the new design: ", compared.comparison().errors(), compared.comparison().errors());
         List<String> hazards = compared.comparison().hazards().stream().map(Hazard::told).toList();
@@ -114,30 +109,6 @@ final class ScriptPane extends VBox {
                 settings.stream().map(OperatorSetting::line).toList());
         copy.setDisable(compared.script().text().isEmpty());
         write.setDisable(compared.script().text().isEmpty());
-    }
-
-    /// What is done with each thing of the machine room, without all of its values, and what else no command does.
-    private static List<String> hands(Compared compared) {
-        List<ObjectChange> room =
-                compared.comparison().changes().stream().filter(change -> change.part() == ObjectChange.Part.MACHINE_ROOM).toList();
-        Set<Optional<ElementId>> said = room.stream().map(ObjectChange::element).collect(Collectors.toSet());
-        Stream<LeftOut> rest = compared.script().leftOut().stream().filter(left -> !said.contains(left.element()));
-        return Stream.concat(room.stream().map(ScriptPane::hands).map(Titles::brief), rest.map(LeftOut::message)).toList();
-    }
-
-    static String hands(ObjectChange change) {
-        return switch (change.kind()) {
-            case ADDED -> change.title() + " is added";
-            case REMOVED -> change.title() + " is removed";
-            case CHANGED -> {
-                Optional<ValueChange> move = LineView.place(change).filter(place -> place.after().isPresent());
-                List<String> rest =
-                        change.values().stream().filter(value -> !move.equals(Optional.of(value))).map(ValueChange::name).toList();
-                yield change.title() + Stream.concat(move.flatMap(ValueChange::after).map(place -> " moves to " + place).stream(),
-                        rest.isEmpty() ? Stream.empty() : Stream.of(" has changed settings (%s)".formatted(Names.listed(rest))))
-                        .collect(Collectors.joining(" and"));
-            }
-        };
     }
 
     /// @param all what the tooltip says

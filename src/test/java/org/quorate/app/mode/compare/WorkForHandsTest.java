@@ -2,11 +2,15 @@ package org.quorate.app.mode.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.FixedDesigns;
+import org.quorate.export.ExportOptions;
 import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
+import org.quorate.export.pcs.ChangeScript;
+import org.quorate.finding.LeftOut;
 import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.Host;
@@ -27,14 +31,17 @@ class WorkForHandsTest {
 
     @Test
     void aRackIsToldByItsPresentName() {
-        assertThat(Differences.between(renamed, Edit.put("", moved).apply(renamed))).extracting(ScriptPane::hands)
-                .containsExactly("host node3 moves to row-7");
+        assertThat(steps(renamed, Edit.put("", moved).apply(renamed))).singleElement().asString().contains("Move host node3", "to row-7");
     }
 
     @Test
     void aMoveHidesNoOtherChange() {
         Host both = moved.withController(moved.controller().map(controller -> controller.withAddress(Optional.of("10.0.9.99"))));
-        assertThat(Differences.between(before, Edit.put("", both).apply(before))).extracting(ScriptPane::hands)
-                .containsExactly("host node3 moves to rack-b and has changed settings (controller)");
+        assertThat(steps(before, Edit.put("", both).apply(before))).hasSize(2).last().asString().contains("BMC of node3", "10.0.9.99");
+    }
+
+    private static List<String> steps(Design before, Design after) {
+        return ChangeScript.of(before, after, Differences.between(before, after), ExportOptions.DEFAULT).leftOut().stream()
+                .map(LeftOut::message).toList();
     }
 }

@@ -1,0 +1,203 @@
+package org.quorate.export.pcs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.quorate.designfile.DesignText;
+import org.quorate.export.ExportOptions;
+import org.quorate.export.ExportResult;
+import org.quorate.export.change.Differences;
+import org.quorate.finding.LeftOut;
+import org.quorate.finding.UnusableFileException;
+import org.quorate.model.Design;
+
+class ManualStepsTest {
+
+    private static final String BEFORE = "Before the script: ";
+    private static final String AFTER = "After the script: ";
+    private static final String ROOM = """
+            topology:
+              racks: [{name: rack-1}, {name: rack-2}]
+              networks: [{name: lan, purpose: cluster}]
+              switches: [{name: sw1}, {name: sw2}]
+              pdus: [{name: pdu-a, address: 10.0.9.1}, {name: pdu-b}]
+              storage: [{name: san, luns: [{name: data, size: 100}]}]
+              hosts:
+                - {name: ash, place: rack-1, memory: 4096, controller: {address: 10.0.9.11}, supplies: [{source: pdu-a}],
+                   ports: [{network: lan, through: sw1, address: 10.0.0.11}]}
+                - {name: birch, place: rack-2}
+                - {name: dune, ports: [{network: lan, address: 10.0.0.21}]}
+            """;
+    private static final String NAMES = """
+            topology:
+              hosts: [{name: ash}, {name: birch}, {name: dune}]
+            """;
+    private static final String CLUSTER = """
+            cluster:
+              name: library
+              nodes: [{node: n1, nodeId: 1, machine: ash, addresses: [10.0.0.11]},
+                      {node: n2, nodeId: 2, machine: birch, addresses: [10.0.0.12]}]
+              resources:
+                - {primitive: r1, agent: "ocf:pacemaker:remote", machine: dune, parameters: {server: 10.0.0.21}}
+                - {primitive: web, agent: "ocf:heartbeat:Dummy", parameters: {state: /one}}
+                - {primitive: ipmi, agent: "stonith:fence_ipmilan", parameters: {ip: 10.0.9.11, pcmk_host_list: n1}}
+            """;
+    private static final String DESIGN = ROOM + CLUSTER;
+    private static final String WITH_SBD = DESIGN + "  sbd: {disks: [/dev/sdx]}\n";
+
+    @Test
+    void whatOnlyDescribesExistingHardwareIsNoStep() throws UnusableFileException {
+        String withoutHardware = CLUSTER.replaceAll(" machine: \\w+,", "");
+        String inNewRack =
+                DESIGN.replace("{name: rack-2}", "{name: rack-2}, {name: rack-3}").replace("{name: dune,", "{name: dune, place: rack-3,");
+
+        assertThat(steps(NAMES + CLUSTER, DESIGN)).isEmpty();
+        assertThat(steps(DESIGN, NAMES + CLUSTER)).isEmpty();
+        assertThat(steps(withoutHardware, DESIGN)).isEmpty();
+        assertThat(steps(DESIGN, withoutHardware)).isEmpty();
+        assertThat(steps(DESIGN, inNewRack)).isEmpty();
+        assertThat(steps(DESIGN, DESIGN.replace("lan, address: 10.0.0.21", "lan, through: sw2, address: 10.0.0.21"))).isEmpty();
+    }
+
+    @Test
+    void aRenameIsNoStep() throws UnusableFileException {
+        String renamed = DESIGN;
+        for (String name : List.of("rack-1", "ash", "birch", "sw1", "pdu-a", "lan")) {
+            assertThat(steps(DESIGN, DESIGN.replaceAll(": " + name + "\\b", ": other"))).as(name).isEmpty();
+            renamed = renamed.replaceAll(": " + name + "\\b", ": new-" + name);
+        }
+        assertThat(steps(DESIGN, renamed)).isEmpty();
+    }
+
+    @Test
+    void aHostThatIsReplacedIsNoRename() throws UnusableFileException {
+        assertThat(steps(DESIGN, DESIGN.replace(": birch", ": cedar").replace("place: rack-2", "place: rack-1"))).containsExactly(
+                BEFORE + "Install and connect host cedar.", BEFORE + "Change the hardware of node n2: machine from birch to cedar.",
+                AFTER + "Remove host birch.");
+    }
+
+    @Test
+    void theVmOfANewResourceIsCreated() throws UnusableFileException {
+        String after = NAMES + "  virtualMachines: [{name: stock}]\n" + CLUSTER
+                + "    - {primitive: vm, agent: \"ocf:heartbeat:VirtualDomain\", machine: stock}\n";
+
+        assertThat(steps(NAMES + CLUSTER, after)).containsExactly(BEFORE + "Create virtual machine stock.");
+    }
+
+    @Test
+    void hardwareComesBeforeItsCablesAndGoesAfterThem() throws UnusableFileException {
+        String second = DESIGN.replace("{name: pdu-b}", "{name: pdu-b}, {name: pdu-c}").replace("{source: pdu-a}",
+                "{source: pdu-a}, {source: pdu-c, outlet: 3}");
+
+        assertThat(steps(DESIGN, second)).containsExactly(BEFORE + "Install and connect PDU pdu-c.",
+                BEFORE + "Connect host ash to pdu-c outlet 3.");
+        assertThat(steps(second, DESIGN)).containsExactly(AFTER + "Disconnect host ash from pdu-c outlet 3.", AFTER + "Remove PDU pdu-c.");
+    }
+
+    @Test
+    void aNodeIsStoppedForWorkThatWouldGetItFenced() throws UnusableFileException {
+        String after = DESIGN.replace("place: rack-1", "place: rack-2").replace("through: sw1", "through: sw2")
+                .replace("source: pdu-a", "source: pdu-b").replace("4096", "8192");
+
+        assertThat(steps(DESIGN, after)).hasSize(4).allMatch(step -> step.contains("pcs cluster stop n1"))
+                .anyMatch(step -> step.contains("Move host ash from rack-1 to rack-2."));
+    }
+
+    @Test
+    void aVolumeThatGrowsIsNotRemoved() throws UnusableFileException {
+        assertThat(steps(DESIGN, DESIGN.replace("size: 100", "size: 200"))).singleElement().asString().startsWith(BEFORE + "Change");
+    }
+
+    @Test
+    void theOldAddressOfARemoteNodeStaysUntilTheScriptHasFinished() throws UnusableFileException {
+        String after = DESIGN.replace("10.0.0.21", "10.0.0.25");
+        // A cluster's files get their hardware from the design.
+        String files = after.replace("server: 10.0.0.25", "server: 10.0.0.21");
+
+        for (String before : List.of(DESIGN, files)) {
+            assertThat(addressSteps(before, after)).satisfiesExactly(
+                    step -> assertThat(step).startsWith(BEFORE + "Add the address 10.0.0.25").contains("keep 10.0.0.21"),
+                    step -> assertThat(step).startsWith(AFTER + "Remove the old address 10.0.0.21"));
+        }
+    }
+
+    @Test
+    void soDoThoseOfGuestNodesAndCorosync() throws UnusableFileException {
+        String guest = DESIGN
+                + "    - {primitive: vm, agent: \"ocf:heartbeat:VirtualDomain\", meta: {remote-node: elm, remote-addr: 10.0.0.31}}\n";
+
+        assertThat(addressSteps(guest, guest.replace("10.0.0.31", "10.0.0.35").replace("10.0.0.12", "10.0.0.15"))).containsExactly(
+                BEFORE + "Add the address 10.0.0.15 to n2, and keep 10.0.0.12 until the script has finished.",
+                BEFORE + "Add the address 10.0.0.35 to elm, and keep 10.0.0.31 until the script has finished.",
+                AFTER + "Remove the old address 10.0.0.12 from n2.", AFTER + "Remove the old address 10.0.0.31 from elm.");
+    }
+
+    @Test
+    void anAddressThatMayStillBeInUseIsNotRemoved() throws UnusableFileException {
+        String onlyPort = DESIGN.replace("address: 10.0.0.21", "address: 10.0.0.25");
+        String swapped = DESIGN.replace("[10.0.0.12]", "[10.0.0.21]").replace("server: 10.0.0.21", "server: 10.0.0.12");
+
+        assertThat(addressSteps(DESIGN, onlyPort)).noneMatch(step -> step.startsWith(AFTER));
+        assertThat(addressSteps(DESIGN, DESIGN.replace("server: 10.0.0.21", "server: dune.example.org"))).singleElement().asString()
+                .contains("reachable at dune.example.org");
+        assertThat(addressSteps(DESIGN, swapped)).hasSize(2).allMatch(step -> step.contains("Split this change"));
+    }
+
+    @Test
+    void theAddressOfABmcChangesLastAndItsDeviceIsCheckedFirst() throws UnusableFileException {
+        String after = DESIGN.replace("10.0.9.11", "10.0.9.15").replace("10.0.0.12", "10.0.0.15");
+
+        for (String before : List.of(DESIGN, DESIGN.replace("address: 10.0.9.11", "address: 10.0.9.15"))) {
+            assertThat(steps(before, after)).satisfiesExactly(step -> assertThat(step).startsWith(BEFORE + "Add the address"),
+                    step -> assertThat(step).startsWith(BEFORE).contains("BMC of ash from 10.0.9.11 to 10.0.9.15", "ipmi cannot fence"),
+                    step -> assertThat(step).startsWith(AFTER).endsWith("pcs stonith cleanup ipmi"),
+                    step -> assertThat(step).startsWith(AFTER + "Remove the old address"));
+        }
+    }
+
+    @Test
+    void sbdComesBeforeTheScriptAndGoesAfterIt() throws UnusableFileException {
+        assertThat(steps(DESIGN, WITH_SBD)).allMatch(step -> step.startsWith(BEFORE)).satisfiesExactly(
+                step -> assertThat(step).contains("sbd device setup"), step -> assertThat(step).contains("sbd enable"),
+                step -> assertThat(step).contains("cluster stop --all"));
+        assertThat(steps(WITH_SBD, DESIGN)).hasSize(2).allMatch(step -> step.startsWith(AFTER));
+    }
+
+    @Test
+    void anEditOfCorosyncConfFollowsTheScriptsOwnAndPrecedesThePush() throws UnusableFileException {
+        String renumbered = DESIGN.replace("nodeId: 2", "nodeId: 7");
+        String withToken = renumbered + "  corosync: {totem: {token: 5000}}\n";
+
+        assertThat(steps(DESIGN, renumbered.replace("/one", "/two"))).hasSize(3).allMatch(step -> step.startsWith(BEFORE));
+        assertThat(steps(DESIGN, withToken)).hasSize(3).allMatch(step -> step.startsWith(AFTER));
+        assertThat(steps(DESIGN, withToken.replace("/one", "/two"))).hasSize(4).first().asString().startsWith(BEFORE + "Run only")
+                .endsWith("corosync");
+    }
+
+    @Test
+    void theHeaderNumbersTheStepsUnderTwoHeadings() throws UnusableFileException {
+        assertThat(script(DESIGN, DESIGN.replace("10.0.0.12", "10.0.0.15")).text()).contains("""
+                # Manual steps before the script:
+                #   1. Add the address 10.0.0.15 to n2, and keep 10.0.0.12 until the script has finished.
+                #
+                # Manual steps after the script:
+                #   2. Remove the old address 10.0.0.12 from n2.
+                """);
+    }
+
+    /// Leaves out the steps for the key and the daemon of remote nodes.
+    private static List<String> addressSteps(String before, String after) throws UnusableFileException {
+        return steps(before, after).stream().filter(step -> step.contains("address") && !step.contains("pacemaker_remote")).toList();
+    }
+
+    private static List<String> steps(String before, String after) throws UnusableFileException {
+        return script(before, after).leftOut().stream().map(LeftOut::message).toList();
+    }
+
+    private static ExportResult script(String earlier, String later) throws UnusableFileException {
+        Design before = DesignText.parse("before.yaml", "quorate: 4\n" + earlier).design();
+        Design after = DesignText.parse("after.yaml", "quorate: 4\n" + later).design();
+        return ChangeScript.of(before, after, Differences.between(before, after), ExportOptions.DEFAULT);
+    }
+}
