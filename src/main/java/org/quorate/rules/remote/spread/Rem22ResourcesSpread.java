@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Preferences;
 import org.quorate.analysis.StorageUse;
@@ -17,9 +18,14 @@ import org.quorate.model.Resource;
 import org.quorate.model.Score;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
+import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
 
 final class Rem22ResourcesSpread implements Rule {
+
+    private static final int NAMED = 3;
 
     @Override
     public String id() {
@@ -34,10 +40,11 @@ final class Rem22ResourcesSpread implements Rule {
     @Override
     public Stream<Problem> check(Facts facts) {
         boolean remotes = facts.nodes().all().stream().anyMatch(node -> !node.isClusterNode());
+        Lazy<GuestOwners> owners = new Lazy<>(() -> new GuestOwners(facts));
         return !remotes || !facts.locations().isSymmetric() ? Stream.empty() : facts.resources().topLevel()
                 .filter(resource -> !isOnEveryNode(facts, resource) && facts.resources().primitives(resource)
                         .noneMatch(Preferences::runsOnClusterNodesOnly))
-                .flatMap(resource -> problem(facts, resource).stream());
+                .flatMap(resource -> problem(facts, resource).or(() -> intoOtherGuests(facts, resource, owners)).stream());
     }
 
     /// A clone without roles and without a lower limit is meant for all nodes. Other clones leave the choice of nodes to Pacemaker.
@@ -64,6 +71,39 @@ final class Rem22ResourcesSpread implements Rule {
                 : ClusterNodesOnly.ask(facts, Problem.of(open + "it prefers cluster nodes but is not restricted to them.", resource.id())
                         .because("Remote and guest nodes may lack its software and storage.")
                         .as(Severity.INFO), resource));
+    }
+
+    /// REM-21 reports a resource that prefers only guest nodes.
+    private static Optional<Problem> intoOtherGuests(Facts facts, Resource resource, Lazy<GuestOwners> owners) {
+        List<Node> preferred = facts.locations().preferred(resource);
+        if (preferred.stream().allMatch(Node::isClusterNode) || preferred.stream().allMatch(GuestOwners::isGuest)
+                || followsAnother(facts, resource)) {
+            return Optional.empty();
+        }
+        List<Node> guests = facts.locations().allowed(resource).stream().filter(GuestOwners::isGuest).toList();
+        List<Node> foreign = guests.stream()
+                .filter(node -> !preferred.contains(node) && !isAdmitted(facts, resource, node) && owners.get().of(node).isPresent()).toList();
+        // RES-67 reports the same as a warning
+        if (foreign.isEmpty() || !StorageUse.of(facts).withoutAccess(resource, foreign).isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> services = foreign.stream().flatMap(node -> owners.get().of(node).stream()).distinct().toList();
+        Problem problem = Problem.of("%s prefers %s, but can fail over to %s, the guest %s of %s.".formatted(resource.name(),
+                names(preferred), names(foreign), Count.form(foreign.size(), "node", "nodes"), Names.listed(services, NAMED)), resource.id())
+                .withCase("other-guest").as(Severity.INFO)
+                .because("Pacemaker can choose a guest node although cluster nodes are free. It may lack the software and storage.");
+        boolean usesGuests = guests.stream().anyMatch(node -> preferred.contains(node) || isAdmitted(facts, resource, node));
+        return Optional.of(usesGuests ? problem : problem.choice(ResourceRemedy.notOnGuestNodes(resource.name())));
+    }
+
+    /// A constraint that names a node, or an exclusive one, allows it on purpose.
+    private static boolean isAdmitted(Facts facts, Resource resource, Node node) {
+        return facts.locations().of(resource).stream().anyMatch(location -> location.discovery().equals(Optional.of("exclusive"))
+                || (location.place() instanceof LocationConstraint.OnNode on && on.node().equals(node.name())));
+    }
+
+    private static String names(List<Node> nodes) {
+        return Names.listed(nodes.stream().map(Node::name).toList(), NAMED);
     }
 
     /// Such a rule admits remote and guest nodes if its monitor also runs there.

@@ -59,6 +59,34 @@ class Rem22ResourcesSpreadTest {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).remote("r1").resource("A").confine("A", "node1")).findsNothing();
     }
 
+    private static Designs prefersRemote() {
+        return Designs.cluster().nodes(2).remote("r1").guest("vm1", "g1").resource("A").location("A", "r1", "200");
+    }
+
+    private static Designs besideAService() {
+        return prefersRemote().resource("wiki").confine("wiki", "g1");
+    }
+
+    @Test
+    void aFailoverFromARemoteNodeCanEndInTheGuestOfAnotherService() {
+        RuleVerdict.of(rule, besideAService()).finds(on("A").ofCase("other-guest").as(Severity.INFO).stating("r1", "g1", "wiki"))
+                .everyFixRemoves();
+    }
+
+    @Test
+    void aResourceWithItsOwnGuestIsNotBannedFromAllGuests() {
+        RuleVerdict.of(rule, besideAService().guest("vm2", "g2").location("A", "g2", "100")).finds(on("A").ofCase("other-guest").as(Severity.INFO))
+                .offersNothing();
+    }
+
+    @Test
+    void theGuestIsFreeBannedOrAllowedOnPurpose() {
+        RuleVerdict.of(rule, prefersRemote()).findsNothing();
+        RuleVerdict.of(rule, besideAService().location("A", "g1", "-INFINITY")).findsNothing();
+        RuleVerdict.of(rule, besideAService().location("A", "g1", "0")).findsNothing();
+        RuleVerdict.of(rule, besideAService().colocation("A", "wiki", "INFINITY")).findsNothing();
+    }
+
     @Test
     void aCloneThatLeavesTheChoiceOfNodesToPacemaker() {
         Designs cloned = Designs.cluster().nodes(2).remote("remote1").resource("db", "ocf:pacemaker:Stateful").clone("dbs", "db");
