@@ -1,5 +1,7 @@
 package org.quorate.rules.fencing.coverage;
 
+import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
@@ -12,7 +14,10 @@ import org.quorate.rules.Rule;
 final class Fen07GuestDiesWithItsHost implements Rule {
 
     /// `qemu+ssh://host/system` and the like: a machine is named between the slashes
-    private static final Pattern REMOTE = Pattern.compile("([a-z]+)(?:\\+[a-z]+)?://[^/]+/");
+    private static final Pattern REMOTE = Pattern.compile("([a-z]+)(?:\\+[a-z0-9]+)?://[^/?]+/?");
+
+    /// The libvirt drivers that can run a VM on the cluster node. Others, such as `esx` and `hyperv`, need a server.
+    private static final Set<String> LOCAL_DRIVERS = Set.of("qemu", "xen", "lxc");
 
     @Override
     public String id() {
@@ -27,9 +32,12 @@ final class Fen07GuestDiesWithItsHost implements Rule {
     }
 
     private static Problem problem(Primitive vm, String uri) {
-        return Problem.of("Virtual machine " + vm.name() + " of guest node " + vm.guestNode()
+        Problem problem = Problem.of("Virtual machine " + vm.name() + " of guest node " + vm.guestNode()
                 .orElseThrow() + " runs on an external hypervisor (" + uri + ").", vm.id()).at("hypervisor")
-                .because("Fencing the cluster node does not stop the virtual machine, so Pacemaker can start it a second time.")
-                .fix(ResourceRemedy.setParameter(vm, "hypervisor", REMOTE.matcher(uri).replaceFirst("$1:///")));
+                .because("Fencing the cluster node does not stop the virtual machine, so Pacemaker can start it a second time.");
+        Matcher address = REMOTE.matcher(uri);
+        return address.lookingAt() && LOCAL_DRIVERS.contains(address.group(1))
+                ? problem.fix(ResourceRemedy.setParameter(vm, "hypervisor", address.replaceFirst("$1:///")))
+                : problem.withCase("server");
     }
 }

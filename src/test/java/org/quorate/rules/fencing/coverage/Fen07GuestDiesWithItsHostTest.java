@@ -3,6 +3,8 @@ package org.quorate.rules.fencing.coverage;
 import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.Designs;
 import org.quorate.rules.RuleVerdict;
 
@@ -14,6 +16,13 @@ class Fen07GuestDiesWithItsHostTest {
     void aHypervisorElsewhere() {
         RuleVerdict.of(rule, Designs.cluster().nodes(2).guest("vm1", "g1").param("vm1", "hypervisor", "qemu+ssh://other/system"))
                 .finds(on("vm1").at("hypervisor").stating("g1", "qemu+ssh://other/system")).about("vm1").everyFixRemoves();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"esx://esx1.example.org/?no_verify=1", "esx://esx1", "vpx://center/hall/esx1", "hyperv://one?transport=http"})
+    void aHypervisorThatNeedsAServerHasOnlyAManualFix(String uri) {
+        RuleVerdict.of(rule, Designs.cluster().nodes(2).guest("vm1", "g1").param("vm1", "hypervisor", uri))
+                .finds(on("vm1").at("hypervisor").ofCase("server")).offersNothing();
     }
 
     @Test
