@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.Facts;
@@ -42,9 +41,7 @@ import org.quorate.export.svg.ServicesPicture;
 import org.quorate.finding.Finding;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
-import org.quorate.model.Element;
 import org.quorate.model.ElementId;
-import org.quorate.model.Names;
 import org.quorate.platform.FileNames;
 import org.quorate.report.ReportText;
 import org.quorate.report.Review;
@@ -68,6 +65,7 @@ final class ExportCommand implements Callable<Integer> {
 
     private static final String PCS = "pcs";
     private static final String REPORT = "report";
+    private static final List<String> WITHOUT_HARDWARE = List.of("cib", "pcs", "crmsh");
     private static final String PNG = "png";
     private static final String PDF = "pdf";
     private static final String CSV = "csv";
@@ -348,20 +346,10 @@ final class ExportCommand implements Callable<Integer> {
         if (withNeeds && select.isEmpty()) {
             throw new Refusal("--with-needs applies only together with --select.");
         }
-        Names names = Names.of(design.topology().elements());
+        SelectedObjects objects = new SelectedObjects(design.topology());
         List<ElementId> ids = new ArrayList<>();
         for (String name : select) {
-            List<Element> found = names.find(name);
-            if (found.isEmpty() && ElementId.isValid(name)) {
-                found = design.topology().find(ElementId.of(name)).stream().toList();
-            }
-            if (found.isEmpty()) {
-                throw new Refusal("The design has no object named " + name + ".");
-            }
-            if (found.size() > 1) {
-                throw new Refusal("The name %s is ambiguous. Specify %s.".formatted(name, found.stream().map(names::of).collect(Collectors.joining(" or "))));
-            }
-            ids.add(found.getFirst().id());
+            ids.addAll(WITHOUT_HARDWARE.contains(format) ? objects.inCluster(name) : List.of(objects.any(name)));
         }
         return withNeeds ? Needs.of(design.topology(), ids) : ids;
     }

@@ -128,7 +128,7 @@ public final class Needs {
 
     private void node(Node node) {
         NodeFencing.of(facts, node).forEach(needed -> topology.find(needed.id()).ifPresent(this::take));
-        topology.all(RemoteNodeEntry.class).filter(entry -> entry.name().equals(node.name())).forEach(this::take);
+        topology.all(RemoteNodeEntry.class).filter(entry -> entry.name().equals(node.name()) && entry.isInCib()).forEach(this::take);
     }
 
     private void roles(List<String> names) {

@@ -264,9 +264,37 @@ class CommandsTest {
 
     @Test
     void anAmbiguousNameListsTheChoices() {
-        Outcome ambiguous = run("export", EXAMPLE, "--format", "cib", "--select", "node1");
+        Outcome ambiguous = run("export", EXAMPLE, "--format", "svg", "--select", "node1");
         assertThat(ambiguous.code()).isEqualTo(2);
         assertThat(ambiguous.err()).contains("host:node1").contains("node:node1");
+    }
+
+    @Test
+    void inTheConfigurationANameMeansTheNode() {
+        String library = "src/test/resources/cases/changes/newer-remote.yaml";
+        for (String format : List.of("cib", "pcs", "crmsh")) {
+            assertThat(run("export", library, "--format", format, "--select", "elm").out()).contains("/etc/libvirt/qemu/elm.xml");
+            assertThat(run("export", library, "--format", format, "--select", "dune").out()).contains("10.61.0.21");
+        }
+        assertThat(run("export", library, "--format", "cib", "--select", "ash").out()).contains("uname=\"ash\"").doesNotContain("birch");
+        assertThat(run("export", library, "--format", "cib", "--select", "dune", "--with-needs"))
+                .isEqualTo(run("export", library, "--format", "cib", "--select", "resource:dune", "--with-needs"))
+                .satisfies(outcome -> assertThat(outcome.err()).doesNotContain("not in this section"));
+    }
+
+    @Test
+    void aNodeIsSelectedWithItsAttributesAndByTheNameOfItsHost(@TempDir Path folder) throws IOException {
+        String design = Files.writeString(folder.resolve("far.yaml"), """
+                quorate: 1
+                topology: {hosts: [{name: box}]}
+                cluster:
+                  nodes: [{node: one}, {entry: far, attributes: {room: 7}}]
+                  resources: [{primitive: far, agent: "ocf:pacemaker:remote", machine: box}]
+                """).toString();
+        for (String name : List.of("far", "box")) {
+            assertThat(run("export", design, "--format", "cib", "--select", name).out())
+                    .contains("<primitive id=\"far\"", "name=\"room\"");
+        }
     }
 
     @Test
