@@ -10,6 +10,7 @@ import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.quorate.app.files.DiskWatch;
 import org.quorate.app.files.FileCommands;
+import org.quorate.app.files.ImportMemory;
 import org.quorate.app.files.RecentMenu;
 import org.quorate.app.files.recovery.Autosave;
 import org.quorate.app.files.recovery.RecoveryOffer;
@@ -43,6 +44,8 @@ final class WindowFiles implements FileCommands.Watcher {
         pages = parts.pages();
         commands = new FileCommands(work.session(), work.store(), parts.dialogs(), work.tasks(), program.running(),
                 program.spreadsheets(work, parts.dialogs()), this);
+        new ImportMemory(program.settings().beside("imports.properties"), work.store(), work.tasks(), parts.dialogs(), parts.notices())
+                .start();
         start = new StartPage(program, work, commands, file -> open(List.of(file)), this::openLesson);
         autosave = new Autosave(work.session(), work.store(), program.recovery(), program.writer(), program.clock());
         autosave.keepAlso(parts.edits()::unpasted);

@@ -81,7 +81,7 @@ public final class DesignStore {
         return (path.isPresent() ? name().replaceFirst("\\.[^.]*$", "") : title.isEmpty() ? "cluster" : title) + ending;
     }
 
-    /// The cluster that was imported as this design, or into it. It is remembered while the design is open.
+    /// The cluster that was imported as this design, or into it. [ImportMemory] restores it when the design is opened again.
     public Optional<Found> found() {
         return found;
     }
@@ -90,6 +90,12 @@ public final class DesignStore {
     void find(Found cluster) {
         found = Optional.of(found.map(cluster::after).orElse(cluster));
         cluster.last().status().ifPresent(session::stands);
+        importListeners.forEach(Runnable::run);
+    }
+
+    /// Restores the cluster of an earlier import. Its status may be old, so the views do not show it.
+    void recall(Found cluster) {
+        found = Optional.of(cluster);
         importListeners.forEach(Runnable::run);
     }
 
@@ -117,7 +123,8 @@ public final class DesignStore {
         devices = opened.devices();
         session.completeEdits(devices::with);
         found = opened.found().or(() -> found);
-        session.replace(edited, saved, found.flatMap(Found::status));
+        boolean showsStatus = opened.found().isPresent() || session.status().isPresent();
+        session.replace(edited, saved, found.filter(_ -> showsStatus).flatMap(Found::status));
         if (!isSameFile) {
             switchListeners.forEach(Runnable::run);
         }

@@ -41,7 +41,7 @@ public final class FileReading {
     /// @throws IOException with a sentence for users
     public static Opened read(List<Path> files) throws IOException, UnusableFileException {
         Path first = files.getFirst();
-        return files.size() == 1 && isDesign(first) ? Opened.read(first) : Opened.imported(Found.in(files, cluster(files)));
+        return files.size() == 1 && isDesign(first) ? Opened.read(first) : Opened.imported(cluster(files));
     }
 
     /// The corosync.conf in the folder of a cluster's files, if they lack one.
@@ -81,12 +81,12 @@ public final class FileReading {
     /// What there is of a cluster, with names in the place of secrets.
     ///
     /// @throws IOException with a sentence for users
-    static Imported cluster(List<Path> files) throws IOException, UnusableFileException {
+    static Found cluster(List<Path> files) throws IOException, UnusableFileException {
         List<Source> sources = new ArrayList<>();
         for (Path file : files) {
             sources.add(Source.read(file.toString()));
         }
-        return cluster(sources);
+        return Found.in(ImportSource.of(files, sources.stream().flatMap(source -> source.files().stream()).toList()), cluster(sources));
     }
 
     /// The same of what somebody has read already.

@@ -18,8 +18,9 @@ import org.quorate.model.Design;
 /// @param folder  in which the files of the last one lie
 public record Found(List<Import> imports, Optional<Path> folder) {
 
-    /// @param names of its files, or of the node that was asked
-    record Import(Imported imported, List<String> names) {
+    /// @param names  of its files, or of the node that was asked
+    /// @param source empty: it was not read from files
+    record Import(Imported imported, List<String> names, Optional<ImportSource> source) {
 
         private boolean isReplacedBy(Imported later) {
             return (later.hasCib() || !imported.hasCib()) && (later.hasCorosync() || !imported.hasCorosync());
@@ -30,14 +31,14 @@ public record Found(List<Import> imports, Optional<Path> folder) {
         imports = List.copyOf(imports);
     }
 
-    static Found in(List<Path> files, Imported imported) {
-        List<Path> whole = files.stream().map(file -> file.toAbsolutePath().normalize()).toList();
-        return new Found(List.of(new Import(imported, whole.stream().map(file -> String.valueOf(file.getFileName())).toList())),
-                Optional.ofNullable(whole.getFirst().getParent()));
+    static Found in(ImportSource source, Imported imported) {
+        List<String> names = source.files().stream().map(file -> String.valueOf(file.getFileName())).toList();
+        return new Found(List.of(new Import(imported, names, Optional.of(source))),
+                Optional.ofNullable(source.files().getFirst().getParent()));
     }
 
     static Found on(String node, Imported imported) {
-        return new Found(List.of(new Import(imported, List.of(node))), Optional.empty());
+        return new Found(List.of(new Import(imported, List.of(node), Optional.empty())), Optional.empty());
     }
 
     /// With those earlier imports that have a part of the cluster which this one lacks.
@@ -57,6 +58,12 @@ public record Found(List<Import> imports, Optional<Path> folder) {
 
     List<String> names() {
         return imports.stream().flatMap(each -> each.names().stream()).toList();
+    }
+
+    /// The files from which the same cluster can be read again; empty if a part came over SSH or was pasted.
+    List<ImportSource> sources() {
+        List<ImportSource> sources = imports.stream().flatMap(each -> each.source().stream()).toList();
+        return sources.size() == imports.size() ? sources : List.of();
     }
 
     /// What the files say by themselves.

@@ -141,7 +141,7 @@ public final class ImportCommands {
             spreadsheets.merge(files.getFirst());
         } else {
             String name = files.getFirst().getFileName().toString();
-            tasks.run("Reading " + name, progress -> FileReading.cluster(files), imported -> merge(name, Found.in(files, imported)),
+            tasks.run("Reading " + name, progress -> FileReading.cluster(files), found -> merge(name, found),
                     failure -> commands.refused(name, failure));
         }
     }

@@ -1,10 +1,6 @@
 package org.quorate.app.files;
 
-import java.io.IOException;
-import java.io.Reader;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -14,7 +10,6 @@ import java.util.Properties;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.designfile.DesignFile;
 import org.quorate.spreadsheet.ColumnMapping;
 import org.quorate.spreadsheet.RoleChoice;
 import org.quorate.spreadsheet.TableChoices;
@@ -28,7 +23,7 @@ public record SavedMappings(Path file) {
     private static final String ROLE = "role.";
 
     List<TableChoices> applyTo(List<TableChoices> proposed) {
-        Properties saved = read();
+        Properties saved = new PropertiesFile(file).read();
         List<TableChoices> tables = proposed.stream().map(table -> applied(table, saved)).toList();
         return tables.size() == 1 ? List.of(tables.getFirst().withIncluded(true)) : tables;
     }
@@ -53,7 +48,7 @@ public record SavedMappings(Path file) {
 
     /// Stores the tables whose mapping differs from the proposal, and forgets the others.
     void save(List<TableChoices> proposed, List<TableChoices> chosen) {
-        Properties saved = read();
+        Properties saved = new PropertiesFile(file).read();
         Map<Object, Object> before = Map.copyOf(saved);
         for (int at = 0; at < chosen.size(); at++) {
             String prefix = prefix(chosen.get(at));
@@ -64,7 +59,7 @@ public record SavedMappings(Path file) {
             }
         }
         if (!before.equals(saved)) {
-            write(saved);
+            new PropertiesFile(file).write(saved);
         }
     }
 
@@ -79,27 +74,5 @@ public record SavedMappings(Path file) {
     private static String prefix(TableChoices table) {
         String identity = table.sheet().source().name() + table.sheet().header().cells();
         return UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8)) + ".";
-    }
-
-    private Properties read() {
-        Properties saved = new Properties();
-        try (Reader reader = Files.newBufferedReader(file)) {
-            saved.load(reader);
-            return saved;
-        } catch (IOException | IllegalArgumentException unreadable) {
-            return new Properties();
-        }
-    }
-
-    private void write(Properties saved) {
-        try {
-            StringWriter text = new StringWriter();
-            saved.store(text, null);
-            Files.createDirectories(file.toAbsolutePath().getParent());
-            DesignFile.writeText(file, text.toString());
-        } catch (IOException failed) {
-            System.getLogger(SavedMappings.class.getName()).log(System.Logger.Level.WARNING,
-                    "Could not save the mapping: " + failed.getMessage());
-        }
     }
 }
