@@ -5,7 +5,7 @@ if [[ ! -f $RUNNER_PATH || ! -r $RUNNER_PATH ]]; then
     exit 1
 elif [[ $(sha256sum <"$RUNNER_PATH") != "$RUNNER_SHA256  -" ]]; then
     echo "Nothing has been changed: the runner $RUNNER_PATH has a wrong checksum; expected $RUNNER_SHA256." >&2
-    echo "Use the runner that 'quorate export --runner' wrote together with this script." >&2
+    echo "Use the runner that Quorate's option --runner wrote together with this script." >&2
     exit 1
 fi
 # shellcheck source=/dev/null

@@ -10,6 +10,7 @@ import org.quorate.cli.output.DiffReport;
 import org.quorate.cli.output.Streams;
 import org.quorate.cli.output.Terminal;
 import org.quorate.diff.Comparison;
+import org.quorate.export.ExportOptions;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.rules.Checker;
 import org.quorate.simulate.Status;
@@ -43,6 +44,10 @@ final class DiffCommand implements Callable<Integer> {
     @Option(names = "--target", description = "The pcs version for the script: pcs-0.10, pcs-0.11 or pcs-0.12.")
     private @Nullable String target;
 
+    @Option(names = "--runner", paramLabel = "FILE",
+            description = "Write the generic part of the script to FILE. Keep FILE in the same folder as the script.")
+    private @Nullable String runner;
+
     @Option(names = "--allow-unsafe",
             description = "Create the script even if the change loses fencing or quorum, or requires a cluster stop.")
     private boolean unsafe;
@@ -65,6 +70,9 @@ final class DiffCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Refusal, IOException, UnusableFileException {
+        if (runner != null && format != Format.pcs) {
+            throw new Refusal("--runner applies only to --format pcs.");
+        }
         DesignFiles.Pair pair = files.readPair(inputs.get(0), inputs.get(1));
         Checker checker = search.apply(ProfileOption.checkerOf(pair.after(), pair.designFile(), streams));
         Comparison comparison = pair.isOfCluster() && !clearsSettings
@@ -102,8 +110,20 @@ final class DiffCommand implements Callable<Integer> {
         }
         comparison.interruptions().forEach(sentence -> streams.notes().println("warning: " + Terminal.line(sentence)));
         comparison.errors().forEach(error -> streams.err().println("error: " + Terminal.line(error)));
+        if (runner == null) {
+            files.export(name, scriptText(comparison, comparison.scriptOptions()), true);
+            return;
+        }
+        RunnerFile runnerFile = new RunnerFile(runner);
+        String text = scriptText(comparison, comparison.scriptOptions().withRunner(runnerFile.fileName()));
+        runnerFile.write(files, name, inputs);
+        files.export(name, text, true);
+        runnerFile.adviceFor(name).ifPresent(advice -> streams.notes().println("info: " + Terminal.line(advice)));
+    }
+
+    private String scriptText(Comparison comparison, ExportOptions options) throws Refusal {
         try {
-            files.export(name, comparison.script(Optional.ofNullable(target)).text(), true);
+            return comparison.script(target == null ? options : options.withTarget(target)).text();
         } catch (IllegalArgumentException impossible) {
             throw new Refusal(Objects.toString(impossible.getMessage(), "Unknown target. Use --target pcs-0.10, pcs-0.11 or pcs-0.12."));
         }

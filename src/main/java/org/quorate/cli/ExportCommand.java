@@ -218,8 +218,8 @@ final class ExportCommand implements Callable<Integer> {
         if (format.equals(PCS) && PcsExporter.isGuarded(options)) {
             streams.notes().println("runner: SHA-256 " + Runner.checksum());
         }
-        if (runnerFile != null && (file.equals(DesignFiles.STANDARD) || !runnerFile.isBeside(file))) {
-            streams.notes().println("info: " + Terminal.line("Copy " + runnerFile.fileName() + " into the folder of the script."));
+        if (runnerFile != null) {
+            runnerFile.adviceFor(file).ifPresent(advice -> streams.notes().println("info: " + Terminal.line(advice)));
         }
         return ExitCode.FINE;
     }

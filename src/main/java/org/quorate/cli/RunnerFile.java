@@ -6,10 +6,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.quorate.designfile.DesignFile;
 import org.quorate.export.pcs.Runner;
 
-/// The file that `export --runner FILE` writes in addition to the script.
+/// The file that `--runner FILE` writes in addition to the script.
 final class RunnerFile {
 
     private final String name;
@@ -36,7 +37,7 @@ final class RunnerFile {
     /// @param inputs the files that the design was read from
     void write(DesignFiles files, String script, List<String> inputs) throws Refusal, IOException {
         if (DesignFiles.isInput(path, inputs)) {
-            throw new Refusal(name + " is an input of this export. Choose another name for --runner.");
+            throw new Refusal(name + " is an input of this command. Choose another name for --runner.");
         }
         files.requireNoDesign(name);
         if (!script.equals(DesignFiles.STANDARD)) {
@@ -49,9 +50,11 @@ final class RunnerFile {
         }
     }
 
-    /// Whether the script will find the runner where both are written.
-    boolean isBeside(String script) {
-        return DesignFile.isSameTarget(path, Path.of(script).resolveSibling(fileName()));
+    /// Returns the advice to copy the runner, unless the script will find it where both are written.
+    Optional<String> adviceFor(String script) {
+        boolean isBeside =
+                !script.equals(DesignFiles.STANDARD) && DesignFile.isSameTarget(path, Path.of(script).resolveSibling(fileName()));
+        return isBeside ? Optional.empty() : Optional.of("Copy " + fileName() + " into the folder of the script.");
     }
 
     private void requireOtherThan(Path script) throws Refusal {

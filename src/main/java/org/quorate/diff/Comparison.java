@@ -272,12 +272,14 @@ public final class Comparison {
     }
 
     /// The script that leads from the earlier design to the later one. What is left out of it is work for hands.
-    ///
-    /// @param target of pcs; empty: that of the later design
+    public ExportResult script() {
+        return script(scriptOptions());
+    }
+
+    /// @param options those of [#scriptOptions], with a target or a runner
     /// @throws IllegalArgumentException if pcs has no such target
-    public ExportResult script(Optional<String> target) {
-        ExportOptions told = scriptOptions();
-        return script(before, after, target.map(told::withTarget).orElse(told));
+    public ExportResult script(ExportOptions options) {
+        return script(before, after, options);
     }
 
     /// The same for variants of the two designs, such as those with hidden passwords.

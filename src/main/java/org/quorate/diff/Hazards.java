@@ -39,6 +39,7 @@ public final class Hazards {
         Hazards hazards = new Hazards(before, after);
         hazards.fencing(old, now);
         hazards.disabledRemotes(old, now);
+        hazards.newRoles(old, now);
         hazards.leaving();
         hazards.replicationState();
         hazards.stops(changes);
@@ -65,6 +66,20 @@ public final class Hazards {
         if (!fenced.isEmpty()) {
             found.add(new Hazard("Pacemaker fences %s, because a new remote node with a disabled connection is in an unknown state."
                     .formatted(Names.first(fenced, 6)), "Enable the connection, and use standby instead.", fenced, false));
+        }
+    }
+
+    /// One machine cannot run Pacemaker and pacemaker_remote, and one name cannot belong to two nodes.
+    private void newRoles(Facts old, Facts now) {
+        List<String> names = new ArrayList<>();
+        for (Node node : now.nodes().all()) {
+            if (old.nodes().find(node.name()).filter(earlier -> earlier.isClusterNode() != node.isClusterNode()).isPresent()) {
+                names.add(node.name());
+            }
+        }
+        if (!names.isEmpty()) {
+            found.add(new Hazard("One script cannot switch %s between a cluster node and a remote or guest node."
+                    .formatted(Names.first(names, 6)), "Make two changes: remove the node, then add it in its new role.", names, false));
         }
     }
 

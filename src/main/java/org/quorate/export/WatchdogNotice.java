@@ -42,14 +42,16 @@ public final class WatchdogNotice {
                 RISK);
     }
 
-    /// For the guarded script. It omits the set-up, which the host script and the runner check.
-    public static List<String> checked(Topology topology) {
+    /// For a script with the runner. It omits the set-up, which the host script and the runner check.
+    ///
+    /// @param confirmation the option or variable with which the administrator confirms a watchdog
+    public static List<String> checked(Topology topology, String confirmation) {
         List<Node> nodes = RemoteWatchdogs.of(Facts.of(topology));
         if (nodes.isEmpty()) {
             return List.of();
         }
-        return List.of("The script verifies new watchdog fencing of %s over ssh, or else needs your confirmation (--confirm-watchdog)."
-                .formatted(names(nodes)), RISK);
+        return List.of("The script verifies new watchdog fencing of %s over ssh, or else needs your confirmation (%s)."
+                .formatted(names(nodes), confirmation), RISK);
     }
 
     private static boolean affects(List<ElementId> selected, Facts facts, Node node) {

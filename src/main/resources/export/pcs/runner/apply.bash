@@ -5,19 +5,29 @@ readonly UNFINISHED='id="(joining|[^"]*-stopped-for-removal|[^"]*-held-for-stage
 
 # Saves the configuration before its first change, and logs the rollback command in case the script is killed.
 keep_former() {
-    if [[ -e $RUN_DIR/former.xml || -n $OFFLINE && ! -e $OFFLINE ]]; then return; fi
-    cp before.xml "$RUN_DIR/former.xml"
+    if [[ -e $FORMER || -n $OFFLINE && ! -e $OFFLINE ]]; then return; fi
+    cp before.xml "$FORMER"
     capture cp hidden "$RUN_DIR" || true
-    show_way_back >/dev/null
+    if is_change; then say "The present configuration is saved as $FORMER."; else show_way_back >/dev/null; fi
 }
 
-# Names the latest saved configuration that is not the result of an interrupted run.
+# finished_backup FILE...: prints this run's backup, or the last file if an interrupted run has preceded this one.
+finished_backup() {
+    local file=$FORMER
+    if grep -qE "$UNFINISHED" "$file"; then file=$(grep -LE "$UNFINISHED" "$@" | tail -n 1) || true; fi
+    printf '%s' "${file:-$FORMER}"
+}
+
 show_way_back() {
-    local file=$RUN_DIR/former.xml prefix=${RUN_DIR%-*-*}
+    local file prefix=${RUN_DIR%-*-*}
     local saved=("$prefix"-????????T??????-????/former.xml)
-    if [[ ! -e $file ]]; then return; fi
-    if grep -qE "$UNFINISHED" "$file"; then file=$(grep -LE "$UNFINISHED" "${saved[@]}" | tail -n 1) || true; fi
-    file=${file:-$RUN_DIR/former.xml}
+    if [[ ! -e $FORMER ]]; then return; fi
+    if is_change; then
+        file=$(finished_backup "$START_DIR"/former-*.xml)
+        say "To roll back (also undoes later changes by others): bash ${SELF@Q} back ${file@Q}"
+        return
+    fi
+    file=$(finished_backup "${saved[@]}")
     say "To roll back (shows a plan first): bash ${SELF@Q}${OFFLINE:+ --offline ${OFFLINE@Q}} --back ${file@Q}"
     if ((${#JOINING[@]})); then
         say 'Nodes that have joined keep their key. After a rollback, add them again with --keys-in-place.'
@@ -26,7 +36,7 @@ show_way_back() {
 Delete those that you no longer need for a rollback."
 }
 
-# push_stage FILE: pushes a configuration on the way to the new one.
+# push_stage FILE: pushes the differences between the present configuration and that file.
 push_stage() {
     capture crm_diff --no-version -o before.xml -n "$1" || live_pcs cluster cib-push "$1" diff-against=before.xml
 }
@@ -39,7 +49,7 @@ end_stage() {
 
 # Lets rules read copies of the node attributes whose writers the plan removes.
 hold_attributes() {
-    CHANGED='Stopped while rules read copies of node attributes. Run the script again to finish, or roll back.'
+    CHANGED="Stopped while rules read copies of node attributes. To finish, $TO_FINISH. Or roll back."
     push_stage stage-held.xml
     end_stage stage-held.xml
 }
@@ -47,7 +57,7 @@ hold_attributes() {
 # Applies everything but the rules that need a node attribute, and waits for that attribute.
 start_writers() {
     CHANGED="Stopped before the last stage: the rules that wait for a node attribute are not in effect. \
-Fix the cause and run the script again, with a new plan and code, or roll back."
+Fix the cause and $TO_FINISH, or roll back."
     push_stage stage-early.xml
     wait_until_stable 'the resources that write node attributes have started.'
     helper attributes new.xml 2>&1 | tee -a "$RUN_DIR/log" >&2 || exit 1
@@ -58,7 +68,7 @@ Fix the cause and run the script again, with a new plan and code, or roll back."
 stop_leaving() {
     must helper leaving before.xml new.xml leaving.xml
     CHANGED="Stopped during the removal of: $LEAVING. These may be disabled, and their dependents stopped. \
-Run the script again to finish, with a new plan and code."
+To finish, $TO_FINISH."
     push_stage leaving.xml
     wait_until_stable "the resources to be removed have stopped: $LEAVING"
     capture helper inactive state.xml "$LEAVING" ||
@@ -75,20 +85,21 @@ push() {
     # Earlier steps take time, during which a new node may have gone down.
     if [[ -n $CHANGED && -z $OFFLINE ]]; then require_connections new.xml; fi
     CHANGED="Stopped while the configuration was being applied: \
-it is applied completely or not at all${LEAVING:+ (apart from stopping $LEAVING and dependents)}. Check with --plan."
+it is applied completely or not at all${LEAVING:+ (apart from stopping $LEAVING and dependents)}. \
+Check with $TO_CHECK."
     if [[ -e stage-early.xml ]]; then
         start_writers
-        CHANGED='Stopped while the last stage was being applied. Check with --plan.'
+        CHANGED="Stopped while the last stage was being applied. Check with $TO_CHECK."
     fi
     if [[ -z $OFFLINE ]]; then
-        live_pcs cluster cib-push new.xml diff-against=before.xml
+        push_stage new.xml
     else
         cp new.xml "$OFFLINE.new"
         mv "$OFFLINE.new" "$OFFLINE"
         say "The configuration is in $OFFLINE."
     fi
-    CHANGED="Stopped after the new configuration was applied. \
-To wait for the cluster and check its status, run '${0##*/} --phase verify'."
+    CHANGED="Stopped after the new configuration was applied. To check the cluster status, run $TO_VERIFY."
+    forget_retired_nodes
 }
 
 wait_until_stable() {
@@ -96,14 +107,14 @@ wait_until_stable() {
     say "Waiting until $1"
     crm_resource --wait --timeout="${timeout}s" ||
         stop "The cluster is not stable after $timeout s; 'crm_mon -1rf' shows why."
-    crm_mon -1r --output-as=xml >state.xml
+    read_status state.xml
 }
 
 verify_cluster() {
     wait_until_stable 'the cluster is stable.'
     must cibadmin --query
     if grep -qE "$UNFINISHED" output; then
-        stop 'An earlier run did not finish. Use --plan to see the remaining changes.'
+        stop "An earlier run did not finish. To see the remaining changes, $TO_FINISH."
     fi
     require_watchdogs present "${WATCHED[@]}"
     show helper running state.xml state-before.xml
@@ -124,7 +135,7 @@ apply() {
     check_before_changes
     if phase configure keys; then
         if is_live; then require_same_plan; fi
-        if [[ -z $OFFLINE ]]; then say "The log of this run is $RUN_DIR/log."; fi
+        if [[ -z $OFFLINE ]] && ! is_change; then say "The log of this run is $RUN_DIR/log."; fi
     fi
     if [[ -n $FRESH$NEEDS_AUTH ]]; then form_cluster; fi
     if ((${#JOINING[@]})); then join_nodes; fi

@@ -5,7 +5,10 @@ new() {
     CURRENT_STEP="pcs ${*//@$SALT:/@}"
     CURRENT_STEP=${CURRENT_STEP//[^[:print:]]/?}
     progress "$CURRENT_STEP"
-    if capture pcs -f new.xml "$@"; then return; fi
+    if capture pcs -f new.xml "$@"; then
+        printf '%s\n' "$(<output)" >>build.log
+        return
+    fi
     [[ -n $OFFLINE && $(<output) == *'is not installed or does not provide valid metadata'* ]] || stop "$(<output)"
     retry_without_agent "$@"
 }
@@ -22,10 +25,14 @@ retry_without_agent() {
     must pcs -f new.xml --force "${words[@]}"
 }
 
-# new_xml SECTION XML: adds a setting that pcs does not support.
-new_xml() {
+# new_xml, replace_xml and drop_xml SECTION XML: add, replace or delete a setting that pcs does not support.
+new_xml() { edit_xml "$@" --modify --allow-create; }
+replace_xml() { edit_xml "$@" --replace; }
+drop_xml() { edit_xml "$@" --delete; }
+
+edit_xml() {
     CURRENT_STEP="cibadmin -o $1"
-    CIB_file=new.xml must cibadmin --modify --allow-create -o "$1" --xml-text "$2"
+    CIB_file=new.xml must cibadmin "${@:3}" -o "$1" --xml-text "$2"
 }
 
 # new_cib XML: loads a whole configuration. Like pcs, it upgrades the schema only if the configuration needs that.
@@ -61,19 +68,33 @@ read_cib_file() {
     CIB_file=$1 cibadmin --query >"$2" 2>/dev/null || stop "$1 is not a CIB that this Pacemaker can read."
 }
 
-build_from_design() {
+# read_status FILE
+read_status() {
+    if is_live; then
+        crm_mon -1r --output-as=xml >"$1"
+    else
+        CIB_file=before.xml crm_mon -1r --output-as=xml >"$1"
+    fi
+}
+
+# run_commands FUNCTION: runs the commands of the script on the work copy.
+run_commands() {
     local name
-    must helper start before.xml new.xml "${NODES[@]}"
     # Commands get a placeholder for each secret, so no secret is ever an argument. complete_copy fills them in.
     for name in "${SECRETS[@]}"; do local "$name=@$SALT:$name@"; done
-    configuration
+    "$1"
     CURRENT_STEP=''
     progress ''
     if ((${#MISSING_AGENTS[@]})); then show helper restore-agents new.xml "${MISSING_AGENTS[@]}"; fi
 }
 
+build_from_design() {
+    must helper start before.xml new.xml "${NODES[@]}"
+    run_commands configuration
+}
+
 build_from_backup() {
-    capture cp "${BACK%/*}/hidden" . || true
+    if ! is_change; then capture cp "${BACK%/*}/hidden" . || true; fi
     read_cib_file "$BACK" former.xml
     must helper back before.xml former.xml new.xml
 }
@@ -87,7 +108,8 @@ complete_copy() {
 Pacemaker would stop on every node. Enable SBD first: pcs stonith sbd enable. \
 That removes the property, so restart the cluster and run this script again."
     fi
-    if [[ -z $BACK ]]; then must helper verify new.xml; fi
+    # A change script may be the first of several that repair a configuration, so its build only reports errors.
+    if [[ -z $BACK ]] && ! is_change; then must helper verify new.xml; fi
 }
 
 sbd_runs() {

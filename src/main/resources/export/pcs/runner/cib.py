@@ -1,6 +1,10 @@
 """The vocabulary of the CIB, and small functions on its XML."""
+import os
 import re
 import xml.etree.ElementTree as ET
+
+# Whether a change script runs, rather than a guarded script
+IS_CHANGE = os.environ.get("BUILD") == "change"
 
 # Properties that the cluster writes itself
 RUN_TIME_PROPERTIES = {"cluster-infrastructure", "cluster-name", "dc-version", "have-watchdog", "last-lrm-refresh"}
@@ -53,6 +57,18 @@ HELD_PREFIX, HELD_SUFFIX = "quorate-held-", "-held-for-stage"
 
 def read_configuration(file):
     return ET.parse(file).getroot().find("configuration")
+
+
+class CommentKeeper(ET.TreeBuilder):
+    def comment(self, text):
+        self.start(ET.Comment, {})
+        self.data(text)
+        self.end(ET.Comment)
+
+
+def parse_with_comments(file):
+    """For a file that is written again and pushed. crmsh, for example, stores comments in the CIB."""
+    return ET.parse(file, ET.XMLParser(target=CommentKeeper()))
 
 
 def ids_in(element):

@@ -9,33 +9,72 @@ import xml.etree.ElementTree as ET
 import cib
 import history
 import masking
+import retirement
 import runtime
 
 
 def finish(old_file, new_file, salt):
-    """Rewrites new_file as the present CIB with the new configuration. Prints a note for each switch that is kept."""
-    tree, built = ET.parse(old_file), ET.parse(new_file).getroot()
+    """Rewrites new_file as the present CIB with the new configuration. Prints a note for each switch that is kept.
+
+    The copy of a change script began as the present configuration, so it lacks only what the script has removed.
+    """
+    tree, built = ET.parse(old_file), cib.parse_with_comments(new_file).getroot()
     root = tree.getroot()
     old, new = root.find("configuration"), built.find("configuration")
     schemas = [each.get("validate-with", "") for each in (root, built)]
     root.set("validate-with", max(schemas, key=cib.schema_version))
     root[list(root).index(old)] = new
     fill_in_secrets(new, old, salt)
-    leftover = re.search(r'QUORATE-SECRET\([^")]*\)?', ET.tostring(new).decode())
+    keep_run_time_properties(new, old)
+    if not cib.IS_CHANGE:
+        require_no_placeholder(new)
+        keep_settings_of_operators(new, old)
+        history.keep_spellings(new, old)
+    cib.release_held_values(new)
+    runtime.keep(new, old, runtime.read_table())
+    retirement.remove_entries(new, old)
+    tree.write(new_file)
+    require_writable(new, new_file)
+
+
+def require_no_placeholder(configuration):
+    leftover = re.search(r'QUORATE-SECRET\([^")]*\)?', ET.tostring(configuration).decode())
     if leftover:
         sys.exit("A placeholder of a secret is left in the configuration: " + leftover.group())
+
+
+def keep_run_time_properties(new, old):
+    properties = cib.child(new, "crm_config")
+    for old_set in old.findall("crm_config/cluster_property_set"):
+        for pair in old_set.findall("nvpair"):
+            if pair.get("name") in cib.RUN_TIME_PROPERTIES:
+                copied = properties.find(f"*/nvpair[@name='{pair.get('name')}']")
+                if copied is None:
+                    set_like(old_set, properties).append(pair)
+                elif copied.get("id") == pair.get("id"):
+                    copied.attrib.update(pair.attrib)
+
+
+def set_like(old_set, new_owner):
+    """Returns the set for a kept value. A value keeps the rule of its set, and gains none."""
+    rules = old_set.findall("rule")
+    for each in new_owner.findall(old_set.tag):
+        if each.get("id") == old_set.get("id") or not rules and each.find("rule") is None:
+            return each
+    created = ET.SubElement(new_owner, old_set.tag, old_set.attrib)
+    created.extend(rules)
+    return created
+
+
+def keep_settings_of_operators(new, old):
     keep_nodes(new, old)
+    retirement.remove_entries(new, old)
     new_owners = owners_of_values(new)
     for key, old_owner in owners_of_values(old).items():
         if key in new_owners:
-            keep_values(new_owners[key], old_owner, key[1] or "cluster")
+            keep_switches(new_owners[key], old_owner, key[1] or "cluster")
             keep_paused_monitors(new_owners[key], old_owner)
     keep_moves_and_bans(new, old)
-    cib.release_held_values(new)
-    history.keep_spellings(new, old)
-    runtime.keep(new, old, runtime.read_table())
-    tree.write(new_file)
-    require_writable(new, new_file)
 
 
 def require_writable(configuration, file):
@@ -97,21 +136,15 @@ def owners_of_values(configuration):
     return owners
 
 
-def keep_values(new_owner, old_owner, owner_name):
-    """Keeps what operators have switched, and what the cluster has written."""
+def keep_switches(new_owner, old_owner, owner_name):
     for old_set in old_owner:
         for pair in old_set.findall("nvpair"):
             name, value = pair.get("name"), pair.get("value", "")
             is_switch = name in cib.SWITCHES and not cib.is_removal_stop(pair)
-            is_automatic = name in cib.RUN_TIME_PROPERTIES
-            if not (is_switch or is_automatic) or new_owner.find(f"{old_set.tag}/nvpair[@name='{name}']") is not None:
+            if not is_switch or new_owner.find(f"{old_set.tag}/nvpair[@name='{name}']") is not None:
                 continue
-            new_set = new_owner.find(old_set.tag)
-            if new_set is None:
-                new_set = ET.SubElement(new_owner, old_set.tag, old_set.attrib)
-            new_set.append(pair)
-            if is_switch:
-                print(f"  = {owner_name}: {name}={value} was set manually and is kept")
+            set_like(old_set, new_owner).append(pair)
+            print(f"  = {owner_name}: {name}={value} was set manually and is kept")
             if old_owner.get("class") == "stonith" and (name, value.lower()) == ("target-role", "stopped"):
                 print(f"  ! {owner_name} fences nothing until it is enabled: pcs stonith enable {owner_name}")
 

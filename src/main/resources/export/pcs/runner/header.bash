@@ -1,6 +1,6 @@
 # ----------------------------------------------------------------------------------------------------------------------
-# Quorate's runner for guarded pcs scripts. It is the same for every design and every target.
-# Start reading at main. Only form_cluster, join_nodes and push change hosts or the cluster.
+# Quorate's runner for guarded pcs scripts and change scripts. It is the same for every design and every target.
+# Start reading at main. Only form_cluster, join_nodes, prepare_for_joining and push change hosts or the cluster.
 # It needs bash 4.4, and Python 3.6 with its standard library.
 #
 # The script of a design defines:
@@ -18,12 +18,17 @@
 #   auth, form         give pcs access to the hosts, and create the cluster
 # If the script contains several stages, it also defines:
 #   LATER_STAGES       one resource that each stage after the first adds
+# A change script sets BUILD=change. Its configuration edits a copy of the present one, and can also call replace_xml
+# and drop_xml. Instead of PCS, PHASES, NODES and FORCED, it defines:
+#   FUNCTIONS          the functions that can be called, in their order; the runner provides build, push and back
+#   HIDDEN             the names of the parameters that hold a secret in the old or the new design
+#   for_joining        if cluster nodes join: the commands that must be applied first
 # If the user's profile describes agents that write node attributes, it also defines:
 #   OWN_WRITERS        further lines for attribute-writers.txt
 
 # shellcheck shell=bash
 
-if ! declare -F configuration >/dev/null; then
+if [[ ${BUILD-} != change ]] && ! declare -F configuration >/dev/null; then
     echo "This file is the runner of Quorate's pcs scripts. Run the script of a design instead." >&2
     exit 2
 fi

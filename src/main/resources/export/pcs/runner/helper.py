@@ -11,6 +11,7 @@ import plan
 import prediction
 import reliance
 import removal
+import retirement
 import status
 import waiting
 import watchdog
@@ -19,6 +20,7 @@ import workcopy
 # The result of a command is its exit status, or an error message.
 COMMANDS = {
     "start": workcopy.start,
+    "start-change": workcopy.start_change,
     "back": workcopy.start_from_backup,
     "adapt-embedded": workcopy.adapt_embedded,
     "restore-agents": workcopy.restore_agents,
@@ -31,10 +33,14 @@ COMMANDS = {
     "interrupted": prediction.show_interruptions,
     "removed": removal.show_removed,
     "leaving": removal.write_with_removed_disabled,
+    "retired-nodes": retirement.show_retired,
+    "unused-daemons": retirement.show_unused_daemons,
     "stages": waiting.write_stages,
     "attributes": waiting.require_attributes,
     "new-nodes": joining.show_new_nodes,
     "new-connections": joining.show_new_connections,
+    "old-connections": joining.show_old_connections,
+    "address-advice": joining.show_address_advice,
     "describe-node": joining.describe_node,
     "pcsd-timeout": joining.show_pcsd_timeout,
     "joining": joining.write_for_joining,

@@ -10,7 +10,7 @@ find_joining() {
 # require_connections FILE [EXCEPT-NODE]...: stops unless each connection that FILE starts can succeed.
 require_connections() {
     local name address port depth
-    if is_live; then crm_mon -1r --output-as=xml >state.xml; fi
+    if is_live; then read_status state.xml; fi
     must helper new-connections before.xml "$1" state.xml "${@:2}"
     mv output connections
     while read -r name && read -r address && read -r port && read -r depth; do
@@ -20,6 +20,19 @@ require_connections() {
         else
             say "Warning: the key of $name was not checked, because the cluster may be connected to that host." >&2
         fi
+    done <connections
+}
+
+# Stops if a connected node has already given up its old address or port.
+require_old_connections() {
+    local name address port
+    if [[ -n ${SKIP_REMOTE_CHECK-} ]]; then return; fi
+    must helper old-connections before.xml new.xml state.xml
+    mv output connections
+    while read -r name && read -r address && read -r port; do
+        port_answers "$address" "$port" ||
+            stop "$name no longer answers at $address, port $port, although the cluster is connected there. \
+Pacemaker fences $name when it notices that. Restore the address at once, and keep it during the change."
     done <connections
 }
 
@@ -71,7 +84,7 @@ check_joining_nodes() {
     local name booted conf=want.conf
     if is_live; then
         conf=$COROSYNC_CONF
-        crm_mon -1r --output-as=xml >state.xml
+        read_status state.xml
     fi
     must helper cluster-accepts new.xml "$conf" "$FRESH$NEEDS_AUTH" "${JOINING[@]}"
     must helper booted-nodes new.xml state.xml "${JOINING[@]}"
@@ -89,7 +102,9 @@ check_joining_nodes() {
 check_new_nodes() {
     if pauses_for_key; then return; fi
     if ((${#JOINING[@]})); then check_joining_nodes; fi
-    if phase configure; then require_connections new.xml "${JOINING[@]}"; fi
+    if ! phase configure; then return; fi
+    require_connections new.xml "${JOINING[@]}"
+    require_old_connections
 }
 
 # Pushes what the nodes need and a rule that keeps them empty, and then adds the nodes one by one.

@@ -10,6 +10,7 @@ import history
 import pcsd
 import sbd
 import status
+from masking import printable
 
 DEFAULT_PORT = "3121"
 PROBE_TIMEOUT = 3
@@ -63,9 +64,13 @@ def primitives(configuration):
 
 
 def read_nodes(file):
+    return nodes_in(cib.read_configuration(file))
+
+
+def nodes_in(configuration):
     """Returns the remote and guest nodes by name."""
     nodes = collections.OrderedDict()
-    for primitive, layers in primitives(cib.read_configuration(file)):
+    for primitive, layers in primitives(configuration):
         meta = values_of(layers, "meta_attributes")
         if (layers[0].get("provider"), layers[0].get("type")) == ("pacemaker", "remote"):
             nodes[primitive.get("id")] = remote_node(primitive, values_of(layers, "instance_attributes"), meta)
@@ -111,8 +116,9 @@ def socket_of(node):
 def show_new_connections(old_file, new_file, state_file, *ignored_nodes):
     """Prints name, address, port and the depth of the check for each node that is added, readdressed or enabled.
 
-    A guest node whose VM does not run yet cannot answer, and is left out. The depth is "key" unless the cluster may
-    be connected to the same daemon under another name or address: a second TLS client would end that connection.
+    A guest node whose VM does not run yet cannot answer, and is left out, as is a new node that is disabled.
+    The depth is "key" unless the cluster may be connected to the same daemon under another name or address: a
+    second TLS client would end that connection.
     """
     old, new = read_nodes(old_file), read_nodes(new_file)
     running = running_resources(state_file)
@@ -120,9 +126,31 @@ def show_new_connections(old_file, new_file, state_file, *ignored_nodes):
     all_remain = all(endpoint == socket_of(new.get(name)) for name, endpoint in connected.items())
     for name, node in new.items():
         is_new = socket_of(node) != socket_of(old.get(name)) or node.is_enabled and not old[name].is_enabled
+        if name not in old and not node.is_enabled:
+            continue
         if is_new and name not in ignored_nodes and (node.kind == "remote" or node.resource in running):
             is_unconnected = all_remain and socket_of(node) not in connected.values()
             print(name, node.address, node.port, "key" if is_unconnected else "port", sep="\n")
+
+
+def readdressed_nodes(old_file, new_file, state_file):
+    """Yields name and old description of each connected node that gets another address or port."""
+    new, running = read_nodes(new_file), running_resources(state_file)
+    for name, node in read_nodes(old_file).items():
+        if node.resource in running and name in new and socket_of(node) != socket_of(new[name]):
+            yield name, node
+
+
+def show_old_connections(old_file, new_file, state_file):
+    for name, node in readdressed_nodes(old_file, new_file, state_file):
+        print(name, node.address, node.port, sep="\n")
+
+
+def show_address_advice(old_file, new_file, state_file):
+    """Pacemaker only reloads the connection of a guest node for a new address, and a reload does not connect again."""
+    for name, node in readdressed_nodes(old_file, new_file, state_file):
+        end = f"{node.resource} has restarted" if node.kind == "guest" else "the push has finished"
+        print(printable(f"  ! {name} must answer at {node.address}, port {node.port}, until {end}, or it is fenced"))
 
 
 def describe_node(file, name):
@@ -198,14 +226,19 @@ def add_missing_settings(present, new):
             target.extend(missing)
 
 
+def make_ordinary(resource):
+    """Removes the options that make a VM a guest node."""
+    for meta in resource.iter("meta_attributes"):
+        meta[:] = [pair for pair in meta if not pair.get("name", "").startswith("remote-")]
+
+
 def add_needed_resources(present, new, needed):
     """Adds fence devices, templates, and the VMs as ordinary resources: pcs makes them guest nodes later."""
     ids = cib.ids_in(present)
     for resource in new.findall("resources/*"):
         is_needed = resource.get("class") == "stonith" or resource.tag == "template" or cib.ids_in(resource) & needed
         if is_needed and resource.get("id") not in ids:
-            for meta in resource.iter("meta_attributes"):
-                meta[:] = [pair for pair in meta if not pair.get("name", "").startswith("remote-")]
+            make_ordinary(resource)
             cib.child(present, "resources").append(resource)
 
 

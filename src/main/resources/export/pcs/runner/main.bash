@@ -7,12 +7,12 @@ on_exit() {
     set +e
     progress ''
     if [[ $status != 0 && $status$MODE != 3--plan ]]; then
-        say "${CHANGED:-Stopped${CURRENT_STEP:+ at: $CURRENT_STEP}. Nothing has been changed.}"
+        say "${CHANGED:-Stopped${CURRENT_STEP:+ at: $CURRENT_STEP}. Nothing has been changed.}${ADVICE:+ $ADVICE}"
         if [[ -n $FORMING ]]; then explain_interrupted_forming "$status"; fi
         show_way_back
     fi >&2
     rm -rf "$RUN_DIR/work"
-    if [[ ! -e $RUN_DIR/former.xml && ($status == 0 || -z $CHANGED) ]]; then rm -rf "$RUN_DIR"; fi
+    if is_change || [[ ! -e $FORMER && ($status == 0 || -z $CHANGED) ]]; then rm -rf "$RUN_DIR"; fi
 }
 
 # shellcheck disable=SC2317  # configuration calls the inner functions
@@ -33,12 +33,14 @@ dry_run() {
     if phase configure && [[ -z $OFFLINE ]]; then echo '    pcs cluster cib-push new.xml diff-against=before.xml'; fi
 }
 
+# enter_work_folder PARENT
 # shellcheck disable=SC2034  # other parts of the runner read SELF and PYTHON
 enter_work_folder() {
     local parent
     SELF=$(realpath -- "$0")
-    parent=$(realpath -- "${BACKUP_DIR:-${HOME:-/root}}")
+    parent=$(realpath -- "$1")
     RUN_DIR=$(mktemp -d "$parent/${CLUSTER//[^A-Za-z0-9_.-]/_}-$(date +%Y%m%dT%H%M%S)-XXXX")
+    FORMER=$RUN_DIR/former.xml
     trap on_exit EXIT
     trap 'exit 130' INT
     trap 'exit 143' TERM
@@ -46,7 +48,7 @@ enter_work_folder() {
     mkdir "$RUN_DIR/work"
     cd "$RUN_DIR/work" || exit
     # Use the interpreter of pcs: RHEL 8 has no python3 by default.
-    PYTHON=$(sed -n '1s/^#! *\([^ ]*python[^ ]*\).*/\1/p' "$(command -v pcs || echo /dev/null)")
+    PYTHON=$(sed -n '1s/^#! *\([^ ]*python[^ ]*\).*/\1/p' "$(type -P pcs || echo /dev/null)")
     write_python_modules
 }
 
@@ -61,16 +63,16 @@ show_whole_plan() {
     if ((${#JOINING[@]})); then say "Joining: ${JOINING[*]} (pcsd distributes the key)"; fi
 }
 
-# shellcheck disable=SC2034  # other parts of the runner read the state of the run
-main() {
-    IMPACT=$NO_CHANGE CURRENT_STEP='' CHANGED='' FRESH='' FORMING='' NEEDS_AUTH='' LEAVING=''
-    MISSING=() MISSING_AGENTS=() JOINING=() WATCHED=() SALT=$RANDOM$RANDOM$RANDOM
+# shellcheck disable=SC2034  # other parts of the runner read the advice
+run_guarded() {
+    TO_REPLAN='Run the script again' TO_FINISH='run the script again for a new plan'
+    TO_CHECK=--plan TO_VERIFY="'${0##*/} --phase verify'" TO_CONFIRM=--confirm-watchdog
     read_arguments "$@"
     if [[ $MODE == --dry-run ]]; then
         dry_run
         return
     fi
-    enter_work_folder
+    enter_work_folder "${BACKUP_DIR:-${HOME:-/root}}"
     check_preconditions
     if phase configure keys; then
         build
@@ -96,6 +98,14 @@ main() {
             fi
             ;;
     esac
+}
+
+# shellcheck disable=SC2034  # other parts of the runner read the options and the state of the run
+main() {
+    APPROVAL='' BACK='' OFFLINE='' MODE='' KEYS_IN_PLACE=${REMOTE_KEYS-} CONFIRMED='' ALL_CONFIRMED=''
+    IMPACT=$NO_CHANGE CURRENT_STEP='' CHANGED='' ADVICE='' FRESH='' FORMING='' NEEDS_AUTH='' LEAVING=''
+    MISSING=() MISSING_AGENTS=() JOINING=() RETIRED=() WATCHED=() SALT=$RANDOM$RANDOM$RANDOM
+    if is_change; then run_function "$@"; else run_guarded "$@"; fi
 }
 
 main "$@"

@@ -44,7 +44,7 @@ phase() {
 
 # shellcheck disable=SC2034  # other parts of the runner read the options
 read_arguments() {
-    APPROVAL='' BACK='' OFFLINE='' MODE='' CHOSEN_PHASES='' KEYS_IN_PLACE=${REMOTE_KEYS-} CONFIRMED='' ALL_CONFIRMED=''
+    CHOSEN_PHASES=''
     while (($#)); do
         if [[ $1 =~ ^--(back|offline|phase)$ && -z ${2-} ]]; then wrong_usage "$1 needs a value."; fi
         case $1 in

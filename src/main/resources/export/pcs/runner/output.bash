@@ -48,5 +48,6 @@ live_pcs() {
 
 # Runs a command of helper.py.
 helper() {
-    SECRETS=${SECRETS[*]-} OWN_WRITERS=${OWN_WRITERS-} PYTHONIOENCODING=utf-8 "${PYTHON:-python3}" helper.py "$@"
+    BUILD=$BUILD SECRETS=${SECRETS[*]-} OWN_WRITERS=${OWN_WRITERS-} PYTHONIOENCODING=utf-8 \
+        "${PYTHON:-python3}" helper.py "$@"
 }

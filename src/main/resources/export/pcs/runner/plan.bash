@@ -16,9 +16,9 @@ interruptions() {
 }
 
 note_cluster_status() {
-    crm_mon -1r --output-as=xml >state-before.xml
+    read_status state-before.xml
     helper stopped state-before.xml >>notes
-    if [[ $(systemctl is-enabled pacemaker 2>/dev/null) == disabled ]]; then
+    if ! is_change && [[ $(systemctl is-enabled pacemaker 2>/dev/null) == disabled ]]; then
         echo "  ! the cluster does not start at boot on this node;" \
             "to change that, run 'pcs cluster enable --all'" >>notes
     fi
@@ -28,16 +28,17 @@ note_cluster_status() {
 find_leaving() {
     must helper removed before.xml new.xml
     LEAVING=$(<output)
-    capture helper inactive state-before.xml "$LEAVING" unmanaged ||
+    find_retired
+    capture helper inactive state-before.xml "$LEAVING ${RETIRED[*]}" unmanaged ||
         stop "The cluster cannot stop these resources for removal, because they are unmanaged: $(<output). \
 Manage them again, or end maintenance mode."
 }
 
 # Shows the plan, and sets IMPACT and PLAN_CODE.
 show_plan() {
-    if is_live; then note_cluster_status; fi
+    if has_status; then note_cluster_status; fi
     helper plan before.xml new.xml >changes || IMPACT=$?
-    if [[ -s corosync-differences || -n $BACK ]]; then
+    if [[ -s corosync-differences || -n $BACK ]] || is_change; then
         sed -i "s/^Nothing to do: .*/Nothing to do in Pacemaker's configuration./" changes
     fi
     say "$(cat notes changes)"
@@ -48,14 +49,16 @@ show_plan() {
     fi
     if ((IMPACT == NO_CHANGE)); then return; fi
     : >effects
-    if is_live; then
+    if has_status; then
         find_leaving
         predict_effects
     fi
     interruptions >approved
     PLAN_CODE=$(cat changes approved | sha256sum | cut -c1-8)
     if ! capture helper interrupted before.xml effects && ((IMPACT < CHANGES)); then IMPACT=$CHANGES; fi
-    say "$(cat effects output && plan_footer)"
+    if has_status && [[ ! -s effects ]]; then echo '  Pacemaker would not start, stop or move anything.' >effects; fi
+    { cat effects output && plan_footer; } >summary
+    if [[ -s summary ]]; then say "$(<summary)"; fi
 }
 
 plan_footer() {
@@ -63,6 +66,8 @@ plan_footer() {
         echo "Old values come from the cluster and may have been set manually. To keep one, add it to the design."
     fi
     if [[ -z $BACK ]] && ((${#FORCED[@]})); then printf '  ! %s\n' "${FORCED[@]}"; fi
+    helper address-advice before.xml new.xml state-before.xml
+    if is_change; then return; fi
     helper advice new.xml
     echo "Code of this plan: $PLAN_CODE"
 }
@@ -115,7 +120,7 @@ reread() {
     cp "$1" expected.xml
     rm before.xml
     read_present
-    must helper unchanged expected.xml before.xml "${@:2}"
+    capture helper unchanged expected.xml before.xml "${@:2}" || stop "$(<output) $TO_REPLAN to see the new plan."
 }
 
 # The configuration or the status of a node may have changed while the script waited for approval.
@@ -125,6 +130,6 @@ require_same_plan() {
     predict_effects
     if interruptions | grep -vxFf approved >output; then
         stop "The cluster has changed since the plan. Pacemaker would now also do this: $(paste -sd, output). \
-Run the script again to see the whole plan."
+$TO_REPLAN to see the whole plan."
     fi
 }

@@ -146,6 +146,8 @@ class Plan:
                 has_secret = any(is_secret(label, value) for label, value in objects[name].items())
                 text = "(secret)" if has_secret else printable(constraints.describe(elements[name]))
                 print(f"      {side_sign if sign == '~' else ' '} {text}")
+        if sign == "-" and id_of(name).startswith("cli-"):
+            print("      ! it was created by 'pcs resource move' or 'ban'")
 
     def affects_existing(self, name, sign, changes):
         if name in cib.SETTING_SECTIONS.values():
@@ -191,7 +193,4 @@ def require_unchanged(expected_file, present_file, *joined_nodes):
     changed = [name for name in sorted(set(expected) | set(present)) if expected.get(name, {}) != present.get(name, {})]
     if not changed:
         return None
-    return (
-        f"Changed outside this script since the plan: {', '.join(changed)}. "
-        "Run the script again to see the new plan."
-    )
+    return f"Changed outside this script since the plan: {', '.join(changed)}."

@@ -13,6 +13,11 @@ is_live() {
     [[ -z $OFFLINE$FRESH ]]
 }
 
+# Succeeds if the run knows the cluster status. A change script also takes it from a file.
+has_status() {
+    is_live || { is_change && grep -q '<node_state ' before.xml; }
+}
+
 # port_answers ADDRESS PORT
 port_answers() {
     # shellcheck disable=SC2016  # the inner bash expands these

@@ -6,13 +6,16 @@ node if that stop fails.
 import xml.etree.ElementTree as ET
 
 import cib
+import joining
+import retirement
 
 
 def removed_resources(old_file, new_file):
-    old = cib.read_configuration(old_file)
+    """Includes the connections of guest nodes that must close before the push."""
+    old, new = cib.read_configuration(old_file), cib.read_configuration(new_file)
     services = [primitive for primitive in old.iter("primitive") if primitive.get("class") != "stonith"]
     ids = {resource.get("id") for resource in services + list(old.iter("bundle"))}
-    return sorted(ids - cib.ids_in(cib.read_configuration(new_file)))
+    return sorted((ids - cib.ids_in(new)).union(retirement.replaced_guests(old, new)))
 
 
 def show_removed(old_file, new_file):
@@ -22,9 +25,12 @@ def show_removed(old_file, new_file):
 def write_with_removed_disabled(old_file, new_file, result_file):
     """Writes the present configuration with the removed resources disabled."""
     tree, removed = ET.parse(old_file), removed_resources(old_file, new_file)
+    vms = retirement.replaced_guests(tree.find("configuration"), cib.read_configuration(new_file)).values()
     for resource in tree.findall("configuration/resources//*"):
         if resource.get("id") in removed:
             disable(resource)
+        if resource.get("id") in vms:
+            joining.make_ordinary(resource)
     tree.write(result_file)
 
 

@@ -1,12 +1,8 @@
-"""Keeps the values and constraints that resource agents write into the configuration. runtime-values.txt lists them.
-
-Change scripts run this file alone, with the arguments of edit_file.
-"""
+"""Keeps the values and constraints that agents write into the configuration. runtime-values.txt lists them."""
 import collections
 import copy
 import os
 import re
-import sys
 import xml.etree.ElementTree as ET
 
 TRUE = {"true", "on", "yes", "y", "1"}
@@ -22,8 +18,8 @@ PLACES = {
 Written = collections.namedtuple("Written", "pattern kind resource clone agent is_named")
 
 
-def read_table(file=os.path.join(os.path.dirname(os.path.abspath(__file__)), "runtime-values.txt")):
-    with open(file) as table:
+def read_table():
+    with open(os.path.join(os.path.dirname(os.path.abspath(__file__)), "runtime-values.txt")) as table:
         return [line.split() for line in table if not line.startswith("#")]
 
 
@@ -198,20 +194,3 @@ def for_clone(constraint, clone):
     for element in [kept] + kept.findall(".//*[@id]"):
         element.set("id", re.sub(re.escape(constraint.get("rsc")) + "$", clone, element.get("id")))
     return kept
-
-
-def edit_file(table_file, new_file, present_file=None):
-    """Keeps what is written in the present CIB. Without one, removes the written constraints."""
-    tree, table = ET.parse(new_file), read_table(table_file)
-    new = tree.find("configuration")
-    unchanged = ET.tostring(tree.getroot()).split()
-    if present_file:
-        keep(new, ET.parse(present_file).find("configuration"), table)
-    else:
-        remove_constraints(new, Writers(new, table))
-    if ET.tostring(tree.getroot()).split() != unchanged:
-        tree.write(new_file)
-
-
-if __name__ == "__main__":
-    edit_file(*sys.argv[1:])

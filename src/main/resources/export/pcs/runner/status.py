@@ -2,6 +2,8 @@
 import os
 import xml.etree.ElementTree as ET
 
+import cib
+
 OUTAGES = {"resource": "resource %s is not running", "node": "node %s is not online", "votes": "%s has no quorum"}
 
 
@@ -73,8 +75,24 @@ def describe_outage(outage, is_intended, earlier_outages):
     return f"  = {text}, as before" if outage in earlier_outages else "  ! " + text
 
 
+def fencing_lines(state_file, earlier_file, failures):
+    """Pacemaker fences a guest node by restarting its VM, and keeps no fencing history of that."""
+    events = new_events(state_file, earlier_file, "fence_event", "target", "action", "status", "completed")
+    lines = {"  ! node %s was fenced during this run (%s, %s)" % event[:3] for event in events}
+    failed = {failure[0].rsplit("_", 2)[0] for failure in failures}
+    for node in ET.parse(state_file).findall("nodes/node[@id_as_resource]"):
+        if node.get("name") in failed:
+            lines.add(
+                f"  ! node {node.get('name')} was fenced during this run (restart of {node.get('id_as_resource')})"
+            )
+    return lines
+
+
 def require_running(state_file, earlier_file):
-    """Fails if something is down or was fenced. What was down before the run may stay down, unless it has failed."""
+    """Fails if something is down or was fenced. What was down before the run may stay down, unless it has failed.
+
+    A change script prints the same report, and fails only if a node was fenced.
+    """
     state = ET.parse(state_file)
     earlier = set(outages(earlier_file)) if os.path.exists(earlier_file) else set()
     for failure in state.iter("failure"):
@@ -82,12 +100,16 @@ def require_running(state_file, earlier_file):
     lines = {describe_outage(outage, is_intended, earlier) for outage, is_intended in outages(state_file).items()}
     for resource in state.findall("resources//resource[@failed='true']"):
         lines.add(f"  ! resource {resource.get('id')} has failed")
-    for event in new_events(state_file, earlier_file, "fence_event", "target", "action", "status", "completed"):
-        lines.add("  ! node %s was fenced during this run (%s, %s)" % event[:3])
     # A failure from which Pacemaker has recovered is shown, and does not fail the run.
     failures = new_events(state_file, earlier_file, "failure", "op_key", "node", "exitstatus", "last-rc-change")
+    fenced = fencing_lines(state_file, earlier_file, failures)
+    lines |= fenced
     report = sorted(lines | {"  ! %s failed on %s during this run: %s" % event[:3] for event in failures})
-    if any(line.startswith("  !") for line in lines):
-        return "\n".join(report + ["'crm_mon -1rf' shows failures, and 'crm_simulate -Ls' where resources may run."])
-    print(*report, "Everything else runs." if lines else "Everything runs.", sep="\n")
+    if not any(line.startswith("  !") for line in lines):
+        print(*report, "Everything else runs." if lines else "Everything runs.", sep="\n")
+        return None
+    text = "\n".join(report + ["'crm_mon -1rf' shows failures, and 'crm_simulate -Ls' where resources may run."])
+    if fenced or not cib.IS_CHANGE:
+        return text
+    print(text)
     return None

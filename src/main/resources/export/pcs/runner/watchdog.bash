@@ -11,7 +11,7 @@ find_watched() {
         say '    This run does not verify them. Without them, resources can run twice.'
         WATCHED=()
     else
-        say '    Before any change, the script verifies them over ssh, or needs your confirmation (--confirm-watchdog).'
+        say "    Before any change, the script verifies them over ssh, or needs your confirmation ($TO_CONFIRM)."
     fi
 }
 
@@ -37,7 +37,7 @@ confirm_watchdogs() {
   - SBD_WATCHDOG_TIMEOUT is within the limit above.
   - sbd_remote is enabled, and is active whenever pacemaker_remote is active."
     if [[ ! -t 0 || -n $APPROVAL$MODE ]]; then
-        stop "Let the script verify these items over ssh, or check them yourself and use --confirm-watchdog=$1"
+        stop "Let the script verify these items over ssh, or check them yourself and use $TO_CONFIRM=$1"
     fi
     ask_for confirm 'Have you checked these items?'
     CONFIRMED+=,$1

@@ -6,6 +6,7 @@ import xml.etree.ElementTree as ET
 
 import agents
 import cib
+import runtime
 
 FIRST_SCHEMA_WITH_NEW_ROLES = [3, 7]
 
@@ -34,8 +35,19 @@ def start(old_file, new_file, *ids_and_names):
     tree.write(new_file)
 
 
+def start_change(old_file, new_file):
+    """Writes a work copy of the present configuration.
+
+    A constraint that an agent has written would block the replacement of its resource. completion.finish adds it again.
+    """
+    tree = cib.parse_with_comments(old_file)
+    configuration = tree.find("configuration")
+    runtime.remove_constraints(configuration, runtime.Writers(configuration, runtime.read_table()))
+    tree.write(new_file)
+
+
 def start_from_backup(old_file, former_file, new_file):
-    tree = ET.parse(former_file)
+    tree = cib.parse_with_comments(former_file)
     nodes = tree.findall("configuration/nodes/node")
     require_cluster_nodes(old_file, [node.get("uname") for node in nodes if node.get("type") != "remote"])
     for parent in list(tree.iter()):
@@ -74,7 +86,7 @@ def enable_unfencing(device):
 def restore_agents(new_file, *resources_and_agents):
     """Replaces the stand-ins with the agents that are not installed here."""
     resources, agent_names = resources_and_agents[::2], resources_and_agents[1::2]
-    tree = ET.parse(new_file)
+    tree = cib.parse_with_comments(new_file)
     for resource, agent in zip(resources, agent_names):
         words = agent.split(":")
         primitive = tree.find(f".//primitive[@id='{resource}']")

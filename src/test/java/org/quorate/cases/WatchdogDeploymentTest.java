@@ -66,7 +66,8 @@ class WatchdogDeploymentTest {
 
     @Test
     void theChangeScriptSaysSo() throws IOException {
-        assertThat(output("diff", designWith("60s", "0"), DESIGN, "--format", "pcs")).contains(NOTICE, "SBD_WATCHDOG_TIMEOUT=30");
+        assertThat(output("diff", designWith("60s", "0"), DESIGN, "--format", "pcs"))
+                .contains("verifies new watchdog fencing of remote1", "(CONFIRM_WATCHDOG=yes)");
     }
 
     @ParameterizedTest

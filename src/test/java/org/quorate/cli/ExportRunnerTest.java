@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.cli.CommandsTest.Outcome;
 import org.quorate.export.pcs.Runner;
 
-/// `export --runner` and `export --build`.
+/// `--runner` and `export --build`.
 class ExportRunnerTest {
     private static final String DESIGN = "src/test/resources/export/pcs/pcs-refuses.yaml";
 
@@ -37,6 +37,16 @@ class ExportRunnerTest {
         assertThat(folder.resolve("runner.bash.bak")).doesNotExist();
         assertThat(folder.resolve("shop.sh")).isExecutable().content().contains("RUNNER=runner.bash\n", "new_cib ")
                 .doesNotContain("main()");
+    }
+
+    @Test
+    void aChangeScriptUsesTheSameRunner() {
+        String cases = "src/test/resources/cases/changes/";
+        Outcome outcome = CommandsTest.run("diff", cases + "unchanged.xml", cases + "reconnect.yaml", "--format", "pcs", "--runner",
+                folder + "/runner.bash", "-o", folder + "/change.sh");
+
+        assertThat(folder.resolve("runner.bash")).as(outcome.err()).hasDigest("SHA-256", Runner.checksum());
+        assertThat(folder.resolve("change.sh")).content().contains("RUNNER_SHA256=" + Runner.checksum()).doesNotContain("main()");
     }
 
     @Test

@@ -170,7 +170,7 @@ class ComparisonTest {
         Comparison comparison = compared(before, after);
 
         assertThat(comparison.hazards().getLast().instead()).startsWith(sentence);
-        assertThat(comparison.script(Optional.empty()).text()).contains(comparison.hazards().getLast().instead(), functions);
+        assertThat(comparison.script().text()).contains(comparison.hazards().getLast().instead(), functions);
     }
 
     @Test
@@ -180,9 +180,9 @@ class ComparisonTest {
 
         assertThat(compared(without, with).hazards())
                 .anyMatch(hazard -> hazard.isStop() && hazard.what().contains("SBD") && hazard.instead().isEmpty());
-        assertThat(compared(without, with).script(Optional.empty()).text())
+        assertThat(compared(without, with).script().text())
                 .contains("Enable SBD: pcs stonith sbd enable SBD_WATCHDOG_TIMEOUT=7");
-        assertThat(compared(with, without).script(Optional.empty()).text()).contains("Disable SBD: pcs stonith sbd disable");
+        assertThat(compared(with, without).script().text()).contains("Disable SBD: pcs stonith sbd disable");
     }
 
     private static Designs withWatchdogs(String wait) {
@@ -193,9 +193,9 @@ class ComparisonTest {
     void theWatchdogTimeoutIsSetAgainAfterPcsRemovesIt() {
         Design after = withWatchdogs("20").sbdOption("SBD_WATCHDOG_TIMEOUT", "7").design();
 
-        assertThat(compared(withWatchdogs("20").design(), after).script(Optional.empty()).text())
+        assertThat(compared(withWatchdogs("20").design(), after).script().text())
                 .containsSubsequence("sbd enable", "cluster start --all", "without it: pcs property set stonith-watchdog-timeout=20\n");
-        assertThat(compared(withWatchdogs("0").design(), after).script(Optional.empty()).text()).contains("steps before the script")
+        assertThat(compared(withWatchdogs("0").design(), after).script().text()).contains("steps before the script")
                 .doesNotContain("Restore the property");
     }
 

@@ -124,7 +124,7 @@ class StagesOnAClusterTest {
                 withBan(withPing(plain(), "ping", REACHABLE).param("ping", "failure_score", "5000"), "web", "pingd").design();
         Outcome refused = change(plain, unstartable, "ATTRIBUTE_TIMEOUT=3");
         assertRefused(refused, "pingd is not set");
-        assertRemoved(run("bash change.bash " + found("(back former\\S+)", refused.said())));
+        assertRemoved(run("bash change.bash " + found("(back '\\S+)", refused.said())));
         done("crm_resource --wait; crm_resource --cleanup");
 
         assertApplied(change(plain, pinging, ""), "pingd");
@@ -132,7 +132,7 @@ class StagesOnAClusterTest {
         assertApplied(change(pinging, replaced, ""), "pingd");
         Outcome removed = change(replaced, plain, "");
         assertRemoved(removed);
-        assertApplied(run("bash change.bash " + found("(back former\\S+)", removed.said())), "pingd");
+        assertApplied(run("bash change.bash " + found("(back '\\S+)", removed.said())), "pingd");
     }
 
     @Test

@@ -573,7 +573,7 @@ class ReportTextTest {
         Design after = cluster.sbd("/dev/disk/by-id/a", "/dev/disk/by-id/b", "/dev/disk/by-id/c").design();
 
         assertThat(
-                Comparison.of(before, after, Optional.empty(), new Checker(Rules.standard())).script(Optional.empty()).leftOut().toString())
+                Comparison.of(before, after, Optional.empty(), new Checker(Rules.standard())).script().leftOut().toString())
                 .contains("sbd device setup device=/dev/disk/by-id/b", "setup device=/dev/disk/by-id/c")
                 .doesNotContain("setup device=/dev/disk/by-id/a");
         assertThat(text(report(template("two-node-qdevice")))).contains("fallback fence device (fence-pdu-a1");

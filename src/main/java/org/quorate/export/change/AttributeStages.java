@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,9 +39,7 @@ public final class AttributeStages {
     private final Facts before;
     private final Facts after;
     private final Set<String> readAfter;
-    private final List<Writer> oldWriters;
     private final List<Writer> newWriters;
-    private final List<Writer> starting;
     /// the attributes whose probes stop or restart
     private final Set<String> fading;
     private final List<Constraint> deferred = new ArrayList<>();
@@ -56,9 +53,9 @@ public final class AttributeStages {
         readAfter = now.read();
         Set<String> read = new HashSet<>(old.read());
         read.addAll(readAfter);
-        oldWriters = old.writers(read).stream().filter(Writer::isEnabled).toList();
+        List<Writer> oldWriters = old.writers(read).stream().filter(Writer::isEnabled).toList();
         newWriters = now.writers(read).stream().filter(Writer::isEnabled).toList();
-        starting = newWriters.stream().filter(writer -> !oldWriters.contains(writer) || isChanged(writer)).toList();
+        List<Writer> starting = newWriters.stream().filter(writer -> !oldWriters.contains(writer) || isChanged(writer)).toList();
         fading = oldWriters.stream().filter(writer -> !writer.isService() && (!newWriters.contains(writer) || isChanged(writer)))
                 .map(Writer::attribute).collect(Collectors.toSet());
         Set<String> needed = new HashSet<>(fading);
@@ -71,17 +68,6 @@ public final class AttributeStages {
             }
         }
         awaited = newWriters.stream().filter(writer -> needed.contains(writer.attribute())).toList();
-    }
-
-    /// Whether a script needs the means for stages. A running cluster can need them where the designs do not, and so can a rollback.
-    public boolean mayBeNeeded() {
-        Set<String> written = Stream.concat(oldWriters.stream(), newWriters.stream()).map(Writer::attribute).collect(Collectors.toSet());
-        return !starting.isEmpty() || !newWriters.containsAll(oldWriters) || !readers(before, written).equals(readers(after, written));
-    }
-
-    /// Whether a resource of the later design only measures or marks nodes, for rules that read its attribute.
-    public boolean isReadProbe(String resource) {
-        return newWriters.stream().anyMatch(writer -> writer.resource().equals(resource) && !writer.isService());
     }
 
     /// Whether the later design reads an attribute that changes with the push.
@@ -212,11 +198,6 @@ public final class AttributeStages {
                     colocation.score(), colocation.nodeAttribute());
             default -> element;
         };
-    }
-
-    private static Set<Object> readers(Facts facts, Set<String> attributes) {
-        return facts.topology().elements().stream().filter(element -> AttributeUse.readBy(element).anyMatch(attributes::contains))
-                .map(AttributeStages::meaning).collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     private Topology holding(Topology topology) {

@@ -94,7 +94,8 @@ final class AddressSteps {
                     now,
                     owner);
         } else if (Addresses.isNumeric(old) && Addresses.isNumeric(now)) {
-            text = "Add the address %s to %s, and keep %s until the script has finished.".formatted(now, subject, old);
+            text = "Add the address %s to %s, and keep %s for now. A node that loses the address in use is fenced.".formatted(now, subject,
+                    old);
         } else {
             text = "Make sure that %s is reachable at %s, and keep its present addresses.".formatted(subject, now);
         }

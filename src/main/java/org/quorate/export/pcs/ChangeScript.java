@@ -11,7 +11,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AttributeWriterTable;
-import org.quorate.agents.RuntimeWriters;
 import org.quorate.analysis.Facts;
 import org.quorate.cib.XmlElement;
 import org.quorate.cib.XmlText;
@@ -51,7 +50,7 @@ import org.quorate.model.Resource;
 import org.quorate.model.Topology;
 import org.quorate.model.Value;
 
-/// The shortest way from one design to another: the commands that an administrator would type, in the plain style.
+/// Writes the change script: the pcs commands that lead from one design to another, followed by the [Runner], which applies them.
 public final class ChangeScript {
     private static final String STOPPED = "outage";
     private static final String LIVE = "corosync";
@@ -61,6 +60,7 @@ public final class ChangeScript {
             JOIN, "configures fencing, then adds and starts the new nodes; a rule keeps resources off them until the push",
             "build", "builds new.xml from the current configuration or from a file, and shows the impact; changes nothing",
             "push", "stops the resources to be removed, then applies new.xml. Review it first:  pcs -f new.xml config");
+    private static final String BACK = "back";
 
     private final Design after;
     private final List<String> tasks;
@@ -74,7 +74,7 @@ public final class ChangeScript {
     private final List<Part> parts;
     private final AttributeStages stages;
     private final List<String> ownWriters;
-    private final ChangeScriptGuards turnover;
+    private final List<String> secretParameters;
     private final Optional<JoinText> join;
     private final List<Command> corosync;
     private final Map<String, Set<String>> corosyncOptions;
@@ -83,12 +83,14 @@ public final class ChangeScript {
     private final Secrets secrets;
     private final Spelling spelling;
     private final ScriptText text = new ScriptText();
+    private final RunnerCall runner;
 
     private ChangeScript(Design before, Design after, List<ObjectChange> changes, List<OperatorSetting> kept, ExportOptions options) {
         this.after = after;
         this.kept = kept;
         ended = OperatorSettings.missingIn(after, before);
         this.options = options;
+        runner = new RunnerCall(text, options.runner());
         tasks = TaskNotice.added(before.info(), after.info());
         version = Adapted.of(after, options.target()).version();
         Side old = side(before);
@@ -109,19 +111,14 @@ public final class ChangeScript {
         order = parts.isEmpty() ? Optional.empty() : StopOrder.of(corosync, changes, !joining.isEmpty());
         stages = new AttributeStages(Facts.of(before.topology()), Facts.of(after.topology()));
         ownWriters = AttributeWriterTable.own(List.of(before.topology(), after.topology()));
-        // Disabling a writer before the rollback would stop the resources whose rules read its attribute.
-        List<String> coming =
-                leaving(now.topology(), old.topology()).map(Resource::name).filter(name -> !stages.isReadProbe(name)).toList();
-        turnover = new ChangeScriptGuards(leaving(old.topology(), now.topology()).map(Resource::name).toList(), coming,
-                RemoteChecks.between(old.topology(), now.topology()), !new RuntimeWriters(before.topology()).withState().isEmpty(),
-                stages.mayBeNeeded());
+        secretParameters = Stream.concat(old.secretParameters(), now.secretParameters()).distinct().toList();
         secrets = PcsPlanner.secrets(Stream.concat(first.stream(), parts.stream()).toList());
-        spelling = Spelling.plain(secrets, version);
+        spelling = Spelling.change(secrets, version);
         join = joining.isEmpty() ? Optional.empty() : Optional.of(new JoinText(first, joining, entries(old, now, joining.keySet()),
                 whole.setup().flatMap(Setup::sbd).map(PcsPlan.Watchdogs::enable).orElse(List.of()), start, spelling));
         manualSteps = new ManualSteps(before, after, changes,
                 new ManualSteps.Script(whole.setup().flatMap(Setup::sbd), corosync, joining.keySet(), !parts.isEmpty()),
-                turnover.remotes().manualSteps());
+                new RemoteNodeSteps(old.topology(), now.topology()).all());
     }
 
     /// What is left out of it is work for hands.
@@ -157,17 +154,26 @@ public final class ChangeScript {
         return new ChangeScript(before, after, changes, List.of(), ExportOptions.DEFAULT).order.map(StopOrder::sentence);
     }
 
-    /// The earlier configuration with those resources disabled that the script removes; empty if it removes none.
+    /// The earlier configuration after the script and its manual steps have stopped what must stop first; empty if nothing must.
     public static Optional<Topology> beforeThePush(Topology before, Topology after) {
-        List<Resource> disabled = leaving(before, after).map(resource -> resource
-                .withMetaAttributes(NvSet.with(resource.metaAttributes(), "target-role", Optional.of(Value.of("Stopped"))))).toList();
-        return disabled.isEmpty() ? Optional.empty() : Optional.of(before.withElements(before.elements().with(disabled)));
+        RemoteNodeSteps remotes = new RemoteNodeSteps(before, after);
+        List<String> disabled = remotes.disabledResources();
+        List<String> released = remotes.releasedVms();
+        List<Resource> changed = new ArrayList<>();
+        for (Resource resource : before.all(Resource.class).toList()) {
+            if (isLeaving(resource, after) || disabled.contains(resource.name())) {
+                changed.add(resource
+                        .withMetaAttributes(NvSet.with(resource.metaAttributes(), "target-role", Optional.of(Value.of("Stopped")))));
+            } else if (released.contains(resource.name())) {
+                changed.add(resource.withMetaAttributes(NvSet.with(resource.metaAttributes(), "remote-node", Optional.empty())));
+            }
+        }
+        return changed.isEmpty() ? Optional.empty() : Optional.of(before.withElements(before.elements().with(changed)));
     }
 
-    private static Stream<Resource> leaving(Topology before, Topology after) {
-        return before.all(Resource.class)
-                .filter(resource -> resource instanceof Bundle || resource instanceof Primitive primitive && !primitive.isFenceDevice())
-                .filter(resource -> after.named(resource.getClass(), resource.name()).isEmpty());
+    private static boolean isLeaving(Resource resource, Topology after) {
+        boolean isService = resource instanceof Bundle || resource instanceof Primitive primitive && !primitive.isFenceDevice();
+        return isService && after.named(resource.getClass(), resource.name()).isEmpty();
     }
 
     private Side side(Design design) {
@@ -242,43 +248,22 @@ public final class ChangeScript {
             functions.add(order.filter(StopOrder::pushFirst).isPresent() ? functions.size() : live.isEmpty() ? 0 : 1, STOPPED);
         }
         head(functions);
+        if (functions.isEmpty()) {
+            text.lines("\ngrep '^#  ' \"$0\"; exit 2");
+            return text.result(manualSteps.asLeftOut());
+        }
+        variables(functions);
         function(LIVE, live.stream().map(Command::words).toList());
         outage(stopped);
         if (!parts.isEmpty()) {
-            new BuildText(parts, Optional.of(turnover), join, spelling, secrets).write(text);
+            join.ifPresent(nodes -> nodes.write(text));
+            text.function("configuration", () -> {
+                join.ifPresent(nodes -> nodes.catchUp(text));
+                text.parts(parts, spelling, INDENTATION);
+            });
         }
-        if (!corosyncOptions.isEmpty() && !(live.isEmpty() && stopped.isEmpty())) {
-            text.lines("""
-
-                    # Stops if an option in corosync.conf has neither the old nor the new design's value.
-                    untouched() {
-                        [[ -z ${OVERWRITE-} ]] || return 0
-                        if sed -n "s/^\\s*$1:\\s*//p" /etc/corosync/corosync.conf | grep -vxFf <(printf '%s\\n' "${@:2}")
-                        then echo "Nothing was changed: $1 has the unexpected value above. OVERWRITE=yes replaces it." >&2; exit 1; fi
-                    }""");
-        }
-        requireSecrets(functions);
-        text.lines("\ncase ${1-} in");
-        if (!functions.isEmpty()) {
-            text.line("    " + String.join(" | ", functions) + ") \"$@\" ;;");
-        }
-        if (turnover.hasBack() && !parts.isEmpty()) {
-            text.line("    back) \"$@\" ;;");
-        }
-        text.lines("    *) grep '^#  ' \"$0\"; exit 2 ;;\nesac");
+        runner.end();
         return text.result(manualSteps.asLeftOut());
-    }
-
-    /// `push` and what follows it need no secrets: they are in new.xml by then.
-    private void requireSecrets(List<String> functions) {
-        if (!secrets.names().isEmpty()) {
-            ScriptSnippet.functions(text, "checks/secrets.bash");
-            text.line("");
-            text.line("case ${1-} in");
-            text.inside(spelling.command(functions.stream().takeWhile(name -> !name.equals("push")).collect(Collectors.joining(" | "))
-                    + ") require_secrets", secrets.names()));
-            text.line("esac");
-        }
     }
 
     private void head(List<String> functions) {
@@ -298,19 +283,24 @@ public final class ChangeScript {
         text.list("These settings of operators are kept:", kept.stream().map(OperatorSetting::line).toList());
         text.paragraph(stages.description());
         text.paragraph(tasks);
-        text.paragraph(WatchdogNotice.unchecked(after.topology(), ExportOptions.DEFAULT));
+        text.paragraph(WatchdogNotice.checked(after.topology(), "CONFIRM_WATCHDOG=yes"));
         text.list("This change requires stopping the whole cluster:", order.map(StopOrder::sentence).stream().toList());
         text.list("Goals (simulated):", options.goals());
         text.shortcomings(options.findings(), List.of());
         manualSteps.write(text);
-        text.lines("""
+    }
 
-                # shellcheck disable=SC2016,SC2088,SC2317    # values of the design are not meant to expand
-                set -euo pipefail
-                umask 077""");
-        if (turnover.isStaged() && !ownWriters.isEmpty()) {
-            text.line("OWN_WRITERS=" + ShellQuoting.word(String.join("\n", ownWriters)));
-        }
+    private void variables(List<String> functions) {
+        text.line("#");
+        runner.describe();
+        text.comment("In configuration, 'new' runs pcs on a copy of the CIB. The runner provides build, push and back.");
+        runner.begin();
+        runner.variable("CLUSTER", whole.clusterName());
+        runner.variable("BUILD", "change");
+        runner.array("FUNCTIONS", Stream.concat(functions.stream(), parts.isEmpty() ? Stream.empty() : Stream.of(BACK)));
+        runner.array("SECRETS", secrets.names().stream());
+        runner.array("HIDDEN", secretParameters.stream());
+        runner.ownWriters(ownWriters);
         if (version.hasRoleVariables() && Stream.concat(parts.stream(), join.stream().flatMap(nodes -> nodes.parts().stream()))
                 .flatMap(part -> part.steps().stream()).anyMatch(PcsPlan::hasRole)) {
             Roles.VARIABLES.forEach(text::line);
@@ -321,9 +311,14 @@ public final class ChangeScript {
         if (!commands.isEmpty()) {
             text.lines("\n" + name + "() {");
             refuseValuesByHand();
+            ifStopped("Not finished. The commands before the failed one have taken effect.");
             commands.forEach(words -> text.inside(spelling.command("pcs", Spelling.guarded(words))));
             text.line("}");
         }
+    }
+
+    private void ifStopped(String message) {
+        text.line(INDENTATION + "if_stopped " + ShellQuoting.word(message));
     }
 
     private void refuseValuesByHand() {
@@ -335,12 +330,19 @@ public final class ChangeScript {
             text.lines("\n" + STOPPED + "() {");
             refuseValuesByHand();
             boolean staysInMaintenance = after.topology().cluster().property("maintenance-mode").filter(CibBoolean::isTrue).isPresent();
-            String ending = start.allNodes() + (staysInMaintenance ? "" : "\npcs property set maintenance-mode=");
-            text.line(INDENTATION + "trap 'echo \"Not finished. To start the cluster again, run:  " + ending.replace("\n", "; ")
-                    + "\" >&2' EXIT");
-            text.lines(INDENTATION + "pcs property set maintenance-mode=true\n" + INDENTATION + "pcs cluster stop --all");
+            String endMaintenance = "pcs property set maintenance-mode=";
+            ifStopped("Not finished. To start the cluster again, run:  " + start.allNodes()
+                    + (staysInMaintenance ? "" : "; " + endMaintenance));
+            if (!staysInMaintenance) {
+                text.line(INDENTATION + "local found=; if is_in_maintenance; then found=yes; fi");
+            }
+            text.inside(List.of("pcs property set maintenance-mode=true", "pcs cluster stop --all"));
             commands.forEach(command -> text.inside(spelling.command("pcs", Spelling.guarded(command.words()))));
-            text.lines(INDENTATION + ending.replace("\n", "\n" + INDENTATION) + "\n" + INDENTATION + "trap - EXIT");
+            text.line(INDENTATION + start.allNodes());
+            if (!staysInMaintenance) {
+                text.line(INDENTATION + "if [[ $found ]]; then echo 'The cluster stays in maintenance mode, as before.'; return; fi");
+                text.line(INDENTATION + endMaintenance);
+            }
             text.line("}");
         }
     }

@@ -35,6 +35,7 @@ final class GuardedScript {
     private final Optional<EmbeddedCib> embedded;
     private final Spelling spelling;
     private final ScriptText text = new ScriptText();
+    private final RunnerCall runner;
 
     /// @param refusals see [PcsRefusals]
     /// @param embedded empty: the script builds the configuration with pcs commands
@@ -49,15 +50,16 @@ final class GuardedScript {
         this.refusals = refusals;
         this.embedded = embedded;
         spelling = Spelling.guarded(plan.secrets(), version);
+        runner = new RunnerCall(text, options.runner());
     }
 
     ExportResult render(List<String> watchdogNotice) {
         header(watchdogNotice);
-        text.lines("\n" + ScriptSnippet.read("pcs/shell-options.bash"));
+        runner.begin();
         variables();
         plan.setup().ifPresent(this::forming);
         text.function("configuration", this::configuration);
-        text.lines("\n" + (options.runner().isPresent() ? ScriptSnippet.read("pcs/load-runner.bash") : Runner.text()));
+        runner.end();
         return text.result(plan.leftOut());
     }
 
@@ -65,7 +67,7 @@ final class GuardedScript {
         text.title(info, "The " + plan.cluster() + ", for pcs " + version.number() + ". See --help; --plan changes nothing.");
         text.comment("Without a terminal, a first build and a plan that only adds are applied without asking.");
         text.line("#");
-        options.runner().ifPresentOrElse(this::describeSeparateRunner, this::describeIncludedRunner);
+        runner.describe();
         text.comment(embedded.isPresent() ? "The configuration is one embedded CIB. pcs does not check parameters in this mode."
                 : "In configuration, 'new' runs pcs on a copy of the CIB. The runner plans and applies the differences.");
         text.paragraph(prerequisites());
@@ -92,19 +94,6 @@ final class GuardedScript {
         return !plan.remotes().isEmpty() || !plan.guests().isEmpty();
     }
 
-    private void describeIncludedRunner() {
-        long length = Runner.text().lines().count();
-        text.comment("To review this script, read up to the line of dashes. The last %d lines are the runner, the same for every design."
-                .formatted(length));
-        text.comment("Review the runner once, then compare its checksum:  tail -n %d THIS-FILE | sha256sum".formatted(length));
-        text.comment("  " + Runner.checksum());
-    }
-
-    private void describeSeparateRunner(String file) {
-        text.comment("This script needs the runner " + file + " in its own folder. The runner is the same for every design.");
-        text.comment("Review it once. The script refuses a runner whose checksum is not RUNNER_SHA256.");
-    }
-
     private void variables() {
         Optional<Setup> setup = plan.setup();
         List<String> phases = new ArrayList<>(setup.isPresent() ? List.of("auth", "setup") : List.of());
@@ -112,41 +101,26 @@ final class GuardedScript {
             phases.add("keys");
         }
         phases.addAll(List.of("configure", "verify"));
-        text.line("");
-        options.runner().ifPresent(file -> {
-            variable("RUNNER", file);
-            variable("RUNNER_SHA256", Runner.checksum());
-        });
-        variable("CLUSTER", plan.clusterName());
-        variable("PCS", version.number());
-        variable("BUILD", embedded.isPresent() ? "cib" : "pcs");
-        array("PHASES", phases.stream());
-        array("NODES", plan.nodes().stream().flatMap(node -> Stream.of(node.id(), node.name())));
+        runner.variable("CLUSTER", plan.clusterName());
+        runner.variable("PCS", version.number());
+        runner.variable("BUILD", embedded.isPresent() ? "cib" : "pcs");
+        runner.array("PHASES", phases.stream());
+        runner.array("NODES", plan.nodes().stream().flatMap(node -> Stream.of(node.id(), node.name())));
         setup.ifPresent(made -> {
-            array("HOSTS", Stream.concat(plan.nodes().stream().map(PcsPlan.Member::name), made.device().map(Device::host).stream()));
-            array("ADDRESSES", made.addresses().stream());
-            variable("QNETD_HOST", made.device().map(Device::host).orElse(""));
-            array("MANUAL_OPTIONS", made.byHand().stream());
+            runner.array("HOSTS", Stream.concat(plan.nodes().stream().map(PcsPlan.Member::name), made.device().map(Device::host).stream()));
+            runner.array("ADDRESSES", made.addresses().stream());
+            runner.variable("QNETD_HOST", made.device().map(Device::host).orElse(""));
+            runner.array("MANUAL_OPTIONS", made.byHand().stream());
         });
-        array("SECRETS", plan.secrets().names().stream());
+        runner.array("SECRETS", plan.secrets().names().stream());
         sentences("FORCED", plan.forced());
         if (!laterStages.isEmpty()) {
-            array("LATER_STAGES", laterStages.stream());
+            runner.array("LATER_STAGES", laterStages.stream());
         }
-        if (!ownWriters.isEmpty()) {
-            variable("OWN_WRITERS", String.join("\n", ownWriters));
-        }
+        runner.ownWriters(ownWriters);
         if (embedded.isEmpty() && plan.hasRoles() && version.hasRoleVariables()) {
             Roles.VARIABLES.forEach(text::line);
         }
-    }
-
-    private void variable(String name, String value) {
-        text.line(name + "=" + ShellQuoting.word(value));
-    }
-
-    private void array(String name, Stream<String> values) {
-        text.line(name + "=(" + values.map(ShellQuoting::word).collect(Collectors.joining(" ")) + ")");
     }
 
     /// An array with one element on each line.

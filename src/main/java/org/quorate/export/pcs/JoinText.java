@@ -23,7 +23,6 @@ import org.quorate.model.FencingLevel.NodeTarget;
 /// @param sbd     the words of `stonith sbd enable`; none without SBD
 record JoinText(List<Part> parts, Map<String, List<String>> nodes, List<Step> entries, List<String> sbd, ClusterStart start,
         Spelling spelling) {
-    private static final String HAS_RULE = "grep -q 'id=\"" + JoiningNodesDesign.RULE + "\"' ";
 
     /// pcs refuses a fencing level for a node that has not joined yet, so these levels are added with cibadmin.
     static List<Part> withLevelsAsXml(List<Part> parts, Side design, Set<String> joining) {
@@ -43,13 +42,8 @@ record JoinText(List<Part> parts, Map<String, List<String>> nodes, List<Step> en
                 }
 
                 join() {
-                    pcs cluster cib before-join.xml
-                    if ! %sbefore-join.xml; then
-                        cp before-join.xml new.xml
-                        for_joining
-                        pcs cluster cib-push new.xml diff-against=before-join.xml --wait=600
-                        rm new.xml
-                    fi""".formatted(HAS_RULE));
+                    prepare_for_joining
+                    if_stopped 'Stopped while nodes were joining. Add the missing ones with the pcs commands of the join function.'""");
         nodes.forEach((name, addresses) -> {
             List<String> all = addresses.stream().map(address -> "addr=" + address).toList();
             text.inside(FormingText.auth(spelling, List.of(name, all.getFirst())));
@@ -65,17 +59,11 @@ record JoinText(List<Part> parts, Map<String, List<String>> nodes, List<Step> en
                 .filter(word -> word.startsWith("device=") || word.startsWith("watchdog=") && !word.contains("@")).toList();
     }
 
-    /// For the beginning of `build`, so that a reviewer can run it before the nodes have joined.
+    /// For the beginning of `configuration`, so that a reviewer can run `build` before the nodes have joined.
     void catchUp(ScriptText text) {
-        text.line(INDENTATION + "if ! " + HAS_RULE + "new.xml; then");
+        text.line(INDENTATION + "if ! has_joining_rule new.xml; then");
         text.parts(List.of(new Part("nodes", "Preview before the join: applied only to the copy", entries)), spelling,
                 INDENTATION.repeat(2));
         text.lines(INDENTATION.repeat(2) + "for_joining\n" + INDENTATION + "fi");
-    }
-
-    /// For the beginning of `push`: Pacemaker would fence a node that it knows and has not seen.
-    void refuseEarlyPush(ScriptText text) {
-        text.line(INDENTATION + HAS_RULE
-                + "before.xml || { echo \"Nothing was pushed: run join first, then build again.\" >&2; exit 1; }");
     }
 }

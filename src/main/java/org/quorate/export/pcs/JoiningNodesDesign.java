@@ -25,6 +25,7 @@ import org.quorate.model.Topology;
 /// empty. A new node can then be fenced from its first start, and runs no resource before its attributes and constraints exist.
 final class JoiningNodesDesign {
     /// not `joining`, which the guarded script leaves behind when it is stopped while remote nodes join
+    /// The runner's `has_joining_rule` looks for this id.
     static final String RULE = "joining-nodes";
 
     private JoiningNodesDesign() {

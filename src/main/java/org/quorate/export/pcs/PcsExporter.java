@@ -58,7 +58,7 @@ public final class PcsExporter implements Exporter {
             case PLAIN -> new PlainScript(plan, version, design.info(), options, refusals)
                     .render(WatchdogNotice.unchecked(exported, options));
             case GUARDED -> new GuardedScript(plan, version, design, options, refusals, embedded)
-                    .render(WatchdogNotice.checked(exported));
+                    .render(WatchdogNotice.checked(exported, "--confirm-watchdog"));
             case String other -> throw new IllegalArgumentException("The pcs script style " + other + " does not exist. Use " + GUARDED + " or " + PLAIN);
         };
         return script.withWarnings(refusals);

@@ -3,7 +3,6 @@ package org.quorate.export.pcs;
 import static org.quorate.export.pcs.command.ScriptText.INDENTATION;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,8 +42,7 @@ final class PlainScript {
     ExportResult render(List<String> watchdogNotice) {
         head(watchdogNotice);
         plan.setup().ifPresent(this::setup);
-        new BuildText(parts(false), Optional.empty(), Optional.empty(), spelling, plan.secrets(), portChecks("require_port", false))
-                .write(text);
+        new BuildText(parts(false), spelling, portChecks("require_port", false)).write(text);
         checkFunctions();
         text.lines("""
 

@@ -18,6 +18,7 @@ import org.quorate.export.pcs.Side.Item;
 import org.quorate.export.pcs.command.PcsVersion;
 import org.quorate.export.pcs.command.Step;
 import org.quorate.model.ElementId;
+import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 
 /// What has to be done to resources. Those that share a resource before and after belong together: pcs changes them command by command, or,
@@ -56,7 +57,14 @@ final class ResourceChanges {
         this.version = version;
         // what goes comes first: pcs refuses a new resource with the guest node or the unique parameters of one that is still there
         families().stream().filter(family -> !values(family.old()).equals(values(family.now())))
-                .sorted(Comparator.comparing(family -> !family.now().isEmpty())).forEach(this::change);
+                .sorted(Comparator.comparing((Family family) -> !family.now().isEmpty()).thenComparing(family -> !hasNode(family)))
+                .forEach(this::change);
+    }
+
+    /// Whether the earlier resources provide a remote or guest node, whose name or address another resource may take over.
+    private boolean hasNode(Family family) {
+        return resources(before, family.names(false)).stream().anyMatch(resource -> resource instanceof Primitive primitive
+                && (primitive.isRemoteConnection() || primitive.meta("remote-node").isPresent()));
     }
 
     /// What has to come before everything else.

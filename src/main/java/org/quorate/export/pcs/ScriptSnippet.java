@@ -20,18 +20,10 @@ final class ScriptSnippet {
         text.lines("\n" + read(file));
     }
 
-    /// Adds a bash function that prints a program in another language.
-    static void program(ScriptText text, String function, String file) {
-        text.lines("\n" + printer(function, file));
-    }
-
     /// The bash function `require_key`, and the function that prints its Python program.
     static String keyCheck() {
-        return read("checks/remote-key.bash") + "\n" + printer("handshake_program", "checks/handshake.py");
-    }
-
-    private static String printer(String function, String file) {
-        return "%s() { cat <<'PROGRAM'\n%sPROGRAM\n}\n".formatted(function, read(file));
+        return "%s\nhandshake_program() { cat <<'PROGRAM'\n%sPROGRAM\n}\n".formatted(read("checks/remote-key.bash"),
+                read("checks/handshake.py"));
     }
 
     /// A bash function that writes resource files into the current directory.

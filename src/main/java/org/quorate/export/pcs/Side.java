@@ -1,5 +1,6 @@
 package org.quorate.export.pcs;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -17,6 +18,7 @@ import org.quorate.export.change.ValueKey;
 import org.quorate.export.cib.CibElements;
 import org.quorate.export.pcs.command.CibPieces;
 import org.quorate.export.pcs.command.PcsPlan;
+import org.quorate.export.pcs.command.Secrets;
 import org.quorate.export.pcs.command.Step;
 import org.quorate.model.ElementId;
 import org.quorate.model.Topology;
@@ -60,6 +62,19 @@ record Side(Topology topology, PcsPlan plan, CibElements cib, Map<ObjectKey, Ite
             });
             return names;
         }
+    }
+
+    /// The names of the parameters and attributes whose value contains a secret.
+    Stream<String> secretParameters() {
+        List<String> names = new ArrayList<>();
+        for (XmlElement element : cib.root().all().toList()) {
+            element.attributes().forEach((attribute, value) -> {
+                if (Secrets.hasPlaceholder(value)) {
+                    names.add(element.attribute("name").orElse(attribute));
+                }
+            });
+        }
+        return names.stream();
     }
 
     static Side of(Topology topology, PcsPlan plan, CibElements cib) {

@@ -147,7 +147,7 @@ class AttributeStagesTest {
 
         String plan = predict(Map.of());
         org.quorate.diff.Comparison comparison = compare(change.before().design(), change.after().design());
-        String header = comparison.script(Optional.empty()).text().split("\n\n", 2)[0];
+        String header = comparison.script().text().split("\n\n", 2)[0];
 
         assertThat(Pattern.compile("> \\w+ +web").matcher(plan).find()).as(plan).isEqualTo(change.interrupts());
         assertThat(comparison.moves().stream().map(ResourceMove::resource).anyMatch("web"::equals)).as("%s", comparison.moves())

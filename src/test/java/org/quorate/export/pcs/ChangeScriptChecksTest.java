@@ -4,18 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.Designs;
-import org.quorate.RealTool;
 import org.quorate.RealTool.Outcome;
 import org.quorate.export.ExportOptions;
-import org.quorate.export.cib.CibExporter;
 import org.quorate.model.Design;
 
 /// The change script checks its secrets and new remote nodes before it changes anything, and shows what it will change.
@@ -42,78 +40,80 @@ class ChangeScriptChecksTest {
         return ChangeScript.of(before.design(), after.design(), List.of(), ExportOptions.DEFAULT).text();
     }
 
-    /// Runs commands beside `change.bash`. pcs is a stand-in where it would contact the cluster.
     private Outcome run(Design cluster, String script, String commands) throws IOException {
-        RealTool.require("pcs");
-        Files.writeString(folder.resolve("live.xml"), new CibExporter().export(cluster, ExportOptions.DEFAULT).text());
-        Files.writeString(folder.resolve("change.bash"), script);
-        return new ScriptRun(folder, """
-                pcs() {
-                    case "$1 $2" in
-                        'cluster cib') cp live.xml "$3" ;;
-                        -f*) command pcs "$@" ;;
-                        *) echo "LIVE $*" ;;
-                    esac
-                }
-                crm_resource() { :; }
-                crm_mon() { CIB_file=live.xml command crm_mon "$@"; }
-                export -f pcs crm_resource crm_mon
-                """ + commands).run(Map.of());
+        return ClusterOnAFile.of(folder, cluster, script).run("started; " + commands);
+    }
+
+    private String calls() throws IOException {
+        return new ClusterOnAFile(folder).calls();
+    }
+
+    private Outcome push(String variables) throws IOException {
+        return new ClusterOnAFile(folder).run(variables + " bash change.bash push");
+    }
+
+    private void assertRefused(Outcome outcome, String... reasons) throws IOException {
+        assertThat(outcome.exit()).as(outcome.said()).isEqualTo(1);
+        assertThat(outcome.error()).contains(reasons);
+        assertThat(calls()).isEmpty();
+    }
+
+    private static ServerSocket daemon() throws IOException {
+        return new ServerSocket(0, 50, InetAddress.ofLiteral(LOOPBACK));
+    }
+
+    /// Reserves a port on which nothing listens.
+    private static Socket silent() throws IOException {
+        Socket socket = new Socket();
+        socket.bind(new InetSocketAddress(LOOPBACK, 0));
+        return socket;
     }
 
     @Test
-    void pushStopsUntilThePortAnswers() throws IOException {
-        String script;
-        Designs before = withRemote("far", LOOPBACK, 1).resource("old", "ocf:pacemaker:Dummy");
-        try (ServerSocket daemon = new ServerSocket(0, 1, InetAddress.ofLiteral(LOOPBACK))) {
-            script = script(before, withRemote("far", LOOPBACK, daemon.getLocalPort()));
-            assertThat(run(before.design(), script, "bash change.bash build; bash change.bash push").said())
-                    .contains("LIVE cluster cib-push");
+    void bothScriptsEndWithTheSameRunner() {
+        assertThat(script(cluster(), withVm())).endsWith("}\n\n" + Runner.text()).contains(Runner.checksum());
+    }
+
+    @Test
+    void pushStopsUnlessANewNodeAnswersAndFailsIfANodeWasFenced() throws IOException {
+        try (Socket silent = silent()) {
+            run(cluster().design(), script(cluster(), withRemote("far", LOOPBACK, silent.getLocalPort())), "bash change.bash build");
+
+            assertRefused(push(""), "Nothing was pushed: far does not answer at 127.0.0.1", "start pacemaker_remote");
+
+            Outcome fenced = push("SKIP_REMOTE_CHECK=yes FENCED=far");
+            assertThat(calls()).contains("cib-push");
+            assertThat(fenced.exit()).isEqualTo(1);
+            assertThat(fenced.error()).contains("node far was fenced during this run");
         }
-
-        Outcome refused = run(before.design(), script, "bash change.bash push");
-
-        assertThat(refused.exit()).isEqualTo(1);
-        assertThat(refused.said()).contains("Nothing was pushed: far does not answer at 127.0.0.1", "start pacemaker_remote")
-                .doesNotContain("LIVE");
-        assertThat(run(before.design(), script, "SKIP_REMOTE_CHECK=yes bash change.bash push").said()).contains("LIVE cluster cib-push");
     }
 
     @Test
-    void aNewRemoteNodeHasItsPortAndKeyChecked() throws IOException {
-        String script = script(cluster(), cluster().resource("far", "ocf:pacemaker:remote"));
+    void pushStopsIfAConnectedNodeHasGivenUpItsOldAddress() throws IOException {
+        try (Socket old = silent(); ServerSocket daemon = daemon()) {
+            Designs before = withRemote("far", LOOPBACK, old.getLocalPort());
+            Outcome built =
+                    run(before.design(), script(before, withRemote("far", LOOPBACK, daemon.getLocalPort())), "bash change.bash build");
 
-        assertThat(script).containsSubsequence("may fence the host", "push() {", "require_port far far 3121", "require_key far far 3121",
-                "cib-push");
-        Files.writeString(folder.resolve("change.bash"), script);
-        assertThat(RealTool.require("shellcheck").run(folder, "change.bash").said()).isEmpty();
+            assertThat(built.output()).contains("port: %d -> %d".formatted(old.getLocalPort(), daemon.getLocalPort()), "! far must answer");
+            assertRefused(push(""), "far no longer answers at 127.0.0.1, port " + old.getLocalPort());
+        }
     }
 
+    /// The node is disabled, so the script does not check its port. ssh is a stand-in that fails.
     @Test
-    void noHandshakeIsTriedWithADaemonThatTheClusterMayUse() {
-        Designs before = withRemote("far", "10.0.0.31", 3121);
+    void anUnverifiedWatchdogStopsThePushUntilItIsConfirmed() throws IOException {
+        Designs before = Designs.cluster().named("lab").nodes(2).links(1).property("stonith-watchdog-timeout", "10");
+        Designs after = Designs.cluster().named("lab").nodes(2).links(1).property("stonith-watchdog-timeout", "10")
+                .resource("far", "ocf:pacemaker:remote").param("far", "server", LOOPBACK).meta("far", "target-role", "Stopped");
+        Outcome built = run(before.design(), script(before, after), """
+                echo 'exit 255' | stand_in ssh; echo 'exit 0' | stand_in pgrep
+                crm_attribute --name have-watchdog --update true
+                bash change.bash build""");
 
-        assertThat(List.of(script(before, withRemote("far", "10.0.0.32", 3121)), script(before, withRemote("near", "far.lab", 3121))))
-                .allSatisfy(script -> assertThat(script).contains("    require_port ", "but not the key").doesNotContain("require_key"));
-    }
-
-    @Test
-    void anUnchangedOrDisabledRemoteNodeIsNotCheckedUntilItIsEnabled() {
-        Designs disabled = withRemote("far", "10.0.0.31", 3121).meta("far", "target-role", "Stopped");
-
-        assertThat(script(withRemote("far", "10.0.0.31", 3121), withRemote("far", "10.0.0.31", 3121).resource("web")))
-                .doesNotContain("require_port", "authkey");
-        assertThat(script(cluster(), disabled)).contains("push cannot check this").doesNotContain("require_port");
-        assertThat(script(disabled, withRemote("far", "10.0.0.31", 3121))).contains("require_port far 10.0.0.31 3121");
-    }
-
-    @Test
-    void aGuestNodeIsCheckedOnlyIfItsVmAlreadyRuns() {
-        Designs guest =
-                withVm().meta("vm", "remote-node", "guest").meta("vm", "remote-addr", "10.0.0.51").meta("vm", "remote-port", "4000");
-
-        assertThat(script(withVm(), guest)).contains("require_port guest 10.0.0.51 4000");
-        assertThat(script(cluster(), guest)).contains("it restarts the VM. push cannot check this").doesNotContain("require_port");
+        assertThat(built.output()).as(built.said()).contains("will rely on the watchdog and sbd_remote of: far");
+        assertRefused(push("CONFIRM_WATCHDOG=near"), "use CONFIRM_WATCHDOG=far");
+        assertThat(push("CONFIRM_WATCHDOG=far").exit()).isZero();
     }
 
     @Test
@@ -126,7 +126,7 @@ class ChangeScriptChecksTest {
 
             assertThat(outcome.exit()).isEqualTo(1);
             assertThat(outcome.output()).isEmpty();
-            assertThat(outcome.error()).startsWith("Nothing was changed: no value is set for SECRET_PIN.");
+            assertThat(outcome.error()).contains("Nothing has been changed", "SECRET_PIN is not set");
         }
     }
 
@@ -138,7 +138,7 @@ class ChangeScriptChecksTest {
 
         Outcome outcome = run(before.design(), script(before, after), "SECRET_PIN='a&\"hunter2' bash change.bash build");
 
-        assertThat(outcome.output()).contains("  ~ resource app", "~ stop timeout: 60s -> 180s", "+ fake: (hidden)", "+ server: 10.0.0.31")
+        assertThat(outcome.output()).contains("  ~ resource app", "~ stop timeout: 60s -> 180s", "+ fake: (secret)", "server: 10.0.0.31")
                 .doesNotContain("hunter2", "warning");
         assertThat(outcome.error()).isEmpty();
         assertThat(folder.resolve("build.log")).content().contains("skipped");

@@ -69,32 +69,21 @@ class ChangeScriptTest {
         return fenced(3).attribute("node3", "rack", "c").location("web", "node3", "-INFINITY").design();
     }
 
-    /// pcs is a stand-in where it would speak to hosts, and notes what the configuration holds at that moment.
     @Test
     void aNewNodeHasItsFencingAndStaysEmptyBeforeItStarts() throws IOException, UnusableFileException {
-        Files.writeString(folder.resolve("live.xml"), cib(fenced(2).design(), ExportOptions.DEFAULT));
-        Files.writeString(folder.resolve("change.bash"),
+        ClusterOnAFile cluster = ClusterOnAFile.of(folder, fenced(2).design(),
                 ChangeScript.of(fenced(2).design(), grown(), List.of(), ExportOptions.DEFAULT).text());
 
-        Outcome outcome = new ScriptRun(folder, """
-                pcs() {
-                    case "$1 $2" in
-                        'cluster cib') cp live.xml "$3" ;;
-                        'cluster cib-push') cp "$3" live.xml ;;
-                        'cluster node') echo "$*"; cp live.xml at-the-start.xml ;;
-                        'host auth') ;;
-                        *) command pcs "$@" ;;
-                    esac
-                }
-                crm_resource() { :; }
-                . ./change.bash join
-                CIB_file=live.xml cibadmin --create -o nodes --xml-text '<node id="3" uname="node3"/>'
-                . ./change.bash build
-                . ./change.bash push""").run(Map.of());
+        Outcome outcome = cluster.run("""
+                set -e
+                started; bash change.bash join
+                cibadmin --query -o configuration >at-the-start.xml
+                cibadmin --create -o nodes --xml-text '<node id="3" uname="node3"/>'
+                started node3; bash change.bash build; bash change.bash push""");
 
         assertThat(outcome.exit()).as(outcome.said()).isZero();
         assertThat(folder.resolve("change.bash")).content().doesNotContain("--force stonith");
-        assertThat(outcome.output()).contains("cluster node add node3 addr=10.0.0.3 --enable --start --wait=180");
+        assertThat(cluster.calls()).containsSubsequence("cib-push", "cluster node add node3 addr=10.0.0.3 --enable --start --wait=180");
         assertThat(folder.resolve("at-the-start.xml")).content().contains("id=\"f3\"", "target=\"node3\"", "rsc-pattern=\".*\"")
                 .doesNotContain("uname=\"node3\"");
         assertThat(values(Files.readString(folder.resolve("live.xml")))).isEqualTo(values(cib(grown(), ExportOptions.DEFAULT)));
@@ -110,24 +99,39 @@ class ChangeScriptTest {
         assertThat(pushed.error()).contains("run join first");
     }
 
+    /// The script without its runner.
+    static String ownPart(Design before, Design after) {
+        return Runner.omittedFrom(ChangeScript.of(before, after, List.of(), ExportOptions.DEFAULT).text());
+    }
+
     @Test
     void nodesComeAndGoAlsoWhereNoAddressIsKnown() {
         Design two = Designs.cluster().nodes(2).design();
         Design four = Designs.cluster().named("").nodes(4).design();
 
         assertThat(ChangeScript.of(two, four, List.of(), ExportOptions.DEFAULT).text()).containsSubsequence(
-                "# Changes the cluster with pcs", "The addresses of node3 are unknown",
+                "# Changes the cluster with pcs", "each link of node3",
                 "pcs cluster node add node3 addr=node3 --enable --start --wait=180", "pcs cluster node add node4 addr=node4");
-        assertThat(ChangeScript.of(four, two, List.of(), ExportOptions.DEFAULT).text()).contains("pcs cluster node remove node4")
+        assertThat(ownPart(four, two)).contains("pcs cluster node remove node4")
                 .doesNotContain("two_node");
-        assertThat(ChangeScript.of(Design.EMPTY, two, List.of(), ExportOptions.DEFAULT).text()).doesNotContain("pcs cluster node");
+        assertThat(ownPart(Design.EMPTY, two)).doesNotContain("pcs cluster node");
     }
 
     @Test
-    void whatIsRemovedStopsBeforeThePush() {
-        assertThat(ChangeScript.of(fenced(2).resource("slow").design(), fenced(2).design(), List.of(), ExportOptions.DEFAULT).text())
-                .containsSubsequence("push() {", "pcs resource disable slow 2>", "crm_resource --wait", "Not removed: ",
-                        "pcs cluster cib-push new.xml");
+    void whatIsRemovedStopsBeforeThePushAndManualChangesStay() throws IOException {
+        Outcome outcome = onACluster("""
+                set -e
+                live resource disable web; sed -i 's|<resources>|&<!-- ticket 7 -->|' live.xml
+                started; bash change.bash build; bash change.bash push""");
+
+        assertThat(outcome.exit()).as(outcome.said()).isZero();
+        assertThat(calls()).containsSubsequence("cib-push leaving.xml", "cib-push new.xml");
+        assertThat(new ClusterOnAFile(folder).cib()).contains("<!-- ticket 7 -->", "web-meta_attributes-target-role")
+                .doesNotContain("<primitive id=\"mail\"");
+    }
+
+    private String calls() throws IOException {
+        return new ClusterOnAFile(folder).calls();
     }
 
     private static Designs shop(String interval) {
@@ -137,33 +141,17 @@ class ChangeScriptTest {
     /// The change removes mail, adds cache and gives db another monitor. live.xml is the cluster, which `live` changes by hand.
     private Outcome onACluster(String commands) throws IOException {
         Design before = shop("10s").resource("mail", "ocf:pacemaker:Dummy").param("mail", "passwd", "hunter2").design();
-        Files.writeString(folder.resolve("live.xml"), cib(before, ExportOptions.DEFAULT));
-        Files.writeString(folder.resolve("change.bash"), ChangeScript
-                .of(before, shop("20s").resource("cache", "ocf:pacemaker:Dummy").design(), List.of(), ExportOptions.DEFAULT).text());
-        return new ScriptRun(folder, """
-                live() { command pcs -f live.xml "$@"; }
-                started() { crm_simulate -x live.xml -q 1 -u node1 -u "${1:-node2}" -S -O live.xml >/dev/null; }
-                pcs() {
-                    case "$1 $2" in
-                        'cluster cib') cp live.xml "$3" ;;
-                        'cluster cib-push') echo pushed; touch pushed ;;
-                        'resource disable') echo "disabled $3"; [[ -z ${STUCK-} ]] ;;
-                        *) command pcs "$@" ;;
-                    esac
-                }
-                crm_resource() { [[ ! -e pushed ]]; }
-                crm_mon() { CIB_file=${CIB_file:-live.xml} command crm_mon "$@"; }
-                export -f pcs crm_resource crm_mon
-                """ + commands).run(Map.of());
+        Design after = shop("20s").resource("cache", "ocf:pacemaker:Dummy").design();
+        return ClusterOnAFile.of(folder, before, ChangeScript.of(before, after, List.of(), ExportOptions.DEFAULT).text()).run(commands);
     }
 
     @Test
     void buildShowsWhatWasSetByHandAndGetsLostButNoPassword() throws IOException {
-        Outcome outcome = onACluster("live resource update db op monitor interval=10s on-fail=block; bash change.bash build");
+        Outcome outcome = onACluster("live resource update db op monitor interval=10s on-fail=block; started; bash change.bash build");
 
         assertThat(outcome.output()).containsSubsequence("  ~ resource db", "- monitor every 10s on-fail: block",
-                "+ monitor every 20s timeout: not set", "  - resource mail", "- passwd: (hidden)", "  + resource cache")
-                .doesNotContain("hunter2", "web", "f1", "<op");
+                "+ monitor every 20s timeout: not set", "  + resource cache", "  - resource mail", "passwd: (secret)")
+                .doesNotContain("hunter2", "resource web", "resource f1", "<op");
     }
 
     @Test
@@ -176,7 +164,7 @@ class ChangeScriptTest {
 
         Outcome outcome = build(before, after);
 
-        assertThat(outcome.said()).contains("- fake: (hidden)", "- state: (hidden)", "new.xml is ready").doesNotContain("hunter2");
+        assertThat(outcome.said()).contains("fake: (secret)", "state: (secret)", "new.xml is ready").doesNotContain("hunter2");
     }
 
     @Test
@@ -261,10 +249,9 @@ class ChangeScriptTest {
         Outcome outcome = build(wrapped(kind), plain().design());
 
         if (named == null) {
-            assertThat(outcome.said()).containsPattern("(?s)To stop the removed resources.*> Stop +inner.*new.xml is ready");
+            assertThat(outcome.said()).containsPattern("(?s)> Stop +inner.*new.xml is ready");
         } else {
-            assertThat(outcome.error()).contains("Not built: cannot remove these running, unmanaged resources");
-            assertThat(outcome.output().lines()).contains(named);
+            assertThat(outcome.error()).containsPattern("because they are unmanaged: .*" + named);
             assertThat(folder.resolve("built")).doesNotExist();
         }
     }
@@ -279,53 +266,50 @@ class ChangeScriptTest {
         assertThat(build(wrapped("empty bundle"), plain().design()).said()).contains("new.xml is ready");
     }
 
+    private void assertNotPushed(Outcome outcome, String... reasons) throws IOException {
+        assertThat(outcome.exit()).as(outcome.said()).isEqualTo(1);
+        assertThat(outcome.error()).contains(reasons);
+        assertThat(calls()).isEmpty();
+    }
+
     @Test
     void aBuildThatFailedIsNotPushed() throws IOException {
-        Outcome outcome = onACluster("live resource create cache ocf:pacemaker:Dummy; bash change.bash build; bash change.bash push");
-
-        assertThat(outcome.exit()).isEqualTo(1);
-        assertThat(outcome.said()).contains("create the script again from its CIB", "run this script's build first")
-                .doesNotContain("disabled mail");
+        assertNotPushed(
+                onACluster("live resource create cache ocf:pacemaker:Dummy; started; bash change.bash build; bash change.bash push"),
+                "create the script again from the cluster's files", "run this script's build first");
     }
 
     @Test
     void norIsOneThatAChangeByHandHasOutdated() throws IOException {
-        Outcome outcome = onACluster("bash change.bash build; live resource ban mail node2; bash change.bash push");
-
-        assertThat(outcome.exit()).isEqualTo(1);
-        assertThat(outcome.said()).contains("the cluster has changed since the build").doesNotContain("disabled mail");
+        assertNotPushed(onACluster("started; bash change.bash build; live resource ban mail node2; bash change.bash push"),
+                "Changed outside this script", "Run build again");
     }
 
     @Test
-    void aPushThatStopsHalfWaySaysWhatIsDisabled() throws IOException {
-        Outcome outcome = onACluster("bash change.bash build; STUCK=yes bash change.bash push");
-
-        assertThat(outcome.output()).containsSubsequence("To roll back", "Before you roll back, disable cache.", "to be removed: mail",
-                "disabled mail");
-        assertThat(outcome.error()).contains("Not finished: resources to be removed may be disabled");
-    }
-
-    @Test
-    void aResourceThatStillRunsIsNotRemoved() throws IOException {
-        Outcome outcome = onACluster("started; bash change.bash build; bash change.bash push");
+    void aResourceThatStillRunsIsNotRemovedAndTheRollbackEnablesIt() throws IOException {
+        Outcome outcome = onACluster("started; bash change.bash build; FROZEN=yes bash change.bash push");
 
         assertThat(outcome.exit()).isEqualTo(1);
-        assertThat(outcome.output()).endsWith("disabled mail\nmail\n");
-        assertThat(outcome.error()).contains("Not removed: ");
+        assertThat(outcome.error()).containsSubsequence("Not removed, because still running: mail", "These may be disabled",
+                "To roll back");
+        assertThat(calls()).doesNotContain("cib-push new.xml");
+
+        ClusterOnAFile cluster = new ClusterOnAFile(folder);
+        assertThat(cluster.run("bash change.bash back former-*.xml").exit()).isZero();
+        assertThat(cluster.cib()).contains("<primitive id=\"mail\"").doesNotContain("target-role");
     }
 
     @Test
     void oneThatStopsInItsLastWaitSaysThatTheChangeIsMade() throws IOException {
-        assertThat(onACluster("bash change.bash build; bash change.bash push").error()).contains("Not finished: the change is applied");
+        assertThat(onACluster("started; bash change.bash build; UNSTABLE=yes bash change.bash push").error())
+                .contains("Stopped after the new configuration was applied");
     }
 
     @Test
     void whatAnotherScriptHasBuiltIsNotPushed() throws IOException {
-        Outcome outcome = onACluster("""
+        assertNotPushed(onACluster("""
                 sed s/cache/other/ change.bash >other.bash
-                bash change.bash build; bash other.bash build; bash change.bash push""");
-
-        assertThat(outcome.said()).contains("run this script's build first").doesNotContain("disabled mail");
+                started; bash other.bash build; bash change.bash push"""), "run this script's build first");
     }
 
     @Test
@@ -334,15 +318,17 @@ class ChangeScriptTest {
                 live constraint order mail then web
                 started; bash change.bash build""");
 
-        assertThat(outcome.output()).containsPattern("(?s)To stop the removed resources.*> Stop +web.*new configuration.*> Start +cache");
+        assertThat(outcome.output()).containsPattern("(?s)> Stop +web.*> Start +cache");
     }
 
     @Test
     void aNodeThatIsAwayIsNamedAndItsReturnOutdatesTheBuild() throws IOException {
-        Outcome outcome = onACluster("started node1; bash change.bash build; started; bash change.bash push");
+        Outcome outcome = onACluster("""
+                live constraint location db prefers node2
+                started node1; bash change.bash build; crm_simulate -x live.xml -u node2 -O live.xml; bash change.bash push""");
 
-        assertThat(outcome.output()).containsPattern("More may stop or move when these states end.*\n.*OFFLINE.*node2");
-        assertThat(outcome.said()).contains("the cluster has changed since the build").doesNotContain("disabled mail");
+        assertThat(outcome.output()).contains("node node2 is not online");
+        assertNotPushed(outcome, "The cluster has changed since the plan");
     }
 
     @ParameterizedTest
@@ -350,23 +336,35 @@ class ChangeScriptTest {
     void whatCannotBeStoppedIsNotRemoved(String command) throws IOException {
         Outcome outcome = onACluster("started; live %s; bash change.bash build; bash change.bash push".formatted(command));
 
-        assertThat(outcome.said()).contains("Not built: cannot remove these running, unmanaged resources").doesNotContain("disabled mail");
+        assertNotPushed(outcome, "because they are unmanaged: mail");
     }
 
     @Test
     void anOptionOfCorosyncThatWasSetByHandIsNotOverwrittenUnasked() throws IOException {
-        Files.writeString(folder.resolve("change.bash"), ChangeScript
-                .of(fenced(2).design(), fenced(2).totem("token", "5000").design(), List.of(), ExportOptions.DEFAULT).text()
-                .replace("/etc/corosync/", ""));
+        String script = ChangeScript.of(fenced(2).design(), fenced(2).totem("token", "5000").design(), List.of(), ExportOptions.DEFAULT)
+                .text().replace("=/etc/corosync/", "=" + folder + "/");
 
-        Outcome outcome = new ScriptRun(folder, """
-                pcs() { echo "$*"; }; export -f pcs
+        Outcome outcome = ClusterOnAFile.of(folder, fenced(2).design(), script).run("""
                 echo '  token_coefficient: 1' >corosync.conf; bash change.bash corosync
-                echo '  token: 8000' >corosync.conf; bash change.bash corosync; OVERWRITE=yes bash change.bash corosync""").run(Map.of());
+                echo '  token: 8000' >corosync.conf; bash change.bash corosync; OVERWRITE=yes bash change.bash corosync""");
 
-        assertThat(outcome.output().lines()).containsExactly("cluster config update totem token=5000", "8000",
-                "cluster config update totem token=5000");
-        assertThat(outcome.error()).contains("Nothing was changed: token has the unexpected value above.");
+        assertThat(calls().lines()).containsExactly("pcs cluster config update totem token=5000",
+                "pcs cluster config update totem token=5000");
+        assertThat(outcome.error()).contains("token has the unexpected value 8000.", "Nothing has been changed.");
+    }
+
+    @Test
+    void anOutageEndsOnlyItsOwnMaintenanceMode() throws IOException {
+        String script =
+                ChangeScript.of(fenced(2).design(), fenced(2).quorum("wait_for_all", "0").design(), List.of(), ExportOptions.DEFAULT)
+                        .text().replace("=/etc/corosync/", "=" + folder + "/");
+
+        Outcome outcome = ClusterOnAFile.of(folder, fenced(2).design(), script).run("""
+                touch corosync.conf; bash change.bash outage
+                live property set maintenance-mode=true; bash change.bash outage""");
+
+        assertThat(calls().lines()).as(outcome.said()).containsOnlyOnce("pcs property set maintenance-mode=");
+        assertThat(outcome.output()).containsOnlyOnce("stays in maintenance mode");
     }
 
     @Test

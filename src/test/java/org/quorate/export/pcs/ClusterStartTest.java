@@ -2,10 +2,8 @@ package org.quorate.export.pcs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
-import org.quorate.export.ExportOptions;
 
 class ClusterStartTest {
 
@@ -18,7 +16,7 @@ class ClusterStartTest {
     }
 
     private static String change(Designs before, Designs after) {
-        return ChangeScript.of(before.design(), after.design(), List.of(), ExportOptions.DEFAULT).text();
+        return ChangeScriptTest.ownPart(before.design(), after.design());
     }
 
     @Test

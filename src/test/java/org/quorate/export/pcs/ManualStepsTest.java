@@ -128,8 +128,10 @@ class ManualStepsTest {
                 + "    - {primitive: vm, agent: \"ocf:heartbeat:VirtualDomain\", meta: {remote-node: elm, remote-addr: 10.0.0.31}}\n";
 
         assertThat(addressSteps(guest, guest.replace("10.0.0.31", "10.0.0.35").replace("10.0.0.12", "10.0.0.15"))).containsExactly(
-                BEFORE + "Add the address 10.0.0.15 to n2, and keep 10.0.0.12 until the script has finished.",
-                BEFORE + "Add the address 10.0.0.35 to elm, and keep 10.0.0.31 until the script has finished.",
+                BEFORE + "Add the address 10.0.0.15 to n2, and keep 10.0.0.12 for now. A node that loses the address in use is fenced.",
+                BEFORE + "Add the address 10.0.0.35 to elm, and keep 10.0.0.31 for now. A node that loses the address in use is fenced.",
+                AFTER + "Before elm gives up 10.0.0.31, restart its VM: pcs resource restart vm. This interrupts its services. "
+                        + "Until then, Pacemaker stays connected to the old address.",
                 AFTER + "Remove the old address 10.0.0.12 from n2.", AFTER + "Remove the old address 10.0.0.31 from elm.");
     }
 
@@ -179,7 +181,7 @@ class ManualStepsTest {
     void theHeaderNumbersTheStepsUnderTwoHeadings() throws UnusableFileException {
         assertThat(script(DESIGN, DESIGN.replace("10.0.0.12", "10.0.0.15")).text()).contains("""
                 # Manual steps before the script:
-                #   1. Add the address 10.0.0.15 to n2, and keep 10.0.0.12 until the script has finished.
+                #   1. Add the address 10.0.0.15 to n2, and keep 10.0.0.12 for now. A node that loses the address in use is fenced.
                 #
                 # Manual steps after the script:
                 #   2. Remove the old address 10.0.0.12 from n2.

@@ -41,7 +41,7 @@ class RegroupingTest {
     }
 
     private static String script(Design before, Design after) {
-        return ChangeScript.of(before, after, List.of(), ExportOptions.DEFAULT).text();
+        return ChangeScriptTest.ownPart(before, after);
     }
 
     private static Design design(String resources) throws UnusableFileException {

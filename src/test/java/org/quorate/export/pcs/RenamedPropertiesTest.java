@@ -90,7 +90,7 @@ class RenamedPropertiesTest {
         Design after = Versioned.to(version, design(designed));
 
         assertThat(changedProperties(before, after)).isEmpty();
-        assertThat(ChangeScript.of(before, after, List.of(), ExportOptions.DEFAULT).text()).doesNotContain("crm_config", "property set");
+        assertThat(ChangeScriptTest.ownPart(before, after)).doesNotContain("crm_config", "property set");
         assertThat(plan(design(designed)).exit()).isZero();
         assertThat(propertiesIn("new.xml")).containsExactlyInAnyOrder(present.split(" "));
     }
@@ -162,6 +162,6 @@ class RenamedPropertiesTest {
         Design before = cluster("3.0.3", "fencing-timeout=90s");
         Design after = Versioned.to("3.0.0", design("stonith-timeout=120s"));
 
-        assertThat(ChangeScript.of(before, after, List.of(), ExportOptions.DEFAULT).text()).contains("property set fencing-timeout=120s\n");
+        assertThat(ChangeScriptTest.ownPart(before, after)).contains("property set fencing-timeout=120s\n");
     }
 }

@@ -96,6 +96,20 @@ class RunnerTest {
     }
 
     @Test
+    void aKeptSettingKeepsItsRule() throws IOException {
+        RunnerFiles.copyPythonTo(folder);
+        String cib = Comparison.withNodes(1).replace("<resources/>", """
+                <resources><primitive id='web' class='lsb' type='web'><meta_attributes id='always'/>%s</primitive></resources>""");
+        Files.writeString(folder.resolve("old.xml"), cib.formatted(
+                "<meta_attributes id='at-night'><rule id='night'/><nvpair name='target-role' value='Stopped'/></meta_attributes>"));
+        Files.writeString(folder.resolve("new.xml"), cib.formatted(""));
+
+        RealTool.require("python3").run(folder, "helper.py", "finish", "old.xml", "new.xml", "salt");
+
+        assertThat(folder.resolve("new.xml")).content().containsSubsequence("at-night", "<rule id=\"night\"", "target-role");
+    }
+
+    @Test
     void neverProducesACibThatPacemakerCorrupts() throws IOException {
         RunnerFiles.copyPythonTo(folder);
         Files.writeString(folder.resolve("old.xml"), Comparison.withNodes(1));

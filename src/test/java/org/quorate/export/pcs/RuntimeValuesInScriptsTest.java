@@ -24,13 +24,6 @@ import org.quorate.cli.Answer;
 /// Scripts keep what agents have written, and do not restore what agents have removed. Real pcs works on the file `live.xml`.
 class RuntimeValuesInScriptsTest {
 
-    private static final String PCS_ON_A_FILE = """
-            set -e
-            pcs() { if [[ $1 == -f ]]; then command pcs "$@"; else command pcs -f live.xml "$@"; fi; }
-            crm_resource() { :; }
-            export -f pcs crm_resource
-            """;
-
     @TempDir
     private Path folder;
 
@@ -102,7 +95,7 @@ class RuntimeValuesInScriptsTest {
         assertThat(guarded(path("paf.yaml"), "cib", "--plan")).contains("pcs resource clear pg-ip pg2");
 
         file("change.bash", Answer.to("diff", cib, path("paf.yaml"), "--format", "pcs", "--clear-operator-settings").out());
-        assertThat(change("build")).contains("! The push removes cli-ban-pg-ip-on-pg2");
+        assertThat(change("build")).containsSubsequence("- constraint cli-ban-pg-ip-on-pg2", "! it was created by");
     }
 
     @Test
@@ -142,9 +135,8 @@ class RuntimeValuesInScriptsTest {
         assertThat(folder.resolve("new.xml")).content().contains("\"970\"").doesNotContain("\"site\"");
     }
 
-    private String change(String command) {
-        RealTool.require("pcs");
-        Outcome outcome = new ScriptRun(folder, PCS_ON_A_FILE + "bash change.bash " + command).run(Map.of());
+    private String change(String command) throws IOException {
+        Outcome outcome = new ClusterOnAFile(folder).run("bash change.bash " + command);
         assertThat(outcome.exit()).as(outcome.said()).isZero();
         return outcome.output();
     }

@@ -12,6 +12,7 @@ import org.quorate.export.ExportOptions;
 import org.quorate.export.change.Differences;
 import org.quorate.export.pcs.ChangeScript;
 import org.quorate.export.pcs.PcsExporter;
+import org.quorate.export.pcs.Runner;
 import org.quorate.export.svg.ClusterPicture;
 import org.quorate.export.svg.ServicesPicture;
 import org.quorate.finding.Severity;
@@ -65,7 +66,8 @@ record BlueprintPreview(DisplayList cluster, DisplayList services, String comman
                 new ClusterPicture(ClusterChoices.INITIAL.withGroupBy(ClusterChoices.GroupBy.SITE), List.of(), Optional.empty());
         return new BlueprintPreview(bySite.draw(after, facts, ExportOptions.DEFAULT).list(),
                 ServicesPicture.WHOLE.draw(after, facts, ExportOptions.DEFAULT.withSelect(added)).list(),
-                adding ? ChangeScript.of(before, after, Differences.between(before, after), ExportOptions.DEFAULT).text()
+                adding ? Runner
+                        .omittedFrom(ChangeScript.of(before, after, Differences.between(before, after), ExportOptions.DEFAULT).text())
                         : new PcsExporter().export(after, ExportOptions.DEFAULT.withStyle("plain")).text(),
                 lines, TaskGroup.added(before.info(), after.info()),
                 (adding ? "Adds " : "Creates ") + Growth.between(before, after) + ".");

@@ -12,6 +12,7 @@ import org.quorate.export.ExportResult;
 import org.quorate.export.ExportResult.Origin;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.ObjectKey.Type;
+import org.quorate.export.pcs.Runner;
 import org.quorate.model.ElementId;
 
 /// Which lines of a change script belong to which difference, and what each does.
@@ -23,7 +24,7 @@ final class ChangeLines {
                     Type.RESOURCE_DEFAULTS, Pattern.compile("^ +(new resource defaults|\\w+_xml rsc_defaults) .*"),
                     Type.OPERATION_DEFAULTS, Pattern.compile("^ +(new resource op defaults|\\w+_xml op_defaults) .*"),
                     Type.COROSYNC, Pattern.compile("^ +pcs (cluster (config|link|node)|quorum) .*"));
-    private static final Pattern COMMAND = Pattern.compile("^ +(new|pcs|new_xml|replace_xml|drop_xml) (?!cluster cib-push ).*");
+    private static final Pattern COMMAND = Pattern.compile("^ +(new|pcs|new_xml|replace_xml|drop_xml) .*");
     private static final Pattern ADDS = Pattern.compile("^ +(new_xml|(new|pcs) (\\S+ ){1,3}?(create|add|add-guest|enable)) .*");
     private static final Pattern REMOVES = Pattern.compile("^ +(drop_xml|(new|pcs) (\\S+ ){1,3}?(remove|delete|disable|remove-guest)) .*");
 
@@ -37,7 +38,8 @@ final class ChangeLines {
 
     /// A script from one design to the other, whose lines lead to the differences that they make or name.
     static ExportResult linked(ExportResult script, Comparison comparison) {
-        List<String> lines = script.text().lines().toList();
+        String commands = Runner.omittedFrom(script.text());
+        List<String> lines = commands.lines().toList();
         List<Origin> origins = new ArrayList<>(script.origins());
         for (ObjectChange change : comparison.changes()) {
             Pattern setting = SETTINGS.get(change.key().type());
@@ -47,7 +49,7 @@ final class ChangeLines {
                 }
             }
         }
-        return new ExportResult(script.text(), script.leftOut(), origins);
+        return new ExportResult(commands, script.leftOut(), origins);
     }
 
     /// The first command, counted from 0: what stands before it is said above the script.

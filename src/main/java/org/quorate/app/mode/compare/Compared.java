@@ -36,7 +36,7 @@ record Compared(FileLines earlier, FileLines later, Comparison comparison, DiffD
         comparison.consequences();
         List<ElementId> changed = comparison.all().stream().flatMap(change -> change.element().stream()).toList();
         boolean needsScript = comparison.needsScript();
-        ExportResult script = needsScript ? comparison.script(Optional.empty()) : NOTHING;
+        ExportResult script = needsScript ? comparison.script() : NOTHING;
         return new Compared(FileLines.of(earlier), FileLines.of(later), comparison,
                 DiffDrawings.of(Scene.of(checker.described(before), comparison.status()),
                         Scene.of(checker.described(after), comparison.status()), changed, new BundledFonts()),

@@ -48,6 +48,7 @@ import org.quorate.compose.table.TableEdit;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.change.Differences;
 import org.quorate.export.pcs.ChangeScript;
+import org.quorate.export.pcs.Runner;
 import org.quorate.finding.Finding;
 import org.quorate.model.Design;
 import org.quorate.model.edit.Edit;
@@ -279,13 +280,14 @@ final class FencingDialog extends VBox {
     private void showCommands() {
         Design before = setup().design();
         Design after = setup().result().design();
-        TextArea text = new TextArea(ChangeScript.of(before, after, Differences.between(before, after), ExportOptions.DEFAULT).text());
+        String script = ChangeScript.of(before, after, Differences.between(before, after), ExportOptions.DEFAULT).text();
+        TextArea text = new TextArea(Runner.omittedFrom(script));
         text.setId("fencing-script");
         text.setEditable(false);
         text.getStyleClass().add("mono");
         text.setPrefSize(880, 440);
         if (dialogs.choose("pcs commands for this change", text, List.of(COPY, "Close")).equals(COPY)) {
-            Copied.text(text.getText());
+            Copied.text(script);
         }
     }
 

@@ -87,12 +87,6 @@ public final class ScriptText {
         }
     }
 
-    /// Adds a list item that is linked to elements.
-    public void item(String sentence, List<ElementId> elements) {
-        comment("  - " + sentence);
-        from(lines.size(), elements);
-    }
-
     public void inside(List<String> commands) {
         commands.forEach(line -> line(INDENTATION + line));
     }

@@ -32,6 +32,11 @@ public record Secrets(Map<String, String> variables) {
         return new Secrets(variables);
     }
 
+    /// Whether a text names any secret.
+    public static boolean hasPlaceholder(String text) {
+        return PLACEHOLDER.matcher(text).find();
+    }
+
     public List<String> names() {
         return List.copyOf(variables.values());
     }

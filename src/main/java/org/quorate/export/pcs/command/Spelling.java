@@ -25,8 +25,9 @@ public record Spelling(String pcs, String insert, String heading, boolean escape
             Set.of("op", "meta", "options", "rule", "set", "setoptions", "container", "network", "port-map", "storage-map",
                     "transport", "link", "compression", "crypto", "totem", "quorum", "model", "heuristics");
 
-    public static Spelling plain(Secrets secrets, PcsVersion version) {
-        return new Spelling("new", "new_xml %s %s", "# %s", true, secrets, version);
+    /// For a change script. It differs from [#guarded] in printing no headings while it runs.
+    public static Spelling change(Secrets secrets, PcsVersion version) {
+        return new Spelling("new", "new_xml %s %s", "# %s", false, secrets, version);
     }
 
     /// For a script that people read and copy from: each command is a complete call of pcs.

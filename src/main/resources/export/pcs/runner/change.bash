@@ -1,0 +1,143 @@
+## Change scripts. Each call runs one function. build leaves its result for push in the caller's folder, START_DIR.
+
+is_change() {
+    [[ $BUILD == change ]]
+}
+
+has_function() {
+    local each
+    for each in "${FUNCTIONS[@]}"; do
+        if [[ $each == "$1" ]]; then return 0; fi
+    done
+    return 1
+}
+
+# untouched OPTION VALUE...: stops if an option in corosync.conf has neither the old nor the new design's value.
+untouched() {
+    if [[ -n ${OVERWRITE-} ]]; then return; fi
+    printf '%s\n' "${@:2}" >expected
+    if sed -n "s/^\s*$1:\s*//p" "$COROSYNC_CONF" | grep -vxFf expected >output; then
+        stop "$1 has the unexpected value $(<output). OVERWRITE=yes replaces it."
+    fi
+}
+
+# if_stopped MESSAGE: precedes commands of the script that change the cluster.
+if_stopped() {
+    CHANGED=$1
+}
+
+# Succeeds if an operator has put the cluster into maintenance mode.
+is_in_maintenance() {
+    capture crm_attribute --type crm_config --name maintenance-mode --query --quiet &&
+        grep -qixE 'true|on|yes|y|1' output
+}
+
+# Succeeds if a CIB has the rule that keeps new cluster nodes empty.
+has_joining_rule() {
+    grep -q 'id="joining-nodes"' "$1"
+}
+
+# Pushes what new cluster nodes need before they join, unless an earlier call has done that.
+# shellcheck disable=SC2034  # on_exit reads CHANGED
+prepare_for_joining() {
+    read_present
+    if has_joining_rule before.xml; then return; fi
+    must helper start-change before.xml new.xml
+    run_commands for_joining
+    complete_copy
+    CHANGED='Stopped while the fencing of the new nodes was being configured. Run join again.'
+    push_stage new.xml
+    wait_until_stable 'the fencing of the new nodes is configured.'
+}
+
+build_checksum() {
+    declare -f configuration | cksum
+}
+
+# The file "built" has the checksum of the commands, followed by the interruptions that the plan has shown.
+# shellcheck disable=SC2034  # other parts of the runner read OFFLINE and ADVICE
+build_change() {
+    rm -f "$START_DIR/built"
+    if [[ -n ${1-} ]]; then
+        OFFLINE=$(cd "$START_DIR" && realpath -e -- "$1") || stop "Specify a CIB file, or none to read the cluster."
+    fi
+    read_present
+    must helper start-change before.xml new.xml
+    ADVICE="If the cluster differs from the old design, create the script again from the cluster's files."
+    run_commands configuration
+    ADVICE=''
+    complete_copy
+    if ! capture helper verify new.xml; then say "$(<output) Read these errors before the push." >&2; fi
+    show_plan
+    if ! has_status; then
+        say "Cannot predict Pacemaker's actions or detect unmanaged resources: this CIB has no status section."
+        say "Build without a file, or from what 'pcs cluster cib' prints on the running cluster."
+    fi
+    find_watched
+    cp before.xml new.xml build.log "$START_DIR"
+    { build_checksum && cat approved; } >"$START_DIR/built"
+    say 'new.xml is ready; the cluster is unchanged.'
+}
+
+push_change() {
+    if [[ ! -e $START_DIR/built || $(head -n 1 "$START_DIR/built") != "$(build_checksum)" ]]; then
+        stop "Not pushed: run this script's build first."
+    fi
+    cp "$START_DIR/before.xml" "$START_DIR/new.xml" .
+    tail -n +2 "$START_DIR/built" >approved
+    if has_function join && ! has_joining_rule before.xml; then
+        stop 'Not pushed: run join first, then build again.'
+    fi
+    require_same_plan
+    read_status state-before.xml
+    find_leaving
+    find_watched
+    check_before_changes
+    push
+    rm "$START_DIR/built"
+    verify_cluster
+    show_way_back
+}
+
+# back_change FILE: restores a saved configuration, apart from what agents write.
+# shellcheck disable=SC2034  # other parts of the runner read BACK
+back_change() {
+    BACK=$(cd "$START_DIR" && realpath -e -- "${1-}" 2>/dev/null) || stop 'Specify the file that push has saved.'
+    build
+    show_plan
+    find_watched
+    apply
+}
+
+# A function that precedes the push stops if build would later stop for a missing secret.
+require_secrets_for() {
+    local each name
+    for each in "${FUNCTIONS[@]}"; do
+        if [[ $each == push ]]; then return; fi
+        if [[ $each == "$1" ]]; then break; fi
+    done
+    if [[ $1 != build && $1 != join && -t 0 && -t 2 ]]; then return; fi
+    for name in "${SECRETS[@]}"; do read_secret "$name"; done
+    stop_if_missing
+}
+
+# shellcheck disable=SC2034  # other parts of the runner read the options and the advice
+run_function() {
+    if ! has_function "${1-}"; then
+        sed -n '/^$/q; /^#  /p' "$0"
+        exit 2
+    fi
+    APPROVAL=all PHASES=(configure) NODES=() FORCED=() START_DIR=$PWD CONFIRMED=,${CONFIRM_WATCHDOG-}
+    if [[ $CONFIRMED == ,yes ]]; then ALL_CONFIRMED=yes; fi
+    TO_REPLAN='Run build again' TO_FINISH="create the script again from the cluster's files"
+    TO_CHECK="'pcs config'" TO_VERIFY="'pcs status'" TO_CONFIRM=CONFIRM_WATCHDOG
+    enter_work_folder "${TMPDIR:-/tmp}"
+    FORMER=$START_DIR/former-$(date +%Y%m%dT%H%M%S)-${RUN_DIR##*-}.xml
+    touch build.log approved
+    printf '%s\n' "${HIDDEN[@]}" >hidden
+    require_secrets_for "$1"
+    case $1 in
+        build | push | back) "$1_change" "${@:2}" ;;
+        *) "$1" ;;
+    esac
+}

@@ -1,0 +1,161 @@
+package org.quorate.export.pcs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.Designs;
+import org.quorate.RealTool.Outcome;
+import org.quorate.diff.Comparison;
+import org.quorate.diff.Hazards;
+import org.quorate.export.ExportOptions;
+import org.quorate.finding.LeftOut;
+import org.quorate.model.Design;
+import org.quorate.rules.Checker;
+import org.quorate.rules.Rules;
+
+/// The order in which remote and guest nodes are added, readdressed, renamed and removed. `YearOfChangesTest` proves it on a cluster.
+class RemoteNodeLifeTest {
+
+    @TempDir
+    private Path folder;
+
+    private static Designs cluster() {
+        return Designs.cluster().named("lab").nodes(2).fence("f1", "fence_xvm").resource("web", "ocf:pacemaker:Dummy");
+    }
+
+    private static Designs withRemote(String name, String address) {
+        return cluster().resource(name, "ocf:pacemaker:remote").param(name, "server", address);
+    }
+
+    private static Designs withVm() {
+        return cluster().resource("vm", "ocf:heartbeat:VirtualDomain").param("vm", "config", "/etc/vm.xml");
+    }
+
+    private static Designs withGuest(String name, String address) {
+        return withVm().meta("vm", "remote-node", name).meta("vm", "remote-addr", address);
+    }
+
+    private static List<String> steps(Designs before, Designs after) {
+        return ChangeScript.of(before.design(), after.design(), List.of(), ExportOptions.DEFAULT).leftOut().stream().map(LeftOut::message)
+                .toList();
+    }
+
+    private static void assertSteps(Designs before, Designs after, String... patterns) {
+        assertThat(steps(before, after)).zipSatisfy(List.of(patterns), (step, pattern) -> assertThat(step).containsPattern(pattern));
+    }
+
+    @Test
+    void aNewNodeGetsItsKeyFirst() {
+        assertSteps(cluster(), withRemote("far", "10.0.0.31"), "^Before.*On far.*authkey.*push first checks");
+        assertSteps(withVm(), withGuest("inner", "10.0.0.51"), "^Before.*On inner.*restarts the VM. push first checks");
+        assertSteps(cluster(), withGuest("inner", "10.0.0.51"), "^Before.*On inner.*push cannot check");
+    }
+
+    @Test
+    void theOldAddressStaysUntilTheConnectionHasMoved() {
+        assertSteps(withRemote("far", "10.0.0.31"), withRemote("far", "10.0.0.32"), "^Before.*Add the address 10.0.0.32.*keep 10.0.0.31",
+                "^After.*Remove the old address 10.0.0.31");
+        assertSteps(withGuest("inner", "10.0.0.51"), withGuest("inner", "10.0.0.52"), "^Before.*Add the address 10.0.0.52",
+                "^After.*pcs resource restart vm", "^After.*Remove the old address 10.0.0.51");
+    }
+
+    @Test
+    void theDaemonChangesItsPortWhileItIsDisconnected() {
+        assertSteps(withRemote("far", "10.0.0.31"), withRemote("far", "10.0.0.31").param("far", "port", "3122"),
+                "^Before.*PCMK_remote_port=3122", "^Before.*pcs resource disable far", "^Before.*restart pacemaker_remote",
+                "^After.*pcs resource enable far");
+        assertSteps(withGuest("inner", "10.0.0.51"), withGuest("inner", "10.0.0.51").meta("vm", "remote-port", "3122"),
+                "^Before.*PCMK_remote_port=3122", "^Before.*pcs resource disable vm", "^After.*pcs resource enable vm");
+    }
+
+    @Test
+    void onlyADaemonThatIsNoLongerUsedLosesItsKey() {
+        assertSteps(withRemote("far", "10.0.0.31"), cluster(), "^After.*far.*stop and disable pacemaker_remote, and delete");
+        assertSteps(withGuest("inner", "10.0.0.51"), withVm(), "^After.*inner.*stop and disable pacemaker_remote, and delete");
+        assertSteps(withRemote("far", "10.0.0.31"), withRemote("near", "10.0.0.31"));
+        assertSteps(withGuest("inner", "10.0.0.51"), withGuest("within", "10.0.0.51"));
+        assertSteps(withRemote("far", "10.0.0.31"), withRemote("near", "near.lab"), "^Before.*On near",
+                "^After.*Skip this step if that machine is now near");
+    }
+
+    @Test
+    void aRemoteNodeBecomesAClusterNodeOnlyInTwoChanges() {
+        assertThat(Hazards.of(withRemote("far", "10.0.0.31").design(), cluster().node("far").design(), List.of()))
+                .anySatisfy(hazard -> assertThat(hazard.instead()).startsWith("Make two changes"));
+    }
+
+    private static String warning(Designs before, Designs after) {
+        Design old = before.location("web", "inner", "INFINITY").design();
+        Design now = after.location("web", "inner", "INFINITY").design();
+        return String.join(" ", Comparison.of(old, now, Optional.empty(), new Checker(Rules.standard())).interruptions());
+    }
+
+    @Test
+    void servicesThatStopWhileTheirNodeIsDisconnectedAreAnnounced() {
+        Designs remote = withVm().resource("inner", "ocf:pacemaker:remote").param("inner", "server", "10.0.0.51");
+
+        assertThat(warning(withGuest("inner", "10.0.0.51"), remote)).contains("web");
+        assertThat(warning(withRemote("inner", "10.0.0.31"), withRemote("inner", "10.0.0.31").param("inner", "port", "3122")))
+                .contains("web");
+        assertThat(warning(withRemote("inner", "10.0.0.31"), withRemote("inner", "10.0.0.32"))).doesNotContain("web");
+    }
+
+    private ClusterOnAFile changing(Designs before, Designs after) throws IOException {
+        return ClusterOnAFile.of(folder, before.design(),
+                ChangeScript.of(before.design(), after.design(), List.of(), ExportOptions.DEFAULT).text());
+    }
+
+    /// The standby node keeps the history of the connection, and Pacemaker would fence a node that has only such a history.
+    @Test
+    void aRemovedNodeLosesItsEntryItsHistoryAndThenItsState() throws IOException {
+        ClusterOnAFile cluster = changing(withRemote("far", "10.0.0.31"), cluster());
+
+        Outcome outcome = cluster.run("""
+                set -e
+                started; live node standby node2
+                cibadmin --create -o nodes --xml-text '<node id="far" uname="far" type="remote"/>'; live node standby far
+                bash change.bash build; bash change.bash push""");
+
+        assertThat(outcome.exit()).as(outcome.said()).isZero();
+        assertThat(cluster.calls()).containsSubsequence("cib-push leaving.xml", "cib-push new.xml", "--refresh --resource far",
+                "crm_node --force --remove far");
+        assertThat(cluster.cib()).doesNotContain("<node id=\"far\"").containsOnlyOnce("name=\"standby\"");
+        assertThat(outcome.output()).contains("delete /etc/pacemaker/authkey");
+    }
+
+    @Test
+    void aNodeWhoseConnectionHasNotClosedKeepsItsState() throws IOException {
+        ClusterOnAFile cluster = changing(withGuest("inner", "10.0.0.51"), withVm());
+
+        Outcome outcome = cluster.run("started; bash change.bash build; FROZEN=yes bash change.bash push");
+
+        assertThat(outcome.error()).contains("the status still lists inner");
+        assertThat(cluster.calls()).doesNotContain("crm_node");
+    }
+
+    @Test
+    void aGuestNodeIsDisconnectedBeforeItsDaemonGetsAnotherName() throws IOException {
+        ClusterOnAFile cluster = changing(withGuest("inner", "10.0.0.51"), withGuest("within", "10.0.0.51"));
+
+        Outcome outcome = cluster.run("started; bash change.bash build; SKIP_REMOTE_CHECK=yes FROZEN=yes bash change.bash push");
+
+        assertThat(outcome.error()).contains("Not removed, because still running: inner");
+        assertThat(cluster.cib()).contains("<primitive id=\"vm\"").doesNotContain("remote-node", "within");
+    }
+
+    @Test
+    void aGuestNodeCanBecomeARemoteNode() throws IOException {
+        Designs after = withVm().resource("inner", "ocf:pacemaker:remote").param("inner", "server", "10.0.0.51");
+
+        Outcome outcome = changing(withGuest("inner", "10.0.0.51"), after).run("bash change.bash build live.xml");
+
+        assertThat(outcome.exit()).as(outcome.said()).isZero();
+        assertThat(Files.readString(folder.resolve("new.xml"))).contains("type=\"remote\"").doesNotContain("remote-node");
+    }
+}

@@ -1,0 +1,67 @@
+# Stand-ins for the commands that need a running cluster. The cluster is live.xml, and crm_simulate carries out its
+# transitions. The file "calls" lists the commands that would reach daemons or other hosts.
+#   FROZEN=yes     Pacemaker does nothing
+#   UNSTABLE=yes   the wait after a push fails
+#   FENCED=NODE    the status after a push reports that the node was fenced
+export CIB_file=$PWD/live.xml CALLS=$PWD/calls TOOLS=$PATH
+
+stand_in() {
+    { printf '%s\n' '#!/bin/bash' 'PATH=$TOOLS' && cat; } >"bin/$1"
+    chmod +x "bin/$1"
+}
+
+mkdir -p bin
+touch calls
+ln -sf /usr/bin/python3 bin/python3
+
+stand_in pcs <<'END'
+case "$1 $2" in
+    -f*) exec pcs "$@" ;;
+    'cluster cib') exec cp "$CIB_file" "$3" ;;
+esac
+echo "pcs $*" >>"$CALLS"
+if [[ $2 == cib-push ]]; then exec pcs -f "$CIB_file" "$@"; fi
+END
+
+# crm_simulate records a remote or guest node as a cluster node.
+stand_in settle <<'END'
+crm_simulate -x "$CIB_file" "$@" -S -O "$CIB_file" >/dev/null
+sed -Ei '/<node id="([a-z]+)" uname="\1"\/>/d
+    s/<node_state id="([a-z]+)" uname="\1">/<node_state remote_node="true" id="\1" uname="\1" in_ccm="true">/' "$CIB_file"
+END
+
+stand_in crm_resource <<'END'
+if [[ $1 == --refresh ]]; then
+    echo "crm_resource $*" >>"$CALLS"
+    [[ -n ${FROZEN-} ]] || cibadmin --delete-all --force --xpath "//lrm_resource[@id='$3']"
+elif [[ $1 != --wait ]]; then
+    exec crm_resource "$@"
+elif [[ -n ${UNSTABLE-} ]] && grep -q 'cib-push new.xml' "$CALLS"; then
+    exit 1
+elif [[ -z ${FROZEN-} ]]; then
+    "${0%/*}/settle"
+fi
+END
+
+stand_in crm_node <<'END'
+echo "crm_node $*" >>"$CALLS"
+END
+
+stand_in crm_mon <<'END'
+event=''
+if [[ -n ${FENCED-} ]] && grep -q cib-push "$CALLS"; then
+    event="<fence_event target='$FENCED' action='reboot' status='success' completed='now'/>"
+fi
+crm_mon "$@" | sed "s|</pacemaker-result>|$event&|"
+END
+
+PATH=$PWD/bin:$PATH
+
+# live ARGUMENT...: changes the cluster manually.
+live() { pcs -f live.xml "$@"; }
+
+# started [NODE]...: starts the cluster on the given nodes, or on node1 and node2.
+started() {
+    (($#)) || set -- node1 node2
+    settle --quorum=1 "${@/#/--node-up=}"
+}
