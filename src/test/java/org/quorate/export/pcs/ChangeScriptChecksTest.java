@@ -65,7 +65,7 @@ class ChangeScriptChecksTest {
     /// Reserves a port on which nothing listens.
     private static Socket silent() throws IOException {
         Socket socket = new Socket();
-        socket.bind(new InetSocketAddress(LOOPBACK, 0));
+        socket.bind(new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), 0));
         return socket;
     }
 
