@@ -1,6 +1,7 @@
 package org.quorate.simulate.schedule;
 
 import org.quorate.analysis.LongWork;
+import org.quorate.simulate.work.WorkCounter;
 
 /// Decides where everything runs.
 ///
@@ -20,6 +21,7 @@ public final class Scheduler {
     }
 
     static Assignment run(Work work) {
+        WorkCounter.SCHEDULER_RUNS.count();
         LongWork.checkpoint();
         new Preparation(work).prepare();
         new Assigner(work).assignAll();

@@ -68,6 +68,7 @@ import org.quorate.simulate.whatif.state.Warning;
 import org.quorate.simulate.whatif.timeline.FencingSteps;
 import org.quorate.simulate.whatif.timeline.Timeline;
 import org.quorate.simulate.whatif.timeline.When;
+import org.quorate.simulate.work.WorkCounter;
 
 /// What happens to a cluster, event after event, beginning with all of it up and everything running, or with how it stands now. Safe for several threads.
 ///
@@ -322,6 +323,7 @@ public final class WhatIf implements Baseline {
 
     /// What follows when some events happen at one instant. The prediction is repeated with each failure that its recovery causes.
     public Outcome next(ClusterCondition before, List<Event> events) {
+        WorkCounter.PREDICTIONS.count();
         List<Event> all = new ArrayList<>(events);
         List<TimedOut> timeouts = new ArrayList<>();
         Outcome real = follow(before, events, List.of());

@@ -26,6 +26,7 @@ import org.quorate.simulate.whatif.outage.Upkeep;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.simulate.whatif.state.Situation;
 import org.quorate.simulate.whatif.state.Warning;
+import org.quorate.simulate.work.WorkCounter;
 
 /// Decides which partition continues, which nodes it must fence, and whether it can.
 public final class FencingStage {
@@ -59,6 +60,7 @@ public final class FencingStage {
     }
 
     public FencingPlan after(Failures failures, Membership membership) {
+        WorkCounter.FENCING_PLANS.count();
         ClusterCondition before = failures.condition();
         Outage outage = failures.outage();
         BitSet up = membership.up();
