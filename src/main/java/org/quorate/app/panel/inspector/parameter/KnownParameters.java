@@ -194,7 +194,7 @@ public final class KnownParameters implements WideEditor<List<NvSet>> {
 
     private Parameter describe(String name) {
         return known().stream().filter(parameter -> parameter.name().equals(name)).findFirst().orElseGet(() -> new Parameter(name, ParameterType.STRING,
-                List.of(), Optional.empty(), false, false, false, Optional.empty(), Releases.ALL, ""));
+                List.of(), Optional.empty(), false, false, false, false, Optional.empty(), Releases.ALL, ""));
     }
 
     /// what all of the owners can have
