@@ -4,7 +4,12 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Copies of records with one component changed, for callers that know the component by name alone, or take any record.
 public final class Components {
@@ -47,6 +52,21 @@ public final class Components {
             changed |= !values[i].equals(before);
         }
         return changed ? construct(record, components, values) : record;
+    }
+
+    /// Whether a value passes a test, or any value inside its records, collections, maps and optionals does. Ids are left out.
+    public static boolean contains(Object value, Predicate<Object> test) {
+        if (value instanceof ElementId) {
+            return false;
+        }
+        Stream<?> inner = switch (value) {
+            case Record record -> Arrays.stream(OF_TYPE.get(record.getClass())).map(component -> get(record, component));
+            case Collection<?> collection -> collection.stream();
+            case Map<?, ?> map -> Stream.of(map.keySet(), map.values());
+            case Optional<?> optional -> optional.stream();
+            default -> Stream.empty();
+        };
+        return test.test(value) || inner.anyMatch(each -> contains(each, test));
     }
 
     /// @throws IllegalArgumentException if the record has no such component

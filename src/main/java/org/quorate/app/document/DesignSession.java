@@ -35,6 +35,7 @@ public final class DesignSession {
     private final List<DesignListener> listeners = new CopyOnWriteArrayList<>();
     private final List<Runnable> savedListeners = new CopyOnWriteArrayList<>();
     private final Map<Design, Design> amendments = new IdentityHashMap<>();
+    private final RecentFacts recent = new RecentFacts();
     private UnaryOperator<Edit> consequences = UnaryOperator.identity();
     private Function<Design, Map<String, String>> ownAgents = _ -> Map.of();
     private Consumer<String> sayAssumed = _ -> { };
@@ -54,7 +55,7 @@ public final class DesignSession {
         read = opened;
         this.history = new History(opened);
         this.clock = clock;
-        this.meaning = new Meaning(opened, Facts.of(opened.topology()));
+        this.meaning = new Meaning(opened, recent.of(opened.topology(), opened.topology().ownAgents(), Optional.empty()));
     }
 
     public Design design() {
@@ -66,9 +67,7 @@ public final class DesignSession {
         Optional<Observed> seen = chosenStatus();
         boolean isSeenSo = meaning.facts().observed().equals(seen);
         if (!meaning.holdsFor(design()) || !isSeenSo) {
-            Map<String, String> agents = ownAgents.apply(design());
-            boolean isSame = meaning.design().topology() == design().topology() && isSeenSo && meaning.ownAgents().equals(agents);
-            meaning = new Meaning(design(), isSame ? meaning.facts() : Facts.of(design().topology().withOwnAgents(agents), seen));
+            meaning = new Meaning(design(), recent.of(design().topology(), ownAgents.apply(design()), seen));
         }
         return meaning;
     }
@@ -82,7 +81,7 @@ public final class DesignSession {
     public void refreshAgents() {
         Map<String, String> agents = ownAgents.apply(design());
         if (!meaning().ownAgents().equals(agents)) {
-            meaning = new Meaning(design(), Facts.of(design().topology().withOwnAgents(agents), chosenStatus()));
+            meaning = new Meaning(design(), recent.of(design().topology(), agents, chosenStatus()));
             revision++;
             tell(design());
         }
@@ -183,6 +182,7 @@ public final class DesignSession {
             startsFresh = false;
             read = opened;
             amendments.clear();
+            recent.clear();
             history = new History(opened, saved.orElse(Design.EMPTY));
             savedKnown = saved.isPresent();
             return true;

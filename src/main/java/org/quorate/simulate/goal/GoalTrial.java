@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.Predictions;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.UnclearEventException;
@@ -46,8 +47,13 @@ public record GoalTrial(String service, List<String> preparation, String conditi
     }
 
     public List<Outcome> outcomes(WhatIf whatIf) {
+        return Predictions.withPresentNames(whatIf).play(instants(whatIf));
+    }
+
+    /// Returns the events of each step.
+    public List<List<Event>> instants(WhatIf whatIf) {
         try {
-            return whatIf.play(steps().isEmpty() ? List.of(List.of()) : whatIf.words().instants(steps()));
+            return steps().isEmpty() ? List.of(List.of()) : whatIf.words().instants(steps());
         } catch (UnclearEventException otherDesign) {
             throw new IllegalArgumentException("The trial belongs to another design.", otherDesign);
         }

@@ -20,7 +20,7 @@ public record ScenarioVerdict(Scenario scenario, GoalVerdict verdict, List<Strin
     public static ScenarioVerdict of(WhatIf whatIf, Scenario scenario, List<Settings.Waiver> waivers) {
         List<ScenarioRun.Check> open;
         try {
-            open = ScenarioRun.of(whatIf, scenario).checks().stream().filter(check -> !check.isMet()).toList();
+            open = ScenarioRun.check(whatIf, scenario).stream().filter(check -> !check.isMet()).toList();
         } catch (UnclearEventException unclear) {
             return missed(scenario, List.of(String.valueOf(unclear.getMessage())), waivers);
         }

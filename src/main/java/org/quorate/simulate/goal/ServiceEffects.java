@@ -14,6 +14,7 @@ import org.quorate.model.Primitive;
 import org.quorate.simulate.sweep.EffectReader;
 import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.Predictions;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.impact.ImpactStage;
@@ -90,9 +91,10 @@ public final class ServiceEffects {
 
     /// Simulates a failure, and the return if it has one.
     public Map<String, ServiceEffect> of(ClusterCondition state, GoalFailure failure) {
-        Outcome first = whatIf.next(state, failure.events());
+        Predictions predictions = Predictions.of(whatIf);
+        Outcome first = predictions.next(state, failure.events());
         return failure.returns().isEmpty() ? of(first)
-                : after(List.of(first, whatIf.next(first.after(), List.copyOf(failure.returns().keySet()))));
+                : after(List.of(first, predictions.next(first.after(), List.copyOf(failure.returns().keySet()))));
     }
 
     public static boolean endsWithReturn(List<Outcome> steps) {

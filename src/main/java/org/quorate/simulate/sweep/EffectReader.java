@@ -15,6 +15,7 @@ import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.sweep.ServiceEffect.State;
 import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.Predictions;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.impact.ActiveMembers;
@@ -130,7 +131,7 @@ public final class EffectReader {
     private Predicate<Services.Unit> affectedByLoss(List<String> nodes, Outcome outcome) {
         List<Event> losses = nodes.stream().flatMap(name -> facts.nodes().find(name).stream())
                 .<Event>map(node -> new Event.Fail(Part.of(node.machine().orElse(node.element())))).toList();
-        Set<String> affected = ServiceImpact.of(whatIf, whatIf.next(outcome.after(), losses)).results().stream()
+        Set<String> affected = ServiceImpact.of(whatIf, Predictions.of(whatIf).next(outcome.after(), losses)).results().stream()
                 .filter(result -> result.state() != ServiceResult.State.UNAFFECTED && result.state() != ServiceResult.State.IDLE)
                 .map(ServiceResult::name).collect(Collectors.toSet());
         return unit -> affected.contains(unit.name());

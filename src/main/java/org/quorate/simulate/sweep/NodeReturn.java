@@ -8,6 +8,7 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.Predictions;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.placement.Fate;
@@ -35,7 +36,7 @@ public record NodeReturn(String node, List<String> interrupted) {
         Part part = Part.of(node.machine().orElse(node.element()));
         List<Event> repair = Stream.of(part, node.isClusterNode() ? part : Part.of(node.element())).distinct().<Event>map(Event.Return::new)
                 .toList();
-        Outcome back = whatIf.play(List.of(List.of(new Event.Fail(part)), repair)).getLast();
+        Outcome back = Predictions.of(whatIf).play(List.of(List.of(new Event.Fail(part)), repair)).getLast();
         return new NodeReturn(node.name(),
                 back.fates().stream().filter(fate -> fate.from().isPresent() && INTERRUPTING.contains(fate.turn()))
                         .filter(fate -> facts.topology().named(Primitive.class, fate.resource()).filter(Primitive::isFenceDevice).isEmpty())

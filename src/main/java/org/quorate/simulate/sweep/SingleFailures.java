@@ -15,6 +15,7 @@ import org.quorate.analysis.LongWork;
 import org.quorate.analysis.Node;
 import org.quorate.simulate.sweep.SweepResult.Failure;
 import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.Predictions;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
@@ -33,7 +34,12 @@ public final class SingleFailures {
             Map<String, Integer> demand, RecoveryTimes times, boolean isShareable) {
     }
 
+    /// The first failure with each outcome. Threads race for that, but a later search must ask for the same kept predictions.
+    private record Representatives(Map<EquivalentFailures.OutcomeKey, List<Event>> byKey) {
+    }
+
     private final WhatIf whatIf;
+    private final Representatives representatives;
     private final List<Services.Unit> units;
     private final Map<String, Integer> positions = new LinkedHashMap<>();
     private final EffectReader reader;
@@ -48,6 +54,7 @@ public final class SingleFailures {
         ActiveMembers running = ActiveMembers.in(whatIf.running());
         units = Services.of(whatIf.facts()).units().stream().filter(unit -> unit.members().stream().anyMatch(running::runs)).toList();
         units.forEach(unit -> positions.putIfAbsent(unit.name(), positions.size()));
+        representatives = Predictions.of(whatIf).keep(Representatives.class, () -> new Representatives(new ConcurrentHashMap<>()));
         reader = new EffectReader(whatIf);
         capacity = new SpareCapacity(whatIf.facts(), units.stream().map(Services.Unit::resource).toList());
         equivalents = new EquivalentFailures(whatIf);
@@ -103,7 +110,7 @@ public final class SingleFailures {
     Failure simulate(List<Event> events, FencingPlan plan) {
         Footprint footprint = equivalents.footprint(plan);
         Lazy<Simulation> own = new Lazy<>(() -> simulation(events, plan, footprint));
-        Simulation simulation = equivalents.outcomeKey(plan).map(key -> shared.computeIfAbsent(key, _ -> own).get())
+        Simulation simulation = equivalents.outcomeKey(plan).map(key -> shared(key, events, own))
                 .filter(Simulation::isShareable).orElseGet(own);
         Map<String, ServiceEffect> effects = new HashMap<>();
         if (!equivalents.isUneventful(plan)) {
@@ -114,8 +121,16 @@ public final class SingleFailures {
                 capacity.of(survivors(plan), lost, simulation.demand()), Optional.of(simulation.times()), effects);
     }
 
+    private Simulation shared(EquivalentFailures.OutcomeKey key, List<Event> events, Lazy<Simulation> own) {
+        return shared.computeIfAbsent(key, _ -> new Lazy<>(() -> {
+            List<Event> first = representatives.byKey().computeIfAbsent(key, _ -> events);
+            boolean isOther = !first.equals(events) && equivalents.outcomeKey(plan(first)).equals(Optional.of(key));
+            return isOther ? simulation(first, plan(first), equivalents.footprint(plan(first))) : own.get();
+        })).get();
+    }
+
     private Simulation simulation(List<Event> events, FencingPlan plan, Footprint footprint) {
-        Outcome outcome = whatIf.next(whatIf.running(), events);
+        Outcome outcome = Predictions.of(whatIf).next(whatIf.running(), events);
         ServiceImpact impact = ServiceImpact.of(whatIf, outcome);
         List<String> lost = new ArrayList<>();
         Map<String, String> unavailable = new LinkedHashMap<>();

@@ -57,6 +57,11 @@ public record Outcome(List<Event> events, List<Death> dead, List<PartitionOutcom
         downtimes = Map.copyOf(downtimes);
     }
 
+    Outcome withUnavailable(List<Unavailable> instances) {
+        return new Outcome(events, dead, partitions, fenced, fates, warnings, timeline, downtimes, isTimePartial, engine, loopsEstimated,
+                after, decision, actions, instances);
+    }
+
     /// The engine's name for people, with what of the answer is not that engine's.
     public String placedBy() {
         return loopsEstimated ? engine + " (ordering loops estimated by Quorate)" : engine;

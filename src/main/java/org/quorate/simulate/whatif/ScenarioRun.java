@@ -47,17 +47,27 @@ public record ScenarioRun(Scenario scenario, List<Outcome> outcomes, List<Check>
         return new ScenarioRun(scenario, outcomes, checks(scenario.expected(), new Places(whatIf.resources(), outcomes.getLast()), outcomes.getLast()));
     }
 
+    /// Returns only the checks, for which kept outcomes are enough.
+    public static List<Check> check(WhatIf whatIf, Scenario scenario) throws UnclearEventException {
+        Outcome last = Predictions.of(whatIf).play(instants(whatIf, scenario.steps())).getLast();
+        return checks(scenario.expected(), new Places(whatIf.resources(), last), last);
+    }
+
     /// Plays steps one after the other, from the whole cluster running on.
     ///
     /// @param steps each with the words of the events of one instant
     /// @return one outcome a step
     /// @throws UnclearEventException if some words name no event, or there is no step
     public static List<Outcome> play(WhatIf whatIf, List<List<String>> steps) throws UnclearEventException {
+        return whatIf.play(instants(whatIf, steps));
+    }
+
+    private static List<List<Event>> instants(WhatIf whatIf, List<List<String>> steps) throws UnclearEventException {
         List<List<Event>> instants = whatIf.words().instants(steps);
         if (instants.isEmpty()) {
             throw new UnclearEventException("The scenario has no events. Add at least one step.");
         }
-        return whatIf.play(instants);
+        return instants;
     }
 
     private static List<Check> checks(Scenario.Expectation expected, Places places, Outcome outcome) {

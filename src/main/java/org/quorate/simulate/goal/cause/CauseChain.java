@@ -5,6 +5,8 @@ import java.util.Optional;
 import org.quorate.model.ElementId;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalTrial;
+import org.quorate.simulate.goal.Requirement;
+import org.quorate.simulate.whatif.Predictions;
 import org.quorate.simulate.whatif.WhatIf;
 
 /// Explains the result of a trial, from the service to the failed part.
@@ -51,10 +53,22 @@ public record CauseChain(List<Link> links, Root root, String clause, String summ
 
     /// Simulates the trial again. For a miss, prefer [#of(WhatIf, GoalMiss)], which knows whether time or instances are lacking.
     public static CauseChain of(WhatIf whatIf, GoalTrial trial) {
-        return DecisiveStep.of(whatIf, trial, Optional.empty(), trial.outcomes(whatIf)).trace();
+        return of(whatIf, trial, Optional.empty());
     }
 
     public static CauseChain of(WhatIf whatIf, GoalMiss miss) {
-        return DecisiveStep.of(whatIf, miss.trial(), Optional.of(miss.requirement()), miss.trial().outcomes(whatIf)).trace();
+        return of(whatIf, miss.trial(), Optional.of(miss.requirement()));
+    }
+
+    private static CauseChain of(WhatIf whatIf, GoalTrial trial, Optional<Requirement> requirement) {
+        Predictions kept = Predictions.of(whatIf);
+        CauseChain chain = DecisiveStep.of(whatIf, trial, requirement, kept.play(trial.instants(whatIf))).trace();
+        return kept.hasFormerNames() && chain.quotesOutcome() ? DecisiveStep.of(whatIf, trial, requirement, trial.outcomes(whatIf)).trace()
+                : chain;
+    }
+
+    /// Whether it can repeat the reason of a fate or a fencing attempt. Other chains take the names of hardware from the design.
+    private boolean quotesOutcome() {
+        return root.kind() == Kind.FENCING || root.kind() == Kind.RESOURCE;
     }
 }

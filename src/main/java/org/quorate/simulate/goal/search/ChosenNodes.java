@@ -18,6 +18,7 @@ import org.quorate.simulate.goal.GoalService;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.Predictions;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.text.Names;
@@ -120,7 +121,7 @@ final class ChosenNodes {
     }
 
     private List<Crowding> crowdings(StableState state, GoalFailure failure) {
-        Outcome outcome = whatIf.next(state.condition(), failure.events());
+        Outcome outcome = Predictions.of(whatIf).next(state.condition(), failure.events());
         Map<String, String> placement = outcome.after().placement();
         List<MissingCapacity> tight = new ArrayList<>(MissingCapacity.in(facts, placement));
         if (state.steps().stream().noneMatch(Event.Move.class::isInstance)) {

@@ -38,6 +38,7 @@ import org.quorate.simulate.sweep.ServiceEffect.State;
 import org.quorate.simulate.sweep.SweepAssumptions;
 import org.quorate.simulate.sweep.TwoWriters;
 import org.quorate.simulate.whatif.ColdStartCaveats;
+import org.quorate.simulate.whatif.Predictions;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
@@ -188,7 +189,7 @@ public final class GoalSearch {
 
     /// Returns the services that are placed, but do not work.
     private Map<String, ServiceEffect> withoutFailure() {
-        Map<String, ServiceEffect> faulty = new HashMap<>(effects.get().of(whatIf().next(whatIf().running(), List.of())));
+        Map<String, ServiceEffect> faulty = new HashMap<>(effects.get().of(Predictions.of(whatIf()).next(whatIf().running(), List.of())));
         faulty.values().removeIf(effect -> !effect.isDown());
         TwoWriters.in(facts, whatIf().running()).forEach(name -> faulty.put(name, ServiceEffect.of(State.TWO_WRITERS, 1)));
         if (whatIf().refusal().isPresent()) {

@@ -26,6 +26,7 @@ import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.Loads;
 import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.Predictions;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
@@ -146,7 +147,7 @@ final class RestingPlaces {
     }
 
     private Optional<Arrival> after(Event.Move move) {
-        Outcome moved = whatIf.next(start.condition(), List.of(move));
+        Outcome moved = Predictions.of(whatIf).next(start.condition(), List.of(move));
         StableState state = new StableState(List.of(move), moved.after());
         for (FencingOutcome fencing : moved.fenced()) {
             Node node = facts.nodes().find(fencing.node()).orElseThrow();

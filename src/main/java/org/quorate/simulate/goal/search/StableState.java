@@ -2,6 +2,7 @@ package org.quorate.simulate.goal.search;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.quorate.simulate.whatif.Predictions;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.state.ClusterCondition;
@@ -10,6 +11,7 @@ import org.quorate.simulate.whatif.state.ClusterCondition;
 record StableState(List<Event> steps, ClusterCondition condition) {
 
     StableState after(WhatIf whatIf, Event event) {
-        return new StableState(Stream.concat(steps.stream(), Stream.of(event)).toList(), whatIf.next(condition, List.of(event)).after());
+        return new StableState(Stream.concat(steps.stream(), Stream.of(event)).toList(),
+                Predictions.of(whatIf).next(condition, List.of(event)).after());
     }
 }

@@ -22,6 +22,7 @@ import org.quorate.simulate.sizing.Connection;
 import org.quorate.simulate.sizing.Connections;
 import org.quorate.simulate.sweep.NodeFenceability;
 import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.Predictions;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
@@ -87,7 +88,8 @@ record NodeSummary(String name, String note, List<Peer> peers, List<Level> level
         if (whatIf.refusal().isPresent()) {
             return List.of(new Effect("mdi2a-alert-octagon", whatIf.refusal().get() + "."));
         }
-        Outcome outcome = whatIf.next(whatIf.running(), List.of(new Event.Fail(Part.of(node.machine().orElse(node.element())))));
+        Outcome outcome =
+                Predictions.of(whatIf).next(whatIf.running(), List.of(new Event.Fail(Part.of(node.machine().orElse(node.element())))));
         List<Effect> effects = new ArrayList<>();
         if (node.isClusterNode()) {
             effects.add(new Effect("mdi2s-scale-balance", quorum(facts, outcome)));
