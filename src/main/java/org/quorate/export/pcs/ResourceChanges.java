@@ -1,15 +1,21 @@
 package org.quorate.export.pcs;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.quorate.cib.XmlElement;
 import org.quorate.export.change.ObjectKey;
@@ -118,27 +124,31 @@ final class ResourceChanges {
 
     private List<Family> families() {
         List<Item> all = new ArrayList<>(after.resources().values());
+        int firstOld = all.size();
         all.addAll(before.resources().values());
-        List<List<String>> together = all.stream().map(ResourceChanges::within).toList();
+        Map<String, List<Integer>> holders = new HashMap<>();
+        for (int index = 0; index < all.size(); index++) {
+            for (String name : within(all.get(index))) {
+                holders.computeIfAbsent(name, _ -> new ArrayList<>()).add(index);
+            }
+        }
         List<Family> families = new ArrayList<>();
-        Set<String> taken = new HashSet<>();
-        for (List<String> first : together) {
-            if (!taken.contains(first.getFirst())) {
-                Set<String> names = new HashSet<>(first);
-                int size = 0;
-                while (size < names.size()) {
-                    size = names.size();
-                    together.stream().filter(each -> each.stream().anyMatch(names::contains)).forEach(names::addAll);
+        for (Item item : all) {
+            SortedSet<Integer> members = new TreeSet<>();
+            Deque<String> open = new ArrayDeque<>(List.of(item.id()));
+            while (!open.isEmpty()) {
+                for (int holder : Objects.requireNonNullElse(holders.remove(open.pop()), List.<Integer>of())) {
+                    if (members.add(holder)) {
+                        open.addAll(within(all.get(holder)));
+                    }
                 }
-                taken.addAll(names);
-                families.add(new Family(among(before, names), among(after, names)));
+            }
+            if (!members.isEmpty()) {
+                families.add(new Family(members.tailSet(firstOld).stream().map(all::get).toList(),
+                        members.headSet(firstOld).stream().map(all::get).toList()));
             }
         }
         return families;
-    }
-
-    private static List<Item> among(Side side, Set<String> names) {
-        return side.resources().values().stream().filter(item -> within(item).stream().anyMatch(names::contains)).toList();
     }
 
     private void change(Family family) {

@@ -1,9 +1,11 @@
 package org.quorate.export.pcs.command;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.cib.XmlElement;
@@ -19,6 +21,10 @@ public final class CibPieces {
 
     private final XmlElement cib;
     private final Set<String> referred;
+    private final Map<Index, Map<Optional<String>, List<XmlElement>>> indexes = new ConcurrentHashMap<>();
+
+    private record Index(String section, String attribute) {
+    }
 
     public CibPieces(XmlElement cib) {
         this.cib = cib;
@@ -81,7 +87,9 @@ public final class CibPieces {
     }
 
     private Stream<XmlElement> objects(String section, String attribute, String value) {
-        return objects(section).filter(object -> object.attribute(attribute).equals(Optional.of(value)));
+        return indexes.computeIfAbsent(new Index(section, attribute),
+                        _ -> objects(section).collect(Collectors.groupingBy(object -> object.attribute(attribute))))
+                .getOrDefault(Optional.of(value), List.of()).stream();
     }
 
     private Stream<XmlElement> objects(String section) {
