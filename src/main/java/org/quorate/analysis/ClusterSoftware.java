@@ -29,6 +29,7 @@ public final class ClusterSoftware {
     /// `dc-version`, if it identifies a package
     private final Optional<String> build;
     private final Optional<Distribution> distribution;
+    private final Lazy<Boolean> fencesConcurrently = new Lazy<>(this::hasConcurrentDefault);
 
     ClusterSoftware(Topology topology) {
         this.topology = topology;
@@ -169,6 +170,10 @@ public final class ClusterSoftware {
 
     /// Whether this is a Pacemaker 2 that was built with `concurrent-fencing=true`, as in RHEL 8.1 and later.
     boolean isBuiltForConcurrentFencing() {
+        return fencesConcurrently.get();
+    }
+
+    private boolean hasConcurrentDefault() {
         return build.isPresent() ? rhelRelease().isPresent() && !pacemaker.isBefore("2.0.2") && pacemaker.isBefore("3")
                 : Distribution.commonDefault(topology, "concurrent-fencing").isPresent();
     }

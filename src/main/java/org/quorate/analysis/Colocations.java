@@ -99,8 +99,14 @@ public final class Colocations {
 
     /// The nodes on which an outermost resource may start, and all that it follows too.
     public List<Node> places(Resource resource, Locations locations) {
+        return places(resource, locations, locations.allowed(resource));
+    }
+
+    /// The same among some of the nodes that its own constraints allow.
+    List<Node> places(Resource resource, Locations locations, List<Node> allowed) {
         List<Resource> followed = followed(resource);
-        return followed.isEmpty() ? locations.allowed(resource) : locations.allowed(resource).stream().filter(node -> followed.stream().allMatch(with -> locations.allows(with, node))).toList();
+        return followed.isEmpty() ? allowed
+                : allowed.stream().filter(node -> followed.stream().allMatch(with -> locations.allows(with, node))).toList();
     }
 
     private String unit(Resources resources, String name) {

@@ -91,7 +91,7 @@ public final class Facts {
         votes = new Lazy<>(() -> Votes.of(topology, sbd().breaksTies()));
         preferences = new Lazy<>(() -> Preferences.of(this));
         fencing = new Lazy<>(() -> Fencing.of(topology, software, agents, nodes(), sbd(), origins()));
-        locations = new Lazy<>(() -> new Locations(resources(), preferences()));
+        locations = new Lazy<>(() -> new Locations(nodes(), resources(), preferences()));
         fencePaths = new Lazy<>(() -> new FencePaths(this));
         guests = new Lazy<>(() -> new Guests(remotes(), resources(), locations()));
         fenceDelays = new Lazy<>(() -> new FenceDelays(topology, version(), fencing(), nodes(), votes(), fencePaths()));

@@ -11,6 +11,7 @@ import org.quorate.model.ClusterNode;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
+import org.quorate.model.Resource;
 import org.quorate.model.VirtualMachine;
 
 /// Derives who must reach what.
@@ -106,8 +107,10 @@ public final class Flows {
 
     /// Returns the nodes that can run a resource.
     public List<Node> places(Primitive resource) {
-        List<Node> nodes = facts.colocations().places(facts.resources().outermost(resource), facts.locations());
-        return Preferences.runsOnClusterNodesOnly(resource) ? nodes.stream().filter(Node::isClusterNode).toList() : nodes;
+        Resource outermost = facts.resources().outermost(resource);
+        Locations locations = facts.locations();
+        return facts.colocations().places(outermost, locations,
+                Preferences.runsOnClusterNodesOnly(resource) ? locations.allowedClusterNodes(outermost) : locations.allowed(outermost));
     }
 
     /// Returns one flow for each Corosync link. Any of them is enough.

@@ -20,11 +20,13 @@ import org.quorate.model.Score;
 /// Source: Pacemaker Explained, "Deciding Which Nodes a Resource Can Run On"; lib/pacemaker/pcmk_sched_location.c
 public final class Locations {
 
+    private final Nodes nodes;
     private final Resources resources;
     private final Preferences preferences;
     private final ConcurrentMap<String, NodeScores> tables = new ConcurrentHashMap<>();
 
-    Locations(Resources resources, Preferences preferences) {
+    Locations(Nodes nodes, Resources resources, Preferences preferences) {
+        this.nodes = nodes;
         this.resources = resources;
         this.preferences = preferences;
     }
@@ -97,7 +99,7 @@ public final class Locations {
 
     /// The cluster nodes on which a resource may start.
     public List<Node> allowedClusterNodes(Resource resource) {
-        return allowed(resource).stream().filter(Node::isClusterNode).toList();
+        return nodes.clusterNodes().stream().filter(node -> allows(resource, node)).toList();
     }
 
     /// The nodes to which constraints draw a resource, with a positive score.

@@ -17,11 +17,16 @@ final class SharedFencePath {
 
     private record Pair(ElementId node, ElementId peer) {}
 
+    /// @param carrier the part that fails; empty: none does
+    private record Loss(Node node, Optional<ElementId> carrier) {}
+
     private final Facts facts;
     private final FenceRoutes routes;
     private final boolean hasTransit;
     private final Map<ElementId, Optional<ElementId>> onlyCarriers = new ConcurrentHashMap<>();
     private final Map<Pair, List<Route>> links = new ConcurrentHashMap<>();
+    /// The devices of a node often use the same switches.
+    private final Map<Loss, Boolean> isolating = new ConcurrentHashMap<>();
 
     SharedFencePath(Facts facts, FenceRoutes routes) {
         this.facts = facts;
@@ -36,13 +41,13 @@ final class SharedFencePath {
             return Set.of();
         }
         List<Node> peers = facts.nodes().clusterNodes().stream().filter(peer -> !peer.equals(node)).toList();
-        if (peers.isEmpty() || isIsolated(node, peers, routes.healthy())) {
+        if (peers.isEmpty() || isIsolated(new Loss(node, Optional.empty()), peers, routes.healthy())) {
             return Set.of();
         }
         Stream<NetworkPath> paths = hardware.from(peers.getFirst(), Optional.empty()).flatMap(route -> route.paths().stream());
         return paths.flatMap(this::carriers).distinct().filter(carrier -> {
             Outage outage = facts.faultTree().outage(Part.of(carrier));
-            return outage.works(node) && isIsolated(node, peers, outage)
+            return outage.works(node) && isIsolated(new Loss(node, Optional.of(carrier)), peers, outage)
                     && peers.stream().noneMatch(peer -> hardware.isOpen(peer, outage, Optional.empty()));
         }).collect(Collectors.toCollection(LinkedHashSet::new));
     }
@@ -58,8 +63,9 @@ final class SharedFencePath {
                 || facts.topology().find(carrier, Switch.class).filter(each -> each.carries(network)).isPresent()).isPresent();
     }
 
-    private boolean isIsolated(Node node, List<Node> peers, Outage outage) {
-        return peers.stream().allMatch(peer -> links(node, peer).stream().noneMatch(link -> link.isOpen(outage)));
+    private boolean isIsolated(Loss loss, List<Node> peers, Outage outage) {
+        return isolating.computeIfAbsent(loss,
+                _ -> peers.stream().allMatch(peer -> links(loss.node(), peer).stream().noneMatch(link -> link.isOpen(outage))));
     }
 
     private List<Route> links(Node node, Node peer) {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.quorate.finding.Finding;
@@ -32,12 +33,14 @@ public final class Rules {
     /// the number of built-in checks, which come first
     private final int builtIn;
     private final List<String> ids;
+    private final Map<String, String> idsInAnyCase = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Map<String, RulePage> pages = new ConcurrentHashMap<>();
 
     private Rules(List<Rule> checks, List<String> others, int builtIn) {
         this.builtIn = builtIn;
         this.checks = List.copyOf(checks);
         ids = Stream.concat(checks.stream().map(Rule::id), others.stream()).toList();
+        ids.forEach(id -> idsInAnyCase.putIfAbsent(id, id));
     }
 
     /// The rules of this program, and those of the [RuleProvider]s on the class path.
@@ -106,7 +109,7 @@ public final class Rules {
 
     /// @param id in upper or lower case
     public Optional<RulePage> page(String id) {
-        return ids.stream().filter(id::equalsIgnoreCase).findFirst().map(this::read);
+        return Optional.ofNullable(idsInAnyCase.get(id)).map(this::read);
     }
 
     private RulePage read(String id) {

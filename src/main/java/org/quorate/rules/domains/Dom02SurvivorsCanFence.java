@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.FenceAvailability;
+import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
@@ -64,6 +65,9 @@ final class Dom02SurvivorsCanFence implements OutageRule {
 
     /// Names a failure after which only devices with unknown targets are left to fence a node.
     private static Optional<String> unconfirmed(Facts facts) {
+        if (facts.nodes().all().stream().noneMatch(node -> hasDeviceWithUnknownTargets(facts, node))) {
+            return Optional.empty();
+        }
         List<Node> open = facts.fencingMatrix().byDevice()
                 .filter(row -> row.enabled() && row.possible().stream().anyMatch(way -> way.verdict().has(Verdict.Cause.TARGETS_UNKNOWN)))
                 .map(FencingMatrix.ByDevice::node).toList();
@@ -73,6 +77,11 @@ final class Dom02SurvivorsCanFence implements OutageRule {
                     && !facts.fenceAvailability().canCertainlyFence(node, outage);
         }).map(domain -> "It is unknown whether %s can be fenced if %s fails: the remaining fence devices list no targets."
                 .formatted(node.name(), domain))).findFirst();
+    }
+
+    /// Saves the fencing matrix in the trial of a fix.
+    private static boolean hasDeviceWithUnknownTargets(Facts facts, Node node) {
+        return facts.fencing().covering(node.name()).anyMatch(device -> device.reach(node.name()) == FenceDevice.Reach.UNKNOWN);
     }
 
     @Override
