@@ -38,5 +38,7 @@ public enum Trait {
     /// The design has goals, and none of them covers the failure that causes the finding. It makes no verdict unknown.
     NO_GOAL,
     /// Resources do not fit on the nodes that remain after the first object fails.
-    LACKS_CAPACITY
+    LACKS_CAPACITY,
+    /// An earlier version of the design missed this goal, and the window is checking it again. No rule reports such a finding.
+    PENDING
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -136,6 +137,15 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
     void awaitBackground() throws InterruptedException {
         CyclicBarrier allThreads = new CyclicBarrier(((ThreadPoolExecutor) background).getMaximumPoolSize());
         background.invokeAll(Collections.<Callable<Integer>>nCopies(allThreads.getParties(), allThreads::await), 30, TimeUnit.SECONDS);
+    }
+
+    /// Occupies all background threads, until the result is closed.
+    public AutoCloseable pauseBackground() {
+        CompletableFuture<Void> resumed = new CompletableFuture<>();
+        for (int i = 0; i < ((ThreadPoolExecutor) background).getMaximumPoolSize(); i++) {
+            background.execute(resumed::join);
+        }
+        return () -> resumed.complete(null);
     }
 
     /// Ends what goes on in the window, and hides it.

@@ -48,6 +48,7 @@ public final class GoalTask {
     private List<FailureKind> shownKinds = FailureKind.SINGLE;
     /// The findings before those about goals were added.
     private Optional<CheckResult> ofRules = Optional.empty();
+    private PendingFindings pending = PendingFindings.NONE;
     private volatile Search search = Search.LIMITED;
 
     /// An exhaustive search applies to one version of the design.
@@ -174,7 +175,7 @@ public final class GoalTask {
     /// Searches without a limit. The present result stays until that ends.
     public void finishSearch() {
         Meaning meaning = session.meaning();
-        CheckResult others = ofRules.or(check::value).orElseThrow();
+        CheckResult others = ofRules.or(() -> check.value().map(PendingFindings::removedFrom)).orElseThrow();
         List<FailureKind> kinds = shownKinds;
         search = Search.FINISHING;
         start(() -> {
@@ -208,16 +209,21 @@ public final class GoalTask {
             ofRules = Optional.empty();
             required = Optional.empty();
             result = Optional.empty();
+            if (session.isUntouched()) {
+                pending = PendingFindings.NONE;
+            }
             failure = check.failure().filter(_ -> !check.isStale()).map(Throwable::toString);
             advance();
         }
     }
 
     private void advance() {
+        PendingFindings shown = isPending() ? pending : PendingFindings.NONE;
+        check.value().ifPresent(present -> amend(shown.in(present, session.design().topology())));
         if (running == null && failure.isEmpty() && isActive() && !check.isStale() && check.value().isPresent()) {
             Meaning meaning = session.meaning();
             if (isPending()) {
-                searchRequired(meaning, check.value().orElseThrow());
+                searchRequired(meaning, PendingFindings.removedFrom(check.value().orElseThrow()));
             } else if (isShown && result.isEmpty() && required.filter(matrix -> !matrix.cells().isEmpty()).isPresent()) {
                 GoalMatrix matrix = required.orElseThrow();
                 start(() -> GoalOverview.of(matrix, meaning.facts()), some -> result = Optional.of(new Result(some, false)));
@@ -240,9 +246,14 @@ public final class GoalTask {
 
     private void publish(Checked checked) {
         required = Optional.of(checked.matrix());
+        pending = PendingFindings.of(checked.findings());
+        amend(checked.findings());
+    }
+
+    private void amend(CheckResult findings) {
         isAmending = true;
         try {
-            check.amend(checked.findings());
+            check.amend(findings);
         } finally {
             isAmending = false;
         }

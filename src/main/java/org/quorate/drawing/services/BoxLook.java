@@ -17,6 +17,7 @@ import org.quorate.drawing.shape.Token;
 import org.quorate.drawing.sketch.Sketch;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
 import org.quorate.layout.Rect;
 import org.quorate.layout.services.Vertex;
 
@@ -147,6 +148,11 @@ record BoxLook(Vertex vertex, Rect bounds, BoxContent content, BoxState state, L
     /// Draws the sign of the worst finding, if there is one.
     static void badge(Sketch sketch, double x, double y, List<Finding> findings) {
         findings.stream().map(Finding::severity).min(Comparator.naturalOrder()).ifPresent(worst -> {
+            if (findings.stream().allMatch(finding -> finding.has(Trait.PENDING))) {
+                sketch.add(new Shape.Fill(new Rect(x + 2, y + 2, BADGE - 4, BADGE - 4), Token.HOST));
+                sketch.icon(x, y, BADGE, Icon.UNDER_WAY, Token.MUTED);
+                return;
+            }
             sketch.add(new Shape.Fill(new Rect(x + 7, y + 6, 4, 8), Token.HOST));
             sketch.icon(x, y, BADGE, worst == Severity.ERROR ? Icon.ERROR : Icon.WARNING,
                     worst == Severity.ERROR ? Token.ERROR : Token.WARNING);

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
 import org.quorate.layout.services.ServiceOptions.Show;
 import org.quorate.model.Constraint;
 import org.quorate.model.ElementId;
@@ -63,12 +64,16 @@ public record ServiceOutline(ServiceOptions options, ServiceGraph graph, List<Fo
     /// Assigns errors and warnings to the boxes of their subjects. A finding on a constraint belongs to the constraint's resources.
     public static Map<String, List<Finding>> findings(Facts facts, ServiceGraph graph, List<Finding> findings) {
         Map<String, List<Finding>> found = new HashMap<>();
-        findings.stream().filter(finding -> finding.severity() != Severity.INFO).forEach(finding -> finding.subjects().stream()
+        findings.stream().filter(ServiceOutline::hasBadge).forEach(finding -> finding.subjects().stream()
                 .flatMap(id -> facts.topology().find(id, Constraint.class).map(constraint -> constraint.resources().stream()
                         .flatMap(name -> facts.resources().find(name).stream()).map(Resource::id)).orElse(Stream.of(id)))
                 .flatMap(id -> graph.showing(id).stream()).map(Vertex::key).distinct()
                 .forEach(key -> found.computeIfAbsent(key, _ -> new ArrayList<>()).add(finding)));
         return found;
+    }
+
+    private static boolean hasBadge(Finding finding) {
+        return finding.severity() != Severity.INFO || finding.has(Trait.PENDING);
     }
 
     /// Returns the fold that contains a box, even if it is expanded.

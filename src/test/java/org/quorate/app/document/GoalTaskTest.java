@@ -17,9 +17,12 @@ import org.quorate.app.WindowExtension;
 import org.quorate.app.task.Tasks;
 import org.quorate.compose.GoalEdits;
 import org.quorate.finding.Finding;
+import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
 import org.quorate.model.ServiceGoal;
+import org.quorate.model.edit.Edit;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 import org.quorate.rules.Rules;
@@ -66,6 +69,41 @@ class GoalTaskTest {
         jobs.pop().run();
         jobs.pop().run();
         assertThat(task.required().orElseThrow().verdict()).contains(GoalVerdict.MET);
+    }
+
+    @Test
+    void missedGoalsArePendingUntilTheNextSearchEnds() {
+        runAll();
+        session.commit(GoalEdits.replace(goal, goal.withKinds(List.of(FailureKind.HOST))));
+        jobs.pop().run();
+        assertThat(missedGoals()).isNotEmpty().allMatch(finding -> finding.has(Trait.PENDING) && finding.severity() == Severity.INFO);
+        runAll();
+        assertThat(missedGoals()).isEmpty();
+        session.undo();
+        runAll();
+        assertThat(missedGoals()).isNotEmpty().allMatch(finding -> !finding.has(Trait.PENDING));
+    }
+
+    @Test
+    void nothingIsPendingWithoutGoalsOrInAnotherDesign() {
+        runAll();
+        session.commit(Edit.of("Remove the goals", each -> each.withGoals(List.of())));
+        jobs.pop().run();
+        assertThat(missedGoals()).isEmpty();
+        TestWindow.load(session, design);
+        jobs.pop().run();
+        assertThat(task.isPending()).isTrue();
+        assertThat(missedGoals()).isEmpty();
+    }
+
+    private void runAll() {
+        while (!jobs.isEmpty()) {
+            jobs.pop().run();
+        }
+    }
+
+    private List<Finding> missedGoals() {
+        return check.value().orElseThrow().findings().stream().filter(finding -> finding.rule().equals(GoalMiss.RULE)).toList();
     }
 
     @Test

@@ -19,12 +19,20 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
 import org.quorate.drawing.services.BoxState.Condition;
 import org.quorate.drawing.services.Chip.Tone;
+import org.quorate.drawing.shape.Group;
+import org.quorate.drawing.shape.Icon;
+import org.quorate.drawing.shape.Shape;
+import org.quorate.drawing.sketch.Sketch;
+import org.quorate.finding.Finding;
+import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
 import org.quorate.layout.Rect;
 import org.quorate.layout.services.Lane;
 import org.quorate.layout.services.RowCache;
 import org.quorate.layout.services.ServiceDesigns;
 import org.quorate.layout.services.ServiceLayout;
 import org.quorate.layout.services.ServiceOptions;
+import org.quorate.layout.services.ServiceOutline;
 import org.quorate.model.ColocationSetConstraint;
 import org.quorate.model.Design;
 import org.quorate.model.Foreign;
@@ -64,6 +72,17 @@ class ServicesDiagramTest {
         assertThat(state(DIAGRAM, "drbd-nfs").chips()).extracting(Chip::text, Chip::tone)
                 .containsExactly(tuple("node1", Tone.PROMOTED), tuple("node2", Tone.RUNNING));
         assertThat(chips(DIAGRAM, "nfs-vip")).containsExactly("node1");
+    }
+
+    @Test
+    void aPendingGoalHasANeutralBadge() {
+        Finding pending =
+                new Finding("GOAL-01", Severity.INFO, "Pending", List.of(id("nfs-vip")), List.of(), List.of()).with(Trait.PENDING);
+        List<Finding> shown = ServiceOutline.findings(FACTS, DIAGRAM.outline().graph(), List.of(pending)).values().iterator().next();
+        Sketch sketch = new Sketch();
+        BoxLook.badge(sketch, 0, 0, shown);
+        assertThat(sketch.group("badge", "", Group.Layer.MARKS, new Rect(0, 0, 20, 20)).shapes()).filteredOn(Shape.Glyph.class::isInstance)
+                .extracting("icon").containsExactly(Icon.UNDER_WAY);
     }
 
     @Test

@@ -96,7 +96,15 @@ final class GoalGrid extends ScrollPane {
     /// Marks the columns whose results belong to an earlier design.
     void dim(Set<FailureKind> kinds) {
         dimmed = kinds;
+        speak();
         markAll();
+    }
+
+    private void speak() {
+        if (!table.lines().isEmpty()) {
+            boolean isPending = dimmed.contains(table.kinds().get(current.column()));
+            setAccessibleText((isPending ? "Pending: " : "") + table.spoken(current.line(), current.column()));
+        }
     }
 
     Position current() {
@@ -109,7 +117,7 @@ final class GoalGrid extends ScrollPane {
             current = next;
             scrollToCurrent();
         }
-        setAccessibleText(table.spoken(current.line(), current.column()));
+        speak();
         markAll();
     }
 

@@ -27,6 +27,7 @@ final class GoalsHeader extends VBox {
     private final Label headline = Labels.wrapped("");
     private final Label causes = Labels.wrapped("", "muted");
     private final ProgressBar progress = new ProgressBar();
+    private final Label pending = Labels.of("Pending", "strong");
     private final GoalTask task;
     private final Button finish;
     private final Button stop;
@@ -41,6 +42,9 @@ final class GoalsHeader extends VBox {
         }
         headline.setId("goals-headline");
         headline.setMaxWidth(Double.MAX_VALUE);
+        pending.setId("goals-pending");
+        pending.setMinWidth(USE_PREF_SIZE);
+        pending.managedProperty().bind(pending.visibleProperty());
         causes.setId("goals-causes");
         progress.setId("goals-progress");
         progress.setAccessibleText("Simulating failures");
@@ -53,7 +57,8 @@ final class GoalsHeader extends VBox {
                     .setAll(editing.session().design().goals().stream().map(goal -> item(text(goal), () -> editing.edit(goal))).toList());
             edit.getItems().add(item("Cluster-wide goals…", editing::editIntentions));
         });
-        HBox line = new HBox(8, headline, progress, finish, stop, edit, GoalControls.button("goals-add", "Add goal…", editing::add));
+        HBox line =
+                new HBox(8, headline, pending, progress, finish, stop, edit, GoalControls.button("goals-add", "Add goal…", editing::add));
         line.setAlignment(Pos.CENTER_LEFT);
         HBox.setHgrow(headline, Priority.ALWAYS);
         setMinHeight(USE_PREF_SIZE);
@@ -78,6 +83,7 @@ final class GoalsHeader extends VBox {
     void showState(boolean isStale, boolean isComputing) {
         headline.setDisable(isStale);
         causes.setDisable(isStale);
+        pending.setVisible(isStale);
         progress.setVisible(isComputing || task.isFinishing());
         finish.setVisible(task.canFinish() && !task.isFinishing());
         stop.setVisible(task.isFinishing());

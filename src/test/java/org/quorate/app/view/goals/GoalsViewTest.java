@@ -92,6 +92,21 @@ class GoalsViewTest {
     }
 
     @Test
+    void oldVerdictsArePendingUntilTheSearchEnds() throws Exception {
+        show(missed);
+        Node pending = window.lookup("#goals-pending").query();
+        try (AutoCloseable _ = window.pauseBackground()) {
+            window.commit(GoalEdits.replace(NETWORK, NETWORK.withKinds(List.of(FailureKind.HOST))));
+            Frames.until(pending::isVisible);
+            assertThat(currentCell()).startsWith("Pending: shop").endsWith("goal not met");
+            assertThat(window.lookup("#status-goals").query().getAccessibleText()).endsWith("checking");
+        }
+        window.settle();
+        assertThat(pending.isVisible()).isFalse();
+        assertThat(currentCell()).startsWith("shop");
+    }
+
+    @Test
     void returnsAndColdStartsAreShownOnRequestOrForAGoal() throws Exception {
         show(GoalCases.parsed(RestartGoalsTest.failingBack("")));
         assertThat(window.lookup("#goal-0-return").tryQuery()).isEmpty();
