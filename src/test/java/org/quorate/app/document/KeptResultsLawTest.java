@@ -41,7 +41,7 @@ import org.quorate.simulate.whatif.event.Event;
 /// After random edits, the results from a session's kept predictions equal fresh ones, including their sentences.
 class KeptResultsLawTest {
 
-    private static final List<String> DESIGNS = List.of("rack-not-required", "fence-over-cut-link", "san-one-switch");
+    private static final List<String> DESIGNS = List.of("rack-not-required", "client-switch", "san-one-switch");
     private static final int STEPS = 5;
 
     static IntStream seeds() {

@@ -33,13 +33,14 @@ public final class RemedyPane extends VBox {
     private final Function<Design, Checker> checker;
     private final BiConsumer<Edit, List<String>> preview;
     private final VBox card = new VBox();
-    /// The results for the design that was last searched, so that returning to a cell costs nothing.
-    private final Map<Question, GoalAdvice> answers = new HashMap<>();
     private Optional<Design> searched = Optional.empty();
     private Optional<Question> shown = Optional.empty();
     private Optional<RunningTask> search = Optional.empty();
 
     private record Question(String service, FailureKind kind) {}
+
+    /// The results for one design. They are kept with its facts, so that returning to a cell or undoing an edit costs nothing.
+    private record Answers(Map<Question, GoalAdvice> byQuestion) {}
 
     /// @param preview shows an edit with some remarks, and commits it if the user agrees
     public RemedyPane(DesignSession session, Tasks tasks, Function<Design, Checker> checker, BiConsumer<Edit, List<String>> preview) {
@@ -83,18 +84,22 @@ public final class RemedyPane extends VBox {
 
     private void ask(Question question) {
         cancel();
-        if (!isCurrent()) {
-            answers.clear();
-        }
+        searched = Optional.of(session.design());
         shown = Optional.of(question);
         setVisible(true);
-        Optional.ofNullable(answers.get(question)).ifPresentOrElse(this::showAdvice, () -> start(question));
+        Optional.ofNullable(answers().get(question)).ifPresentOrElse(this::showAdvice, () -> start(question));
+    }
+
+    private Map<Question, GoalAdvice> answers() {
+        Design design = session.design();
+        List<Object> rest = List.of(design.info(), design.settings(), design.scenarios(), design.goals());
+        return session.facts().keep(Answers.class, rest, () -> new Answers(new HashMap<>())).byQuestion();
     }
 
     private void start(Question question) {
         Design design = session.design();
         Facts facts = session.facts();
-        searched = Optional.of(design);
+        Map<Question, GoalAdvice> answers = answers();
         showStatus("Simulating changes…", button("goal-fix-cancel", "Cancel", this::showCancelled));
         search = Optional.of(tasks.run("Searching for a way to meet the goal",
                 _ -> new GoalFixes(checker.apply(design), design, facts).meeting(question.service(), question.kind()), found -> {

@@ -63,6 +63,22 @@ class RemedyPaneTest {
     }
 
     @Test
+    void undoShowsTheEarlierResultWithoutASearch(TestWindow window) {
+        window.interact(() -> {
+            RemedyPane pane = show();
+            background.remove().run();
+            session.commit(Edit.rename(design.topology().named(SharedStorage.class, "array").orElseThrow().id(), "vault"));
+            fire(pane, "#goal-fix-preview");
+            session.undo();
+            ((Button) pane.lookup("#goal-fix-preview")).fire();
+            assertThat(background).isEmpty();
+
+            fire(pane, "#goal-fix-preview");
+            assertThat(previewed).extracting(Edit::label).containsExactly("Mirror array to a second array");
+        });
+    }
+
+    @Test
     void aFirstStepCanBePreviewedButIsNotShownAsASolution(TestWindow window) {
         Design rooms = WeakDesigns.read("witness-in-room");
         GoalMatrix matrix = WeakDesigns.matrix(rooms);
