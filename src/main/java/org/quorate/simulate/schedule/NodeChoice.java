@@ -17,12 +17,14 @@ final class NodeChoice {
     private final int[] nameOrder;
     /// working space of [#leaders]
     private final int[] found;
+    private final boolean hasGuests;
 
     NodeChoice(Work work, Utilization utilization) {
         this.work = work;
         this.utilization = utilization;
         nameOrder = work.problem.nameOrder;
         found = new int[work.nodes];
+        hasGuests = Arrays.stream(work.problem.connections).anyMatch(each -> each != null && each.container != null);
     }
 
     /// Negative: the first is better. Never 0 for two nodes.
@@ -91,7 +93,7 @@ final class NodeChoice {
     /// Whether the best of the unusable nodes matters: a guest node can be used while it is down, and balancing can become uncertain.
     private boolean isLastResortRelevant(Table table) {
         return work.options.strategy() == ClusterOptions.Strategy.BALANCED
-                || IntStream.of(table.open()).anyMatch(node -> work.standing.isGuest(node) && table.at(node) >= 0);
+                || (hasGuests && IntStream.of(table.open()).anyMatch(node -> work.standing.isGuest(node) && table.at(node) >= 0));
     }
 
     /// Where free capacity is compared nodes may beat each other in a circle. Then the scheduler's choice depends on the order in

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -378,7 +379,7 @@ public final class WhatIf implements Baseline {
 
     private Timeline.Result timeline(ClusterCondition before, Course course) {
         Failures failures = course.plan().failures();
-        boolean isStorageUnknown = PredictionCaveats.ofStorage(facts, part -> !failures.outage().works(part)).isPresent();
+        BooleanSupplier isStorageUnknown = () -> PredictionCaveats.ofStorage(facts, part -> !failures.outage().works(part)).isPresent();
         return Timeline.of(facts, order, words, course, failures.changeNothing(before), isStorageUnknown);
     }
 

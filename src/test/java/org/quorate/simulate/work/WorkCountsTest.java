@@ -53,6 +53,15 @@ class WorkCountsTest {
     }
 
     @Test
+    void alikeRacksShareTheirPredictions() {
+        CountedWork few = workOf(".ci/large-design clone 100");
+        CountedWork fourTimes = workOf(".ci/large-design clone 400");
+
+        assertThat(fourTimes.predictions()).isLessThanOrEqualTo(few.predictions() * 12 / 10);
+        assertThat(fourTimes.allocatedBytes()).isLessThanOrEqualTo(few.allocatedBytes() * 5);
+    }
+
+    @Test
     void aCountMayChangeByATenth() {
         assertThat(deviations("small  100  100  0", "small  110  90  0")).isEmpty();
         assertThat(deviations("small  100  100  0", "small  111  89  1")).containsExactly("small: the predictions rose from 100 to 111",

@@ -48,8 +48,9 @@ final class Colouring {
     /// Adds statements. A name that the first statements did not have is like no other.
     Colouring with(List<Statement> statements) {
         List<Edge> all = new ArrayList<>(edges);
+        Map<String, Long> forms = new HashMap<>();
         for (Statement statement : statements) {
-            long form = hash(statement.form());
+            long form = forms.computeIfAbsent(statement.form(), Colouring::hash);
             int[] members = new int[statement.names().size()];
             int known = 0;
             for (String name : statement.names()) {

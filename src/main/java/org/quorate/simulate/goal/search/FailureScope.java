@@ -1,6 +1,7 @@
 package org.quorate.simulate.goal.search;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +54,7 @@ record FailureScope(Set<Node> nodes, Set<String> resources, List<Statement> stat
         private final SearchContext context;
         private final Facts facts;
         private final GoalFailure failure;
+        private final String subject;
         private final Set<Node> nodes = new HashSet<>();
         private final Set<String> resources = new HashSet<>();
         private final List<Statement> statements = new ArrayList<>();
@@ -60,6 +62,7 @@ record FailureScope(Set<Node> nodes, Set<String> resources, List<Statement> stat
         Builder(SearchContext context, GoalFailure failure) {
             this.context = context;
             this.failure = failure;
+            subject = subject(failure);
             facts = context.whatIf().facts();
         }
 
@@ -82,13 +85,14 @@ record FailureScope(Set<Node> nodes, Set<String> resources, List<Statement> stat
             Map<String, String> placement = context.whatIf().running().placement();
             Set<String> lost = new HashSet<>(plan.apart());
             plan.lost().forEach(node -> lost.add(node.name()));
-            plan.duties().forEach(duty -> addNode("%s %s, holder lost: %s".formatted(duty.cause(), duty.isPossible(),
-                    lost.contains(placement.getOrDefault(duty.target().name(), ""))), duty.target().name()));
+            plan.duties().forEach(duty -> addNode(duty.cause() + " " + duty.isPossible() + ", holder lost: "
+                    + lost.contains(placement.getOrDefault(duty.target().name(), "")), duty.target().name()));
             plan.unfenced().forEach(node -> addNode("unfenced", node.name()));
             plan.apart().forEach(node -> addNode("apart", node));
             if (lost.stream().flatMap(name -> facts.nodes().find(name).stream()).anyMatch(Node::isClusterNode)) {
+                String form = "loses its holder in " + signature;
                 facts.nodes().of(Node.Kind.REMOTE).filter(node -> lost.contains(placement.getOrDefault(node.name(), "")))
-                        .forEach(node -> statements.add(new Statement("loses its holder in " + signature, List.of(node.name()))));
+                        .forEach(node -> statements.add(new Statement(form, List.of(node.name()))));
             }
             if (plan.situation().banned().stream().anyMatch(name -> isFenceDevice(name) && lost.contains(placement.get(name)))) {
                 add("a fence device cannot start again");
@@ -133,7 +137,10 @@ record FailureScope(Set<Node> nodes, Set<String> resources, List<Statement> stat
         }
 
         private void add(String form, String... names) {
-            statements.add(new Statement(form, Stream.concat(Stream.of(subject(failure)), Stream.of(names)).toList()));
+            List<String> all = new ArrayList<>(names.length + 1);
+            all.add(subject);
+            Collections.addAll(all, names);
+            statements.add(new Statement(form, all));
         }
     }
 }

@@ -128,7 +128,7 @@ public final class GoalSearch {
 
     private KindSearch search(FailureKind kind, boolean duringMaintenance) {
         return searches.computeIfAbsent(new Subject(kind, duringMaintenance),
-                _ -> new Lazy<>(() -> new KindSearch(KindFailures.of(context.get(), kind, duringMaintenance), limits))).get();
+                _ -> new Lazy<>(() -> new KindSearch(KindFailures.of(context.get(), kind, duringMaintenance), limits, true))).get();
     }
 
     private Lazy<WorstCases> worstCases(FailureKind kind) {

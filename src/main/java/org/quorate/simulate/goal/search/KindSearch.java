@@ -24,6 +24,9 @@ import org.quorate.simulate.whatif.timeline.Downtime;
 /// they are sound. If they leave a doubt about a service, it is searched again without them.
 final class KindSearch {
 
+    /// A larger cluster always uses the shortcuts. The results of a smaller one are read failure by failure.
+    private static final int MOST_NODES_IN_DETAIL = 32;
+
     /// The trials that decide whether a service meets a requirement.
     ///
     /// @param trials those that miss the requirement are the service's own
@@ -36,6 +39,7 @@ final class KindSearch {
     private final KindFailures failures;
     private final SearchLimits limits;
     private final Optional<Shortcuts> shortcuts;
+    private final boolean skipsUnaffected;
     private final List<GoalFailure> listed;
     private final List<GoalFailure> simulated;
     private final Map<String, List<GoalTrial>> atStart;
@@ -44,18 +48,23 @@ final class KindSearch {
     private final Lazy<Map<Long, AlikeServices>> alike = new Lazy<>(this::poolAlikeServices);
     private final Lazy<Long> longestFencing = new Lazy<>(this::findLongestFencing);
 
-    KindSearch(KindFailures failures, SearchLimits limits) {
+    /// @param isShown whether the trials are shown. Otherwise only their verdicts count, and the search is always short
+    KindSearch(KindFailures failures, SearchLimits limits, boolean isShown) {
         this.failures = failures;
         this.limits = limits;
-        SearchContext context = failures.context();
-        boolean isLarge = MoveSearch.workWithoutShortcuts(failures) + failures.workInOneState() > limits.withoutShortcuts();
-        shortcuts = isLarge && !failures.singles().isEmpty() ? Shortcuts.of(failures) : Optional.empty();
+        boolean isDetailed = isShown && failures.context().whatIf().facts().nodes().all().size() <= MOST_NODES_IN_DETAIL
+                && MoveSearch.workWithoutShortcuts(failures) + failures.workInOneState() <= limits.withoutShortcuts();
+        shortcuts = isDetailed || failures.singles().isEmpty() ? Optional.empty() : Shortcuts.of(failures);
+        skipsUnaffected = isDetailed && !failures.singles().isEmpty() && Shortcuts.leaveOthersUnaffected(failures);
         listed = failures.duringMaintenance() ? List.of() : failures.listed(shortcuts.map(Shortcuts::start));
         // Equivalent returns share no simulation, so many of them need the shortcuts and the limit.
         boolean isPostponed = failures.kind() == FailureKind.RETURN && failures.workInOneState() > limits.withoutShortcuts();
         simulated = isPostponed ? List.of() : listed;
-        atStart = context.runner().run("simulating %s failures".formatted(failures.kind().word()), simulated)
-                .stream().collect(Collectors.groupingBy(GoalTrial::service));
+        String phase = "simulating %s failures".formatted(failures.kind().word());
+        TrialRunner runner = failures.context().runner();
+        List<GoalTrial> trials = isShown || shortcuts.isEmpty() ? runner.run(phase, simulated)
+                : runner.runOneOfEachColour(phase, simulated, shortcuts.get().start());
+        atStart = trials.stream().collect(Collectors.groupingBy(GoalTrial::service));
         withoutShortcuts = new Lazy<>(() -> search(Optional.empty()));
         withShortcuts = shortcuts.isEmpty() ? withoutShortcuts : new Lazy<>(() -> search(shortcuts));
     }
@@ -66,7 +75,7 @@ final class KindSearch {
     }
 
     private Moves search(Optional<Shortcuts> used) {
-        MoveSearch search = new MoveSearch(failures, used, limits.most());
+        MoveSearch search = new MoveSearch(failures, used, used.isPresent() || skipsUnaffected, limits.most());
         return new Moves(search, failures.singles().isEmpty() ? SearchExtent.COMPLETE : search.run(Set.copyOf(simulated)));
     }
 
@@ -114,7 +123,7 @@ final class KindSearch {
 
     /// Returns a search for [#evidence] that is limited by itself, so that no result depends on the requirements asked for earlier.
     MoveSearch newRepeats() {
-        return new MoveSearch(failures, shortcuts, limits.most());
+        return new MoveSearch(failures, shortcuts, shortcuts.isPresent(), limits.most());
     }
 
     /// A displaced service stops, waits for the fencing of the failed nodes, and starts elsewhere.

@@ -44,6 +44,7 @@ final class MoveSearch {
     private final SearchContext context;
     private final WhatIf whatIf;
     private final Optional<Shortcuts> shortcuts;
+    private final boolean skipsUnaffected;
     private final Set<Result> results = new HashSet<>();
     private final Map<String, List<GoalTrial>> trials = new HashMap<>();
     private final Map<List<String>, List<Event>> stepsByWords = new HashMap<>();
@@ -52,8 +53,10 @@ final class MoveSearch {
     private final Map<Map<String, String>, Event.Move> states = new HashMap<>();
     private long remainingWork;
 
-    /// @param shortcuts empty: every failure is tried after every move
-    MoveSearch(KindFailures failures, Optional<Shortcuts> shortcuts, long mostWork) {
+    /// @param shortcuts       empty: no move or failure stands for another
+    /// @param skipsUnaffected whether a failure that does not affect the moved resources keeps its result from the start state
+    MoveSearch(KindFailures failures, Optional<Shortcuts> shortcuts, boolean skipsUnaffected, long mostWork) {
+        this.skipsUnaffected = skipsUnaffected;
         this.failures = failures;
         this.shortcuts = shortcuts;
         context = failures.context();
@@ -174,9 +177,9 @@ final class MoveSearch {
         boolean affectsAll = hasOutage || failures.duringMaintenance() || failures.kind() == FailureKind.COLD_START;
         Predicate<GoalFailure> affects = failure -> affectsAll || moved.areAffectedBy(failures.split(failure));
         if (pass == Pass.OTHERS) {
-            return shortcuts.isPresent() ? _ -> false : affects.negate();
+            return skipsUnaffected ? _ -> false : affects.negate();
         }
-        return pass == Pass.AFFECTING || shortcuts.isPresent() ? affects : _ -> true;
+        return pass == Pass.AFFECTING || skipsUnaffected ? affects : _ -> true;
     }
 
     /// @param marked the services that must not share a simulation with others

@@ -2,9 +2,11 @@ package org.quorate.simulate.goal.search;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -15,6 +17,7 @@ import org.quorate.analysis.Endpoint;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Flow;
+import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.PortSwitches;
@@ -39,6 +42,7 @@ import org.quorate.simulate.goal.MissingFact;
 final class PossibleCables {
 
     private final Facts facts;
+    private final Lazy<Map<Part, List<Part>>> devicesByNeed = new Lazy<>(this::findDevicesByNeed);
     private final Topology topology;
     private final List<Switch> switches;
     private final List<PossibleDependency> all = new ArrayList<>();
@@ -128,14 +132,21 @@ final class PossibleCables {
         if (pdu.port().flatMap(Port::through).isPresent()) {
             return;
         }
-        List<Part> devices = facts.fencing().devices().stream().filter(device -> controls(device, pdu))
-                .map(device -> Part.of(device.primitive().id())).toList();
+        List<Part> devices = devicesByNeed.get().getOrDefault(Part.of(pdu.id()), List.of());
         addAppliance(Part.of(pdu.id()), "the port of " + pdu.name(), pdu.port(), pdu.address(), devices);
     }
 
-    private boolean controls(FenceDevice device, Pdu pdu) {
-        return facts.nodes().clusterNodes().stream().limit(1).flatMap(node -> facts.flows().fencing(node, device, node).stream())
-                .anyMatch(flow -> flow.destinations().getFirst().needs().contains(Part.of(pdu.id())));
+    /// Returns the fence devices whose destination needs each part.
+    private Map<Part, List<Part>> findDevicesByNeed() {
+        Map<Part, List<Part>> devices = new HashMap<>();
+        for (Node node : facts.nodes().clusterNodes().stream().limit(1).toList()) {
+            for (FenceDevice device : facts.fencing().devices()) {
+                List<Part> needs = facts.flows().fencing(node, device, node).stream()
+                        .flatMap(flow -> flow.destinations().getFirst().needs().stream()).distinct().toList();
+                needs.forEach(need -> devices.computeIfAbsent(need, _ -> new ArrayList<>()).add(Part.of(device.primitive().id())));
+            }
+        }
+        return devices;
     }
 
     private void addAppliance(Part part, String subject, Optional<Port> port, Optional<String> address, List<Part> losses) {

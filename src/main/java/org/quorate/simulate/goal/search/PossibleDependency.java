@@ -2,6 +2,7 @@ package org.quorate.simulate.goal.search;
 
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
 import org.quorate.model.ElementId;
@@ -37,5 +38,18 @@ record PossibleDependency(MissingFact fact, Part part, String subject, List<Elem
 
     List<Event> events() {
         return losses.stream().<Event>map(Event.Fail::new).toList();
+    }
+
+    /// The lists can name every switch of a design, so they are left out.
+    @Override
+    public int hashCode() {
+        return part.hashCode() * 31 + fact.ordinal();
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other == this || (other instanceof PossibleDependency that && fact == that.fact && part.equals(that.part)
+                && subject.equals(that.subject) && candidates.equals(that.candidates) && losses.equals(that.losses)
+                && spares.equals(that.spares));
     }
 }

@@ -3,7 +3,7 @@ package org.quorate.simulate.goal.search;
 /// Limits the search for one kind of failure. Work is counted, so that a verdict never depends on the speed of a computer: each
 /// simulation costs a fixed amount, and one more for each node and resource instance.
 ///
-/// @param withoutShortcuts a search that needs no more work than this simulates every failure at every place
+/// @param withoutShortcuts a search of a small cluster that needs no more work than this shows every failure at every place
 /// @param most             a search ends when it has used this much work on states other than the start state
 public record SearchLimits(long withoutShortcuts, long most) {
 

@@ -73,32 +73,53 @@ final class Shortcuts {
                 .ifPresent(demand -> residents.computeIfAbsent(node, _ -> new ArrayList<>()).add(demand)));
     }
 
-    /// Returns empty if the result of a failure can depend on names or sizes. That of a cold start does: it places everything.
+    /// Returns empty if the result of a failure can depend on names or sizes.
     static Optional<Shortcuts> of(KindFailures failures) {
+        if (!areSound(failures)) {
+            return Optional.empty();
+        }
+        List<Statement> statements = new ArrayList<>();
+        scopes(failures).forEach(scope -> statements.addAll(scope.statements()));
+        if (furtherLosses(failures) > 0) {
+            for (GoalFailure failure : failures.singles()) {
+                statements.addAll(sharedWithOtherLosses(failures.context(), failure, failures.duringMaintenance()));
+            }
+        }
+        return Optional.of(new Shortcuts(failures, statements));
+    }
+
+    /// Whether a move changes the results only of those failures that affect the [MovedResources].
+    static boolean leaveOthersUnaffected(KindFailures failures) {
         SearchContext context = failures.context();
-        boolean duringMaintenance = failures.duringMaintenance();
+        return areSound(failures) && context.places().movable().stream().noneMatch(context.competition()::canBeDisplaced);
+    }
+
+    /// The result of a cold start depends on names, because it places everything.
+    private static boolean areSound(KindFailures failures) {
+        SearchContext context = failures.context();
         Facts facts = context.whatIf().facts();
         if (failures.kind() == FailureKind.COLD_START || context.statements().readsSpelling() || context.paths().needsPlacement()
                 || SlowOperations.of(facts).anyTimesOut()
                 || context.places().movable().stream().anyMatch(resource -> drifts(context, resource))) {
-            return Optional.empty();
+            return false;
         }
+        List<Node> guests = facts.nodes().of(Node.Kind.GUEST).toList();
+        List<Set<Node>> losses = scopes(failures).stream().map(scope -> withGuests(context, scope.nodes(), guests)).toList();
+        return context.competition().leavesRoom(losses, furtherLosses(failures));
+    }
+
+    private static List<FailureScope> scopes(KindFailures failures) {
+        SearchContext context = failures.context();
         List<GoalFailure> described = new ArrayList<>(failures.singles());
-        if (failures.kind() == FailureKind.CRASH || duringMaintenance) {
+        if (failures.kind() == FailureKind.CRASH || failures.duringMaintenance()) {
             // These can get a node fenced, or take it away.
             described.addAll(context.failures().of(FailureKind.HOST, context.whatIf().running()));
         }
-        List<FailureScope> scopes = described.stream().distinct().map(context::scope).toList();
-        int further = (duringMaintenance ? 1 : 0) + failures.mostAtOnce() - 1;
-        if (!context.competition().leavesRoom(scopes.stream().map(scope -> withGuests(context, scope.nodes())).toList(), further)) {
-            return Optional.empty();
-        }
-        List<Statement> statements = new ArrayList<>();
-        scopes.forEach(scope -> statements.addAll(scope.statements()));
-        if (further > 0) {
-            failures.singles().forEach(failure -> statements.addAll(sharedWithOtherLosses(context, failure, duringMaintenance)));
-        }
-        return Optional.of(new Shortcuts(failures, statements));
+        return described.stream().distinct().map(context::scope).toList();
+    }
+
+    private static int furtherLosses(KindFailures failures) {
+        return (failures.duringMaintenance() ? 1 : 0) + failures.mostAtOnce() - 1;
     }
 
     /// Whether Pacemaker can move a resource after any failure, only to balance the load.
@@ -116,11 +137,14 @@ final class Shortcuts {
     }
 
     /// After a move, any one guest node can be on a failing host.
-    private static Set<Node> withGuests(SearchContext context, Set<Node> lost) {
+    private static Set<Node> withGuests(SearchContext context, Set<Node> lost, List<Node> guests) {
+        if (guests.isEmpty()) {
+            return lost;
+        }
         Set<Node> all = new HashSet<>(lost);
         ClusterCondition running = context.whatIf().running();
         boolean hasGuestElsewhere = false;
-        for (Node guest : context.whatIf().facts().nodes().of(Node.Kind.GUEST).toList()) {
+        for (Node guest : guests) {
             Optional<Node> host =
                     Optional.ofNullable(running.placement().get(guest.name())).flatMap(context.whatIf().facts().nodes()::find);
             if (host.filter(lost::contains).isPresent()) {

@@ -1,10 +1,14 @@
 package org.quorate.simulate.goal.search;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.quorate.analysis.LongWork;
 import org.quorate.simulate.goal.GoalFailure;
+import org.quorate.simulate.goal.GoalService;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.ServiceEffects;
 import org.quorate.simulate.quorum.PartitionVotes;
@@ -54,9 +58,51 @@ final class TrialRunner {
         return LongWork.mapInParallel(phase, failures, this::trials).stream().flatMap(List::stream).toList();
     }
 
+    /// The same, but the first failure of each colour stands for the others wherever its result names no particular service or node.
+    List<GoalTrial> runOneOfEachColour(String phase, List<GoalFailure> failures, Colouring colours) {
+        Function<GoalFailure, Long> colourOf = failure -> colours.of(FailureScope.subject(failure));
+        List<GoalFailure> first = Shortcuts.firstOfEach(failures, colourOf);
+        List<List<GoalTrial>> results = LongWork.mapInParallel(phase, first, this::trials);
+        Map<Long, List<GoalTrial>> shared = new HashMap<>();
+        for (int i = 0; i < first.size(); i++) {
+            if (holdForAlikeFailures(results.get(i), colours)) {
+                shared.put(colourOf.apply(first.get(i)), results.get(i));
+            }
+        }
+        List<List<GoalTrial>> all = LongWork.mapInParallel(phase, failures, failure -> {
+            List<GoalTrial> known = shared.get(colourOf.apply(failure));
+            return known == null ? trials(failure)
+                    : known.stream().map(trial -> atStart(trial.service(), failure, trial.effect())).toList();
+        });
+        return all.stream().flatMap(List::stream).toList();
+    }
+
+    /// Whether the services of each colour have one effect, so that no exchange of alike names changes the trials.
+    private boolean holdForAlikeFailures(List<GoalTrial> trials, Colouring colours) {
+        Map<String, ServiceEffect> byService = new HashMap<>();
+        for (GoalTrial trial : trials) {
+            if (trial.effect().doubt().isPresent() || !trial.effect().comeback().manualSteps().isEmpty()) {
+                return false;
+            }
+            byService.put(trial.service(), trial.effect());
+        }
+        Map<Long, Optional<ServiceEffect>> byColour = new HashMap<>();
+        for (GoalService service : effects.services()) {
+            Optional<ServiceEffect> effect = Optional.ofNullable(byService.get(service.name()));
+            if (!byColour.computeIfAbsent(colours.of(service.name()), _ -> effect).equals(effect)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static GoalTrial atStart(String service, GoalFailure failure, ServiceEffect effect) {
+        return new GoalTrial(service, List.of(), "", failure, effect);
+    }
+
     private List<GoalTrial> trials(GoalFailure failure) {
         Map<String, ServiceEffect> byService = new TreeMap<>(failure.restart().isPresent()
                 ? effects.of(singles.whatIf().running(), failure) : singles.result(failure.events()).effects());
-        return byService.entrySet().stream().map(each -> new GoalTrial(each.getKey(), List.of(), "", failure, each.getValue())).toList();
+        return byService.entrySet().stream().map(each -> atStart(each.getKey(), failure, each.getValue())).toList();
     }
 }

@@ -1,7 +1,10 @@
 package org.quorate.simulate.goal.search;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +18,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
+import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
 import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.goal.GoalTrial;
@@ -69,13 +73,26 @@ final class WorstCases {
         this.context = context;
         this.kind = kind;
         boolean isHardware = kind != FailureKind.CRASH && !possible.isEmpty();
+        Map<ElementId, BitSet> byCandidate = isHardware ? positionsByCandidate(possible) : Map.of();
         for (GoalFailure failure : isHardware ? context.failures().of(kind, context.whatIf().running()) : List.<GoalFailure>of()) {
             Outage outage = outage(failure);
-            List<PossibleDependency> following = possible.stream().filter(each -> each.mayFollow(outage)).toList();
+            BitSet concerned = new BitSet();
+            outage.dead().stream().filter(byCandidate::containsKey).forEach(element -> concerned.or(byCandidate.get(element)));
+            List<PossibleDependency> following = concerned.stream().mapToObj(possible::get).filter(each -> each.mayFollow(outage)).toList();
             if (!following.isEmpty()) {
                 origins.put(context.failures().failure(kind, events(failure, following)), new Origin(failure, outage, following));
             }
         }
+    }
+
+    private static Map<ElementId, BitSet> positionsByCandidate(List<PossibleDependency> possible) {
+        Map<ElementId, BitSet> positions = new HashMap<>();
+        for (int i = 0; i < possible.size(); i++) {
+            for (ElementId candidate : possible.get(i).candidates()) {
+                positions.computeIfAbsent(candidate, _ -> new BitSet()).set(i);
+            }
+        }
+        return positions;
     }
 
     /// The VMs that the cluster manages are still off when it starts.
@@ -129,7 +146,7 @@ final class WorstCases {
     private KindSearch search(Variant variant) {
         KindFailures failures = new KindFailures(context, kind == FailureKind.NODES ? FailureKind.HOST : kind, variant.duringMaintenance(),
                 List.copyOf(origins.keySet()));
-        return searches.computeIfAbsent(variant, _ -> new Lazy<>(() -> new KindSearch(failures, variant.limits()))).get();
+        return searches.computeIfAbsent(variant, _ -> new Lazy<>(() -> new KindSearch(failures, variant.limits(), false))).get();
     }
 
     /// Names the dependencies that cause a miss alone, and then the smallest sets of the others that do.
@@ -177,8 +194,9 @@ final class WorstCases {
 
     /// Names the dependencies that were decisive after another failure, or else all.
     private static List<Threat> asBefore(Origin origin, List<Threat> known) {
-        List<Threat> same = known.stream().filter(threat -> origin.dependencies().containsAll(threat.dependencies()))
-                .map(threat -> new Threat(threat.dependencies(), threat.needsAll(), origin.outage())).distinct().toList();
+        Set<PossibleDependency> present = new HashSet<>(origin.dependencies());
+        List<Threat> same = known.stream().map(threat -> new Threat(threat.dependencies(), threat.needsAll(), origin.outage())).distinct()
+                .filter(threat -> present.containsAll(threat.dependencies())).toList();
         return same.isEmpty() ? List.of(new Threat(origin.dependencies(), false, origin.outage())) : same;
     }
 

@@ -4,6 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.FenceAvailability;
@@ -106,9 +109,9 @@ public record FencingPlan(Failures failures, Membership membership, List<Integer
         return duties.stream().anyMatch(duty -> duty.cause().isReset() && duty.target().name().equals(node));
     }
 
-    /// Whether a node is fenced since its storage cannot be stopped without quorum.
-    public boolean isFencedForStorage(String node) {
-        return duties.stream().anyMatch(duty -> duty.cause() == Cause.STORAGE && duty.target().name().equals(node));
+    /// The names of the nodes that are fenced for some causes.
+    public Set<String> fencedFor(Predicate<Cause> causes) {
+        return duties.stream().filter(duty -> causes.test(duty.cause())).map(duty -> duty.target().name()).collect(Collectors.toSet());
     }
 
     /// Whether any partition goes on.

@@ -71,6 +71,9 @@ public final class SharedLocks {
     }
 
     private Stream<String> instances(ClusterCondition before, String node) {
+        if (names.isEmpty()) {
+            return Stream.empty();
+        }
         return before.placement().entrySet().stream().filter(placed -> placed.getValue().equals(node) && has(placed.getKey()))
                 .map(Map.Entry::getKey);
     }

@@ -21,6 +21,8 @@ public final class Upkeep {
 
     private final Facts facts;
     private final List<Primitive> machines;
+    /// Those that start and stop their machine.
+    private final List<Primitive> vms;
     private final Unwatched unwatched;
     private final FailureIndex<Primitive> downMachines;
     private final FailureIndex<Node> downRemotes;
@@ -29,6 +31,7 @@ public final class Upkeep {
         this.facts = facts;
         machines = facts.topology().all(Primitive.class).filter(primitive -> primitive.machine().isPresent()).toList();
         unwatched = new Unwatched(facts);
+        vms = machines.stream().filter(primitive -> !primitive.isRemoteConnection()).toList();
         downMachines = new FailureIndex<>(facts.faultTree(), machines, (each, outage) -> !outage.works(each.machine().orElseThrow()));
         downRemotes = new FailureIndex<>(facts.faultTree(), facts.nodes().of(Node.Kind.REMOTE).toList(),
                 (node, outage) -> !outage.works(node));
@@ -96,7 +99,7 @@ public final class Upkeep {
     Set<String> crashed(Part part, ClusterCondition before) {
         Set<String> crashed = new LinkedHashSet<>();
         facts.topology().find(part.element(), Resource.class).ifPresent(resource -> crashed.addAll(instances(resource, before)));
-        machines.stream().filter(primitive -> primitive.machine().filter(part.element()::equals).isPresent() && !primitive.isRemoteConnection())
+        vms.stream().filter(primitive -> primitive.machine().filter(part.element()::equals).isPresent())
                 .forEach(primitive -> crashed.add(primitive.name()));
         return crashed;
     }

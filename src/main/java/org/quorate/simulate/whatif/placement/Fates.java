@@ -38,6 +38,10 @@ final class Fates {
     private final QuorumLoss policy;
     private final Map<String, Placed> places;
     private final Map<String, String> interrupted;
+    private final Set<String> fencedForStorage;
+    private final Set<String> reset;
+    /// The running instances of each clone, by its first instance.
+    private final Map<String, List<String>> runningOfClone = new HashMap<>();
 
     Fates(Facts facts, SchedulingProblem problem, Map<String, String> before, Predicate<String> isBlocked, FencingPlan plan, Assignment assignment,
           QuorumLoss policy) {
@@ -48,6 +52,8 @@ final class Fates {
         this.plan = plan;
         this.assignment = assignment;
         this.policy = policy;
+        fencedForStorage = plan.fencedFor(FencingPlan.Cause.STORAGE::equals);
+        reset = plan.fencedFor(FencingPlan.Cause::isReset);
         interrupted = interrupted();
         places = LinkedHashMap.newLinkedHashMap(assignment.places().size());
         CloneNumbers.kept(assignment.places(), before).forEach((instance, placed) -> {
@@ -117,7 +123,7 @@ final class Fates {
         if (blocked) {
             return new Fate(instance, from, Optional.empty(), Turn.BLOCKED, Optional.of(blocked(from.get())));
         }
-        List<String> others = problem.cloneOf(instance).stream().filter(other -> !other.equals(instance) && places.containsKey(other) && places.get(other).runs()).toList();
+        List<String> others = runningSiblings(instance);
         boolean resting = plan.situation().standby().contains(from.get());
         if (!others.isEmpty() && (resting || plan.situation().gone().contains(from.get()))) {
             return new Fate(instance, from, Optional.empty(), Turn.ENDED, Optional.of(new FateReason.CloneRunsOn(from.get(),
@@ -125,6 +131,13 @@ final class Fates {
                     others.size() == 1 ? Optional.of(others.getFirst()) : Optional.empty())));
         }
         return new Fate(instance, from, Optional.empty(), Turn.LOST, Optional.of(lost(instance, placed)));
+    }
+
+    private List<String> runningSiblings(String instance) {
+        List<String> all = problem.cloneOf(instance);
+        List<String> running = all.isEmpty() ? all : runningOfClone.computeIfAbsent(all.getFirst(),
+                _ -> all.stream().filter(other -> places.containsKey(other) && places.get(other).runs()).toList());
+        return places.get(instance).runs() ? running.stream().filter(other -> !other.equals(instance)).toList() : running;
     }
 
     private FateReason unrecovered(Optional<String> remote) {
@@ -241,12 +254,12 @@ final class Fates {
             return new FateReason.NoClusterNode();
         }
         if (!plan.isQuorate()) {
-            Optional<String> node = Optional.ofNullable(before.get(instance)).filter(plan::isFencedForStorage);
+            Optional<String> node = Optional.ofNullable(before.get(instance)).filter(fencedForStorage::contains);
             if (node.isPresent() && new SharedLocks(facts).has(instance)) {
                 return new FateReason.StopFails(node.get());
             }
             return Stream.of(Optional.ofNullable(before.get(instance)), Optional.ofNullable(before.get(instance)).flatMap(this::host)).flatMap(Optional::stream)
-                    .filter(plan::isReset).findFirst().<FateReason>map(FateReason.NodeReset::new).orElseGet(() -> new FateReason.QuorumLost(policy));
+                    .filter(reset::contains).findFirst().<FateReason>map(FateReason.NodeReset::new).orElseGet(() -> new FateReason.QuorumLost(policy));
         }
         if (plan.situation().banned().contains(instance)) {
             Optional<Resource> well = facts.resources().find(Assignment.resource(instance)).filter(this::works);

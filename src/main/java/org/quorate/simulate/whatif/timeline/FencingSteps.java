@@ -3,6 +3,7 @@ package org.quorate.simulate.whatif.timeline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Durations;
@@ -24,6 +25,7 @@ import org.quorate.simulate.whatif.fencing.SelfReset;
 import org.quorate.simulate.whatif.fencing.SharedLocks;
 import org.quorate.simulate.whatif.timeline.TimelineStep.Ending;
 import org.quorate.simulate.whatif.timeline.TimelineStep.Kind;
+import org.quorate.simulate.whatif.timeline.TimelineStep.Words;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -68,9 +70,9 @@ public final class FencingSteps {
 
     /// each node by itself, whatever becomes of the others
     private TimelineStep reset(Duty duty, When start) {
-        return step(duty, Ending.DONE, start, start.afterSelfReset(facts), "reset by SBD", fenced(duty),
+        return step(duty, Ending.DONE, start, start.afterSelfReset(facts), () -> new Words("reset by SBD", fenced(duty),
                 "%s until SBD marks the node as unhealthy, then SBD_WATCHDOG_TIMEOUT %s".formatted(Durations.seconds(SelfReset.UNHEALTHY),
-                        Durations.seconds(facts.sbd().watchdogTimeout()))).asMilestone(duty.target().name() + " is reset by its own watchdog");
+                        Durations.seconds(facts.sbd().watchdogTimeout()))).withMilestone(duty.target().name() + " is reset by its own watchdog"));
     }
 
     /// before the device begins
@@ -110,30 +112,37 @@ public final class FencingSteps {
         if (!tried.isEmpty()) {
             List<FencingTimes.Failure> failures = times.failures(tried, node);
             When end = start.plus(failures.stream().mapToLong(FencingTimes.Failure::typical).sum(), failures.stream().mapToLong(FencingTimes.Failure::bound).sum());
-            steps.add(step(duty, Ending.IN_VAIN, start, end, "%s %s".formatted(brief(tried), Count.form(tried.size(), "fails", "fail")),
+            steps.add(step(duty, Ending.IN_VAIN, start, end, () -> new Words("%s %s".formatted(brief(tried), Count.form(tried.size(), "fails", "fail")),
                     "Fencing of %s fails with %s.".formatted(node, Names.listed(tried.stream().map(FencingSteps::words).toList(), Prose.MOST)),
-                    failures.stream().map(FencingTimes.Failure::origin).distinct().collect(Collectors.joining("; ")) + queue));
+                    failures.stream().map(FencingTimes.Failure::origin).distinct().collect(Collectors.joining("; ")) + queue)));
             begin = end;
         }
         if (outlook.possible()) {
             List<String> devices = devices(outlook);
             long membership = duty.isMember() ? times.membershipWait(devices) : 0;
-            String wait = membership > 0 ? "; %s for the new membership (token + consensus)".formatted(Durations.seconds(membership)) : "";
-            When end = attempt(devices, delay.after(begin)).plus(membership, membership);
-            if (duty.isMember() && times.timesOutBeforeMembership(devices)) {
-                end = attempt(devices, delay.after(end));
-                wait += "; fencing times out during that wait and is repeated";
-            }
-            steps.add(step(duty, Ending.DONE, begin, end, number(outlook.level()) + (isByWatchdog(outlook) ? "watchdog" : String.join(" + ", devices)), fenced(duty),
-                    devices.stream().map(times::origin).distinct().collect(Collectors.joining("; ")) + delay.origin()
-                            + wait + openOrder(node) + queue)
-                    .asMilestone(node + (isByWatchdog(outlook) ? " is assumed fenced" : " is fenced")));
+            When first = attempt(devices, delay.after(begin)).plus(membership, membership);
+            boolean isRepeated = duty.isMember() && times.timesOutBeforeMembership(devices);
+            steps.add(step(duty, Ending.DONE, begin, isRepeated ? attempt(devices, delay.after(first)) : first,
+                    () -> success(duty, delay.origin() + waitWords(membership, isRepeated) + openOrder(node) + queue)));
         } else {
-            steps.add(step(duty, Ending.OPEN, begin, begin, "blocked: needs manual confirmation", "%s cannot be fenced: %s. Recovery is blocked until an administrator confirms that the node is down."
+            steps.add(step(duty, Ending.OPEN, begin, begin, () -> new Words("blocked: needs manual confirmation", "%s cannot be fenced: %s. Recovery is blocked until an administrator confirms that the node is down."
                     .formatted(node, outlook.failed().stream().map(Attempt::text).collect(Collectors.joining("; "))), "")
-                    .asMilestone("Fencing of " + node + " fails"));
+                    .withMilestone("Fencing of " + node + " fails")));
         }
         return steps;
+    }
+
+    private Words success(Duty duty, String waits) {
+        Outlook outlook = duty.outlook();
+        List<String> devices = devices(outlook);
+        return new Words(number(outlook.level()) + (isByWatchdog(outlook) ? "watchdog" : String.join(" + ", devices)), fenced(duty),
+                devices.stream().map(times::origin).distinct().collect(Collectors.joining("; ")) + waits)
+                .withMilestone(duty.target().name() + (isByWatchdog(outlook) ? " is assumed fenced" : " is fenced"));
+    }
+
+    private static String waitWords(long membership, boolean isRepeated) {
+        return (membership > 0 ? "; %s for the new membership (token + consensus)".formatted(Durations.seconds(membership)) : "")
+                + (isRepeated ? "; fencing times out during that wait and is repeated" : "");
     }
 
     private When attempt(List<String> devices, When start) {
@@ -147,13 +156,13 @@ public final class FencingSteps {
     }
 
     private TimelineStep waiting(Duty duty, Node behind, When start) {
-        return step(duty, Ending.OPEN, start, start, "blocked: queued behind " + behind.name(),
-                "Fencing of %s is queued behind %s, which cannot be fenced.".formatted(duty.target().name(), behind.name()), order.words());
+        return step(duty, Ending.OPEN, start, start, () -> new Words("blocked: queued behind " + behind.name(),
+                "Fencing of %s is queued behind %s, which cannot be fenced.".formatted(duty.target().name(), behind.name()), order.words()));
     }
 
-    private static TimelineStep step(Duty duty, Ending ending, When begin, When end, String label, String text, String origin) {
-        return new TimelineStep(Kind.FENCING, Lane.of(Lane.Subject.FENCING, List.of(duty.target().name())), ending, begin.typical(), end.typical(), end.bound(), label, text,
-                List.<ElementId>of(duty.target().element()), origin);
+    private static TimelineStep step(Duty duty, Ending ending, When begin, When end, Supplier<Words> words) {
+        return new TimelineStep(Kind.FENCING, Lane.of(Lane.Subject.FENCING, List.of(duty.target().name())), ending, begin.typical(), end.typical(), end.bound(),
+                List.<ElementId>of(duty.target().element()), words);
     }
 
     /// `levels 1, 2`, or the devices where there are no levels

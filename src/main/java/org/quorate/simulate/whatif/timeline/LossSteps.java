@@ -17,6 +17,7 @@ import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.state.Situation;
 import org.quorate.simulate.whatif.timeline.TimelineStep.Ending;
 import org.quorate.simulate.whatif.timeline.TimelineStep.Kind;
+import org.quorate.simulate.whatif.timeline.TimelineStep.Words;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -32,8 +33,10 @@ final class LossSteps {
     /// What those that are lost together have in common.
     private record Loss(boolean blocked, boolean ran, Optional<FateReason> reason) {
 
-        String text() {
-            return (blocked ? "blocked: " : "stopped: ") + reason.map(FateReason::text).orElse("");
+        Words words(List<String> names) {
+            String how = (blocked ? "blocked: " : "stopped: ") + reason.map(FateReason::text).orElse("");
+            String verb = ran ? Count.form(names.size(), "is", "are") : Count.form(names.size(), "stays", "stay");
+            return new Words(how, "%s %s %s.".formatted(Names.listed(names, Prose.MOST), verb, how), "");
         }
     }
 
@@ -46,11 +49,9 @@ final class LossSteps {
         return new Phase(alike.entrySet().stream().map(entry -> {
             List<String> names = entry.getValue().stream().map(Fate::label).distinct().toList();
             List<ElementId> elements = entry.getValue().stream().flatMap(fate -> primitive(facts, fate).stream()).map(Primitive::id).distinct().toList();
-            String how = entry.getKey().text();
             When when = entry.getKey().reason().filter(FateReason.NodeReset.class::isInstance).isPresent() ? known.afterSelfReset(facts) : known;
             return new TimelineStep(Kind.LOSS, Lane.of(Lane.Subject.RESOURCES, names), Ending.OPEN, when.typical(), when.typical(), when.bound(),
-                    how, "%s %s %s.".formatted(Names.listed(names, Prose.MOST), entry.getKey().ran() ? Count.form(names.size(), "is", "are") : Count.form(names.size(), "stays", "stay"), how),
-                    elements, "");
+                    elements, () -> entry.getKey().words(names));
         }).toList(), known);
     }
 

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Durations;
@@ -28,6 +29,7 @@ import org.quorate.simulate.whatif.state.ClusterCondition;
 import org.quorate.simulate.whatif.state.Situation;
 import org.quorate.simulate.whatif.timeline.TimelineStep.Ending;
 import org.quorate.simulate.whatif.timeline.TimelineStep.Kind;
+import org.quorate.simulate.whatif.timeline.TimelineStep.Words;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -71,6 +73,11 @@ final class NoticingSteps {
 
     private TimelineStep membership(When start, Course course) {
         Totem totem = facts.totem();
+        return step(start, start.plus(totem.detection(), totem.detection() + JOIN),
+                course.plan().lost().stream().filter(Node::isClusterNode).map(Node::element).toList(), () -> membershipWords(course, totem));
+    }
+
+    private static Words membershipWords(Course course, Totem totem) {
         List<String> silent = course.silent();
         List<String> still = course.plan().lost().stream().filter(Node::isClusterNode).map(Node::name).toList();
         List<String> remotes = course.plan().lost().stream().filter(node -> !node.isClusterNode()).map(Node::name).filter(name -> LateRemotes.isHeldByTheLost(name, course)).toList();
@@ -88,11 +95,10 @@ final class NoticingSteps {
         if (!remotes.isEmpty()) {
             clauses.add("the connection to %s is also lost".formatted(Names.listed(remotes, Prose.MOST)));
         }
-        return step(Kind.DETECTION, start, start.plus(totem.detection(), totem.detection() + JOIN),
-                String.format(Locale.ROOT, "%s: token + consensus %.1f s", silent.isEmpty() ? course.plan().partitions().size() > 1 ? "split" : "unchanged" : Names.listed(silent, Prose.MOST) + " lost",
+        return new Words(String.format(Locale.ROOT, "%s: token + consensus %.1f s", silent.isEmpty() ? course.plan().partitions().size() > 1 ? "split" : "unchanged" : Names.listed(silent, Prose.MOST) + " lost",
                         totem.detection() / (double) SECOND),
-                String.join("; ", clauses) + ".", course.plan().lost().stream().filter(Node::isClusterNode).map(Node::element).toList(),
-                "token %d ms + consensus %d ms".formatted(totem.effective(), totem.consensus())).asMilestone(milestone);
+                String.join("; ", clauses) + ".",
+                "token %d ms + consensus %d ms".formatted(totem.effective(), totem.consensus())).withMilestone(milestone);
     }
 
     private Optional<TimelineStep> monitor(When start, Course course) {
@@ -103,11 +109,10 @@ final class NoticingSteps {
         Monitor monitor = Monitor.of(facts.actions(), remotes.stream().flatMap(node -> facts.topology().find(node.element(), Primitive.class).stream())
                 .filter(primitive -> Operations.of(primitive, "monitor").isPresent()).findFirst());
         List<String> names = remotes.stream().map(Node::name).toList();
-        return Optional.of(step(Kind.DETECTION, start, monitor.failsAfter(start),
+        return Optional.of(step(start, monitor.failsAfter(start), remotes.stream().map(Node::element).toList(), () -> new Words(
                 "%s lost: monitor %s + timeout %s".formatted(Names.listed(names, Prose.MOST), Durations.seconds(monitor.interval()), Durations.seconds(monitor.timeout())),
                 connectionLost(names) + ".",
-                remotes.stream().map(Node::element).toList(),
-                monitor.origin()).asMilestone(connectionLost(names)));
+                monitor.origin()).withMilestone(connectionLost(names))));
     }
 
     static String connectionLost(List<String> nodes) {
@@ -136,18 +141,22 @@ final class NoticingSteps {
         List<String> names = (watched.isEmpty() ? failed : watched).stream().map(Primitive::name).toList();
         List<String> guests = failed.stream().flatMap(primitive -> primitive.guestNode().stream()).toList();
         if (watched.isEmpty() && !guests.isEmpty()) {
-            return Optional.of(step(Kind.DETECTION, start, Monitor.OF_GUEST.failsAfter(start), Names.listed(guests, Prose.MOST) + " lost",
-                    connectionLost(guests) + ".",
-                    failed.stream().filter(primitive -> primitive.guestNode().isPresent()).map(Primitive::id).toList(), Monitor.OF_GUEST.origin()).asMilestone(connectionLost(guests)));
+            return Optional.of(step(start, Monitor.OF_GUEST.failsAfter(start),
+                    failed.stream().filter(primitive -> primitive.guestNode().isPresent()).map(Primitive::id).toList(),
+                    () -> new Words(Names.listed(guests, Prose.MOST) + " lost", connectionLost(guests) + ".", Monitor.OF_GUEST.origin())
+                            .withMilestone(connectionLost(guests))));
         }
         // what is known to have no monitor is not noticed at all; to the others pcs adds the agent's own
         Monitor monitor = (watched.isEmpty() ? failed : watched).stream().map(each -> detecting(each, course)).max(Comparator.comparingLong(Monitor::interval)).orElseThrow();
+        return Optional.of(step(start, start.plus(monitor.interval() / 2, monitor.interval() + monitor.timeout()),
+                failed.stream().map(Primitive::id).toList(), () -> failureWords(names, monitor, watched.isEmpty())));
+    }
+
+    private static Words failureWords(List<String> names, Monitor monitor, boolean isDefault) {
         String detected = "%s the failure of %s".formatted(Count.form(names.size(), "The monitor detects", "Monitors detect"), Names.listed(names, Prose.MOST));
-        return Optional.of(step(Kind.DETECTION, start, start.plus(monitor.interval() / 2, monitor.interval() + monitor.timeout()),
-                "%s failed: monitor %s".formatted(Names.listed(names, Prose.MOST), Durations.seconds(monitor.interval())),
-                detected + ".",
-                failed.stream().map(Primitive::id).toList(), "half of the %s monitor interval%s; monitor timeout %s at worst".formatted(Durations.seconds(monitor.interval()),
-                        watched.isEmpty() ? " (pcs adds this monitor by default)" : "", Durations.seconds(monitor.timeout()))).asMilestone(detected));
+        return new Words("%s failed: monitor %s".formatted(Names.listed(names, Prose.MOST), Durations.seconds(monitor.interval())), detected + ".",
+                "half of the %s monitor interval%s; monitor timeout %s at worst".formatted(Durations.seconds(monitor.interval()),
+                        isDefault ? " (pcs adds this monitor by default)" : "", Durations.seconds(monitor.timeout()))).withMilestone(detected);
     }
 
     private Monitor detecting(Primitive failed, Course course) {
@@ -170,12 +179,12 @@ final class NoticingSteps {
         boolean isFirst = course.before().up().isEmpty();
         long delay = Event.ColdStart.isAmong(course.events()) && facts.sbd().isRunning() ? facts.sbd().startDelay() : 0;
         List<String> still = course.plan().lost().stream().filter(Node::isClusterNode).map(Node::name).toList();
-        return joined.isEmpty() ? Optional.empty() : Optional.of(step(Kind.DETECTION, start, start.plus(delay + JOIN, delay + facts.totem().consensus()),
+        return joined.isEmpty() ? Optional.empty() : Optional.of(step(start, start.plus(delay + JOIN, delay + facts.totem().consensus()),
+                joined.stream().flatMap(name -> facts.nodes().find(name).stream()).map(Node::element).toList(), () -> new Words(
                 Names.listed(joined, Prose.MOST) + " joined", "%s %s%s.".formatted(Names.listed(joined, Prose.MOST), isFirst ? Count.form(joined.size(), "starts the cluster alone", "start the cluster")
                         : Count.form(joined.size(), "has", "have") + " rejoined the cluster",
                         still.isEmpty() ? "" : "; %s %s still missing".formatted(Names.listed(still, Prose.MOST), Count.form(still.size(), "is", "are"))),
-                joined.stream().flatMap(name -> facts.nodes().find(name).stream()).map(Node::element).toList(),
-                (delay > 0 ? "SBD_DELAY_START %s, then ".formatted(Durations.seconds(delay)) : "") + "typically as soon as Corosync runs; consensus timeout at worst"));
+                (delay > 0 ? "SBD_DELAY_START %s, then ".formatted(Durations.seconds(delay)) : "") + "typically as soon as Corosync runs; consensus timeout at worst")));
     }
 
     private TimelineStep quorum(When start, Course course) {
@@ -185,8 +194,8 @@ final class NoticingSteps {
         When end = device ? start.plus(isMissed ? UNTIL_MISSED : SECOND / 2, 30 * SECOND) : start;
         boolean kept = course.plan().isQuorate();
         List<ElementId> none = List.of();
-        TimelineStep step = new TimelineStep(Kind.QUORUM, Lane.MEMBERSHIP, kept ? Ending.DONE : Ending.OPEN, start.typical(), end.typical(), end.bound(),
-                "quorum " + (kept ? course.hadQuorum() ? "kept" : "regained" : course.hadQuorum() ? "lost" : "missing"), kept ? keeping(course) : losing(course), none, device ? "wait for the quorum device's vote%s; sync_timeout 30s at worst".formatted(isMissed ? ", after qnetd detects the loss" : "") : "");
+        TimelineStep step = new TimelineStep(Kind.QUORUM, Lane.MEMBERSHIP, kept ? Ending.DONE : Ending.OPEN, start.typical(), end.typical(), end.bound(), none,
+                () -> new Words("quorum " + (kept ? course.hadQuorum() ? "kept" : "regained" : course.hadQuorum() ? "lost" : "missing"), kept ? keeping(course) : losing(course), device ? "wait for the quorum device's vote%s; sync_timeout 30s at worst".formatted(isMissed ? ", after qnetd detects the loss" : "") : ""));
         return kept == course.hadQuorum() ? step : step.asMilestone(kept ? "The cluster regains quorum" : "The cluster loses quorum");
     }
 
@@ -212,7 +221,7 @@ final class NoticingSteps {
                 : "%s: %s.".formatted(course.hadQuorum() ? "Quorum is lost" : "The cluster has no quorum", course.plan().partitions().stream().map(part -> "%s (%s)".formatted(Names.listed(part.nodes(), Prose.MOST), part.reason().text())).collect(Collectors.joining(" | ")));
     }
 
-    private static TimelineStep step(Kind kind, When begin, When end, String label, String text, List<ElementId> elements, String origin) {
-        return new TimelineStep(kind, Lane.MEMBERSHIP, Ending.DONE, begin.typical(), end.typical(), end.bound(), label, text, elements, origin);
+    private static TimelineStep step(When begin, When end, List<ElementId> elements, Supplier<Words> words) {
+        return new TimelineStep(Kind.DETECTION, Lane.MEMBERSHIP, Ending.DONE, begin.typical(), end.typical(), end.bound(), elements, words);
     }
 }

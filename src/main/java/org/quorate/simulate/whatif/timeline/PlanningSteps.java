@@ -18,6 +18,7 @@ import org.quorate.simulate.whatif.placement.FateReason;
 import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.timeline.TimelineStep.Ending;
 import org.quorate.simulate.whatif.timeline.TimelineStep.Kind;
+import org.quorate.simulate.whatif.timeline.TimelineStep.Words;
 import org.quorate.text.Names;
 
 /// What follows from the votes: nodes without quorum stop, and the DC plans.
@@ -49,9 +50,9 @@ final class PlanningSteps {
             long delay = course.isStart() ? 0 : Transitions.delay(facts);
             When ready = ready(start, course).plus(delay, delay);
             planned = ready.plus(facts.nodes().all().size() > 50 ? 3 * SECOND / 2 : SECOND / 2, 4 * SECOND + (members ? ELECTION : 0));
-            steps.add(new TimelineStep(Kind.PLAN, Lane.MEMBERSHIP, Ending.DONE, start.typical(), planned.typical(), planned.bound(), "plan", plan(course, late), List.of(),
-                    reason(course) + (delay > 0 ? "transition-delay %s, then ".formatted(Durations.seconds(delay)) : "")
-                            + "typical scheduler run" + (members ? "; DC election at worst" : "")));
+            steps.add(new TimelineStep(Kind.PLAN, Lane.MEMBERSHIP, Ending.DONE, start.typical(), planned.typical(), planned.bound(), List.of(),
+                    () -> new Words("plan", plan(course, late), reason(course) + (delay > 0 ? "transition-delay %s, then ".formatted(Durations.seconds(delay)) : "")
+                            + "typical scheduler run" + (members ? "; DC election at worst" : ""))));
         }
         return new Phase(steps, planned);
     }

@@ -24,6 +24,7 @@ import org.quorate.simulate.whatif.timeline.RecoveryAction.Awaits;
 import org.quorate.simulate.whatif.timeline.RecoveryAction.Deed;
 import org.quorate.simulate.whatif.timeline.TimelineStep.Ending;
 import org.quorate.simulate.whatif.timeline.TimelineStep.Kind;
+import org.quorate.simulate.whatif.timeline.TimelineStep.Words;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -167,35 +168,48 @@ final class RecoverySteps {
         RecoveryAction one = all.getFirst();
         When begin = order.begin(one);
         When end = all.stream().map(order::end).reduce(order.end(one), When::later);
+        Kind kind = switch (one.deed()) {
+            case DEMOTE, STOP -> Kind.STOP;
+            case MIGRATE -> Kind.MACHINES;
+            case START -> lane.subject() == Subject.SERVICES ? Kind.SERVICES : Kind.MACHINES;
+            case BOOT -> Kind.CONNECTION;
+            case PROMOTE -> Kind.SERVICES;
+        };
+        long delay = order.startDelay(one);
+        return new TimelineStep(one.primitive().isRemoteConnection() ? Kind.CONNECTION : kind, lane, Ending.DONE, begin.typical(), end.typical(),
+                end.bound(), all.stream().map(each -> each.primitive().id()).distinct().toList(), () -> words(lane, all, delay));
+    }
+
+    private Words words(Lane lane, List<RecoveryAction> all, long delay) {
+        RecoveryAction one = all.getFirst();
         Map<String, String> places = places(all);
         String targets = Prose.targets(places);
         Map<String, String> resources = new LinkedHashMap<>();
         all.forEach(each -> resources.put(each.fate().instance(), each.place()));
         String running = Prose.places(resources, "is running on", "are running on");
-        long delay = order.startDelay(one);
         String typically = (delay > 0 ? "start-delay %s, then ".formatted(Durations.seconds(delay)) : "")
                 + "typically " + Durations.seconds(one.typical()) + parameter(one);
         String worst = Durations.seconds(limit(all));
         if (one.primitive().isRemoteConnection() && one.deed() != Deed.BOOT) {
-            return step(Kind.CONNECTION, lane, begin, end, "connect from " + targets, "%s.".formatted(Prose.places(places, "is connected from", "are connected from")), all,
+            return new Words("connect from " + targets, "%s.".formatted(Prose.places(places, "is connected from", "are connected from")),
                     typically + ", after any fencing of remote and guest nodes; %s at worst".formatted(worst));
         }
         return switch (one.deed()) {
-            case DEMOTE -> step(Kind.STOP, lane, begin, end, "demote on " + targets, "%s.".formatted(Prose.places(places, "is demoted on", "are demoted on")), all,
+            case DEMOTE -> new Words("demote on " + targets, "%s.".formatted(Prose.places(places, "is demoted on", "are demoted on")),
                     "%s; demote timeout %s at worst".formatted(typically, worst));
-            case STOP -> step(Kind.STOP, lane, begin, end, "stop on " + targets, "%s.".formatted(Prose.places(places, "stops on", "stop on")), all,
+            case STOP -> new Words("stop on " + targets, "%s.".formatted(Prose.places(places, "stops on", "stop on")),
                     "%s; stop timeout %s at worst".formatted(typically, worst));
-            case MIGRATE -> step(Kind.MACHINES, lane, begin, end, "migrate to " + targets,
-                    "%s.".formatted(Prose.places(places, "migrates live to", "migrate live to")), all,
+            case MIGRATE -> new Words("migrate to " + targets,
+                    "%s.".formatted(Prose.places(places, "migrates live to", "migrate live to")),
                     "%s; migrate_to and migrate_from timeouts %s at worst".formatted(typically, worst))
-                    .asMilestone(Prose.places(resources, "has migrated to", "have migrated to"));
-            case START -> step(lane.subject() == Subject.SERVICES ? Kind.SERVICES : Kind.MACHINES, lane, begin, end,
+                    .withMilestone(Prose.places(resources, "has migrated to", "have migrated to"));
+            case START -> new Words(
                     (lane.subject() == Subject.SERVICES ? "start on " : Count.form(all.size(), "VM starts on ", "VMs start on ")) + targets,
-                    "%s.".formatted(running), all, "%s; start timeout %s at worst".formatted(typically, worst)).asMilestone(running);
-            case BOOT -> step(Kind.CONNECTION, lane, begin, end, "connect", "%s %s booted and reconnected to the cluster.".formatted(Names.listed(names(all), Prose.MOST),
-                    Count.form(names(all).size(), "has", "have")), all, "%s to boot; remote-connect-timeout %s at worst".formatted(typically, worst));
-            case PROMOTE -> step(Kind.SERVICES, lane, begin, end, "promote on " + targets, "%s.".formatted(Prose.places(places, "is promoted on", "are promoted on")), all,
-                    "%s; promote timeout %s at worst".formatted(typically, worst)).asMilestone(Prose.places(resources, "is promoted on", "are promoted on"));
+                    "%s.".formatted(running), "%s; start timeout %s at worst".formatted(typically, worst)).withMilestone(running);
+            case BOOT -> new Words("connect", "%s %s booted and reconnected to the cluster.".formatted(Names.listed(names(all), Prose.MOST),
+                    Count.form(names(all).size(), "has", "have")), "%s to boot; remote-connect-timeout %s at worst".formatted(typically, worst));
+            case PROMOTE -> new Words("promote on " + targets, "%s.".formatted(Prose.places(places, "is promoted on", "are promoted on")),
+                    "%s; promote timeout %s at worst".formatted(typically, worst)).withMilestone(Prose.places(resources, "is promoted on", "are promoted on"));
         };
     }
 
@@ -231,11 +245,6 @@ final class RecoverySteps {
         return facts.resources().find(fate.resource()).filter(Primitive.class::isInstance).map(Primitive.class::cast)
                 .or(() -> course.decision().problem().replicaOf(fate.instance()).filter(replica -> replica.container().equals(fate.instance()))
                         .flatMap(replica -> facts.topology().named(Bundle.class, replica.bundle())).map(OperationTimes::container));
-    }
-
-    private static TimelineStep step(Kind kind, Lane lane, When begin, When end, String label, String text, List<RecoveryAction> about, String origin) {
-        return new TimelineStep(kind, lane, Ending.DONE, begin.typical(), end.typical(), end.bound(), label, text,
-                about.stream().map(each -> each.primitive().id()).distinct().toList(), origin);
     }
 
     private static List<String> names(List<RecoveryAction> all) {

@@ -4,6 +4,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
@@ -21,6 +23,7 @@ import org.quorate.simulate.whatif.placement.Course;
 import org.quorate.simulate.whatif.placement.RequestedMoves;
 import org.quorate.simulate.whatif.timeline.TimelineStep.Ending;
 import org.quorate.simulate.whatif.timeline.TimelineStep.Kind;
+import org.quorate.simulate.whatif.timeline.TimelineStep.Words;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 import org.quorate.text.Sentence;
@@ -46,7 +49,7 @@ public final class Timeline {
                          Map<Action, Action.Wait> actions) {
     }
 
-    public static Result of(Facts facts, FencingOrder order, EventWords words, Course course, boolean isUnchanged, boolean isStorageUnknown) {
+    public static Result of(Facts facts, FencingOrder order, EventWords words, Course course, boolean isUnchanged, BooleanSupplier isStorageUnknown) {
         Phase noticing = new NoticingSteps(facts).after(When.EVENTS, course);
         LateRemotes late = LateRemotes.of(facts, course);
         TimeoutSteps timeouts = new TimeoutSteps(facts, course, noticing.end());
@@ -59,8 +62,8 @@ public final class Timeline {
         List<TimelineStep> following = Stream.of(noticing.steps(), timeouts.steps(), planning.steps(), transitions.steps(), recovery.steps(actions, course),
                         ClientSteps.after(facts, actions)).flatMap(List::stream).map(timeouts::afterAttempts)
                 .sorted(Comparator.comparingLong(TimelineStep::typical)).toList();
-        String end = course.events().isEmpty() ? "No event has occurred yet." : end(course, following.isEmpty(),
-                isUnchanged, isStorageUnknown);
+        Supplier<String> end = () -> course.events().isEmpty() ? "No event has occurred yet." : end(course, following.isEmpty(),
+                isUnchanged, isStorageUnknown.getAsBoolean());
         return new Result(Stream.concat(Stream.of(new Timeline(facts, words).event(course, end)), following.stream()).toList(),
                 waits.withoutServingTime(Downtimes.of(facts, actions, course, timeouts)),
                 actions.actions().stream().anyMatch(actions::awaitsUnmeasuredDatabase),
@@ -78,9 +81,8 @@ public final class Timeline {
                 : isStorageUnknown ? ": the impact is unknown because some resources have no linked volume." : ": the cluster continues unchanged.";
     }
 
-    private TimelineStep event(Course course, String end) {
+    private TimelineStep event(Course course, Supplier<String> end) {
         List<Event> events = course.events();
-        RequestedMoves moves = new RequestedMoves(course.decision(), course.allFates());
         List<ElementId> elements = events.stream().flatMap(event -> switch (event) {
             case Event.Fail(var part) -> Stream.of(part.element());
             case Event.Crash(var part, var _) -> Stream.of(part.element());
@@ -95,9 +97,15 @@ public final class Timeline {
             case Event.ColdStart(var without) -> without.map(Part::element).stream();
             case Event.Ticket _, Event.Split _, Event.Join _, Event.Reachability _ -> Stream.empty();
         }).toList();
+        return new TimelineStep(Kind.EVENT, Lane.EVENTS, Ending.DONE, 0, 0, 0, elements, () -> words(course, end.get()));
+    }
+
+    private Words words(Course course, String end) {
+        List<Event> events = course.events();
+        RequestedMoves moves = new RequestedMoves(course.decision(), course.allFates());
         String what = events.stream().map(event -> moves.phrase(event, words)).collect(Collectors.joining(", "));
         String start = events.isEmpty() || moves.beginsWithName(events.getFirst(), words) ? what : Sentence.capitalised(what);
-        return new TimelineStep(Kind.EVENT, Lane.EVENTS, Ending.DONE, 0, 0, 0, what, start + end, elements, "");
+        return new Words(what, start + end, "");
     }
 
     private Stream<ElementId> element(String node) {

@@ -2,6 +2,9 @@ package org.quorate.simulate.whatif.timeline;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.quorate.analysis.Lazy;
 import org.quorate.model.ElementId;
 
 /// One step of what happens, with an estimate of when it begins and is done.
@@ -10,20 +13,68 @@ import org.quorate.model.ElementId;
 /// @param begin    ms after the events, when all goes as it mostly does; at most `typical`
 /// @param typical  ms after the events, when it is done and all goes as it mostly does
 /// @param bound    ms after the events at worst: the limits of the design's own timeouts
-/// @param label    what it is, in a few words
-/// @param text     what has happened by then, as a sentence
 /// @param elements whom it is about
-/// @param origin   where the time comes from; empty: it takes none
-/// @param milestone its line in a short timeline, without a full stop; empty: it is a detail
-public record TimelineStep(Kind kind, Lane lane, Ending ending, long begin, long typical, long bound, String label, String text, List<ElementId> elements, String origin,
-                           Optional<String> milestone) {
+/// @param words    written when they are first read. A search reads only the times
+public record TimelineStep(Kind kind, Lane lane, Ending ending, long begin, long typical, long bound, List<ElementId> elements,
+        Supplier<Words> words) {
+
+    /// @param label     what it is, in a few words
+    /// @param text      what has happened by then, as a sentence
+    /// @param origin    where the time comes from; empty: it takes none
+    /// @param milestone its line in a short timeline, without a full stop; empty: it is a detail
+    public record Words(String label, String text, String origin, Optional<String> milestone) {
+
+        Words(String label, String text, String origin) {
+            this(label, text, origin, Optional.empty());
+        }
+
+        Words withMilestone(String line) {
+            return new Words(label, text, origin, Optional.of(line));
+        }
+    }
 
     public TimelineStep {
         elements = List.copyOf(elements);
+        words = words instanceof Lazy<Words> ? words : new Lazy<>(words);
     }
 
     public TimelineStep(Kind kind, Lane lane, Ending ending, long begin, long typical, long bound, String label, String text, List<ElementId> elements, String origin) {
-        this(kind, lane, ending, begin, typical, bound, label, text, elements, origin, Optional.empty());
+        this(kind, lane, ending, begin, typical, bound, elements, () -> new Words(label, text, origin));
+    }
+
+    public String label() {
+        return words.get().label();
+    }
+
+    public String text() {
+        return words.get().text();
+    }
+
+    public String origin() {
+        return words.get().origin();
+    }
+
+    public Optional<String> milestone() {
+        return words.get().milestone();
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof TimelineStep step && values().equals(step.values()) && words.get().equals(step.words.get());
+    }
+
+    @Override
+    public int hashCode() {
+        return values().hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return values() + " " + words.get();
+    }
+
+    private List<Object> values() {
+        return List.of(kind, lane, ending, begin, typical, bound, elements);
     }
 
     When end() {
@@ -31,7 +82,7 @@ public record TimelineStep(Kind kind, Lane lane, Ending ending, long begin, long
     }
 
     TimelineStep asMilestone(String line) {
-        return new TimelineStep(kind, lane, ending, begin, typical, bound, label, text, elements, origin, Optional.of(line));
+        return new TimelineStep(kind, lane, ending, begin, typical, bound, elements, () -> words.get().withMilestone(line));
     }
 
     /// What kind of step it is. Only clients notice a step of the kind `CLIENTS`; the cluster can be stable before it ends.

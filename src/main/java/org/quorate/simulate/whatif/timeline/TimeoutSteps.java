@@ -77,8 +77,8 @@ final class TimeoutSteps {
         }
         When lost = timeouts.stream().filter(each -> each.bansNode() && id(each).filter(step.elements()::contains).isPresent())
                 .map(each -> end(each).plus(each.timing().cleanup(), each.timing().cleanup())).reduce(step.end(), When::later);
-        return new TimelineStep(step.kind(), step.lane(), step.ending(), lost.typical(), lost.typical(), lost.bound(), step.label(),
-                step.text(), step.elements(), step.origin(), step.milestone());
+        return new TimelineStep(step.kind(), step.lane(), step.ending(), lost.typical(), lost.typical(), lost.bound(), step.elements(),
+                step.words());
     }
 
     /// Returns when an instance that is recovered as failed stops serving. That is with the events, unless only a timeout brings it down.
