@@ -13,7 +13,7 @@ final class Rehearsal {
     private Rehearsal() {
     }
 
-    /// @param designs paths, at least one; the first has a host node1
+    /// @param designs paths, at least one; the first has a host node1 and a resource-stickiness
     public static void main(String[] designs) throws IOException {
         System.setProperty("java.awt.headless", "true");
         int worst = Collections.max(run(Commands.onStandardStreams(), List.of(designs)));
@@ -32,6 +32,10 @@ final class Rehearsal {
         Path report = Files.createTempFile("quorate", ".pdf");
         codes.add(commands.run("export", designs.getFirst(), "--format", "report", "-o", report.toString()));
         Files.delete(report);
+        Path changed = Files.createTempFile("quorate", ".yaml");
+        Files.writeString(changed, Files.readString(Path.of(designs.getFirst())).replace("stickiness: ", "stickiness: 1"));
+        codes.add(commands.run("diff", designs.getFirst(), changed.toString()));
+        Files.delete(changed);
         return codes;
     }
 }
