@@ -289,7 +289,9 @@ public final class Comparison {
 
     /// Returns the work that the script leaves to the administrator, in order.
     public List<String> manualSteps() {
-        return needsScript() ? script(before, after, ExportOptions.DEFAULT).leftOut().stream().map(LeftOut::message).toList() : List.of();
+        return !needsScript() ? List.of()
+                : ChangeScript.manualSteps(checker.described(before), checker.described(OperatorSettings.keep(kept, after)), changes)
+                        .stream().map(LeftOut::message).toList();
     }
 
     /// How many objects stand elsewhere on the canvas, which means nothing.

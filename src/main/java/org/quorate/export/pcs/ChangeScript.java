@@ -40,6 +40,7 @@ import org.quorate.export.pcs.command.Secrets;
 import org.quorate.export.pcs.command.ShellQuoting;
 import org.quorate.export.pcs.command.Spelling;
 import org.quorate.export.pcs.command.Step;
+import org.quorate.finding.LeftOut;
 import org.quorate.model.Bundle;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.ClusterNode;
@@ -99,8 +100,7 @@ public final class ChangeScript {
         // SBD settings are changed manually, so either delay can be in force.
         start = new ClusterStart(
                 Math.max(Facts.of(before.topology()).sbd().startDelay(), Facts.of(after.topology()).sbd().startDelay()) / 1000);
-        CorosyncCommands commands = corosync(before, after,
-                whole.setup().flatMap(Setup::device).map(Device::command).orElse(List.of("quorum", "device", "add")));
+        CorosyncCommands commands = corosync(before, after, deviceCommand(whole.setup()));
         corosync = commands.commands();
         corosyncOptions = commands.options();
         Map<String, List<String>> joining = commands.joining();
@@ -117,7 +117,7 @@ public final class ChangeScript {
         join = joining.isEmpty() ? Optional.empty() : Optional.of(new JoinText(first, joining, entries(old, now, joining.keySet()),
                 whole.setup().flatMap(Setup::sbd).map(PcsPlan.Watchdogs::enable).orElse(List.of()), start, spelling));
         manualSteps = new ManualSteps(before, after, changes,
-                new ManualSteps.Script(whole.setup().flatMap(Setup::sbd), corosync, joining.keySet(), !parts.isEmpty()),
+                new ManualSteps.Script(whole.setup().flatMap(Setup::sbd), corosync, joining.keySet(), () -> !parts.isEmpty()),
                 new RemoteNodeSteps(old.topology(), now.topology()).all());
     }
 
@@ -133,6 +133,22 @@ public final class ChangeScript {
     public static ExportResult of(Design before, Design after, List<ObjectChange> changes, List<OperatorSetting> kept,
             ExportOptions options) {
         return new ChangeScript(before, after, changes, kept, options).render();
+    }
+
+    /// Returns what [#of] leaves out with the default options. That rarely needs the commands for the CIB, which take longest.
+    public static List<LeftOut> manualSteps(Design before, Design after, List<ObjectChange> changes) {
+        Adapted later = Adapted.of(after, Optional.empty());
+        Topology old = exported(Adapted.like(after, before, Optional.empty()), after).topology();
+        Topology now = exported(later, after).topology();
+        Optional<Setup> setup = PcsPlanner.setup(now, later.version());
+        CorosyncCommands commands = corosync(before, after, deviceCommand(setup));
+        ManualSteps.Script script = new ManualSteps.Script(setup.flatMap(Setup::sbd), commands.commands(), commands.joining().keySet(),
+                () -> !new ChangeScript(before, after, changes, List.of(), ExportOptions.DEFAULT).parts.isEmpty());
+        return new ManualSteps(before, after, changes, script, new RemoteNodeSteps(old, now).all()).asLeftOut();
+    }
+
+    private static List<String> deviceCommand(Optional<Setup> setup) {
+        return setup.flatMap(Setup::device).map(Device::command).orElse(List.of("quorum", "device", "add"));
     }
 
     /// Whether pcs stops and starts corosync-qdevice on all nodes on the way. Its help asks for a stopped cluster; its code does not.
@@ -177,10 +193,13 @@ public final class ChangeScript {
     }
 
     private Side side(Design design) {
-        Design adapted = Adapted.like(after, design, options.target()).design();
-        Topology exported = RunTime.without(adapted.topology(), after.topology());
-        CibElements cib = CibElements.of(adapted.withTopology(exported), ExportOptions.DEFAULT);
-        return Side.of(exported, new PcsPlanner(exported, cib, version).plan(List.of()), cib);
+        Design exported = exported(Adapted.like(after, design, options.target()), after);
+        CibElements cib = CibElements.of(exported, ExportOptions.DEFAULT);
+        return Side.of(exported.topology(), new PcsPlanner(exported.topology(), cib, version).plan(List.of()), cib);
+    }
+
+    private static Design exported(Adapted adapted, Design after) {
+        return adapted.design().withTopology(RunTime.without(adapted.design().topology(), after.topology()));
     }
 
     private List<Part> parts(Side old, Side now, RenamedProperties renamed) {

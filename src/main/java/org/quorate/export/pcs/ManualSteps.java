@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.quorate.agents.SecretParameters;
 import org.quorate.analysis.Encryption;
@@ -33,7 +34,7 @@ final class ManualSteps {
     /// @param sbd     the SBD setup of the later design
     /// @param joining the names of the cluster nodes that it adds
     /// @param pushes  whether it changes the CIB
-    record Script(Optional<PcsPlan.Watchdogs> sbd, List<Command> corosync, Set<String> joining, boolean pushes) {
+    record Script(Optional<PcsPlan.Watchdogs> sbd, List<Command> corosync, Set<String> joining, BooleanSupplier pushes) {
     }
 
     private static final String RESTART = "Stop and start the cluster on all nodes: pcs cluster stop --all; pcs cluster start --all";
@@ -165,7 +166,7 @@ final class ManualSteps {
         }
         List<String> functions = script.corosync().stream().filter(command -> !command.byHand())
                 .map(command -> command.live() ? "corosync" : "outage").distinct().toList();
-        boolean followsScript = script.pushes()
+        boolean followsScript = script.pushes().getAsBoolean()
                 ? StopOrder.of(script.corosync(), changes, !script.joining().isEmpty()).filter(StopOrder::pushFirst).isPresent()
                 : !functions.isEmpty() || !script.joining().isEmpty();
         List<String> texts = new ArrayList<>();

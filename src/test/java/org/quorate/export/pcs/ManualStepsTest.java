@@ -8,6 +8,7 @@ import org.quorate.designfile.DesignText;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.ExportResult;
 import org.quorate.export.change.Differences;
+import org.quorate.export.change.ObjectChange;
 import org.quorate.finding.LeftOut;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.model.Design;
@@ -200,6 +201,9 @@ class ManualStepsTest {
     private static ExportResult script(String earlier, String later) throws UnusableFileException {
         Design before = DesignText.parse("before.yaml", "quorate: 4\n" + earlier).design();
         Design after = DesignText.parse("after.yaml", "quorate: 4\n" + later).design();
-        return ChangeScript.of(before, after, Differences.between(before, after), ExportOptions.DEFAULT);
+        List<ObjectChange> changes = Differences.between(before, after);
+        ExportResult script = ChangeScript.of(before, after, changes, ExportOptions.DEFAULT);
+        assertThat(ChangeScript.manualSteps(before, after, changes)).as("the steps without the script").isEqualTo(script.leftOut());
+        return script;
     }
 }

@@ -79,6 +79,11 @@ public final class PcsPlanner {
                 Stream.of(setup.leftOut().stream(), more.stream(), carried.leftOut().stream(), notInCib.stream(), leftOut()).flatMap(left -> left).toList());
     }
 
+    /// Returns the setup of such a plan, without planning the configuration.
+    public static Optional<PcsPlan.Setup> setup(Topology topology, PcsVersion version) {
+        return new SetupWords(topology, version).setup();
+    }
+
     private List<Part> parts() {
         PropertySteps properties = new PropertySteps(topology.cluster(), cib, facts.version());
         List<Part> parts = new ArrayList<>();
