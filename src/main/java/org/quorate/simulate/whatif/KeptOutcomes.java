@@ -15,8 +15,8 @@ import org.quorate.simulate.whatif.state.ClusterCondition;
 /// The outcomes of one design, as a tree of events that grows from its start state. Safe for several threads.
 final class KeptOutcomes {
 
-    /// In the unit of [#size].
-    private static final long MOST = 400_000;
+    /// In the unit of [#size]; about 100 MB.
+    private static final long MOST = 300_000;
     /// The part of an outcome's size that does not grow with the cluster.
     private static final int LEAST_SIZE = 20;
 

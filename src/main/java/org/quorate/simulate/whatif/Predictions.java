@@ -1,8 +1,10 @@
 package org.quorate.simulate.whatif;
 
+import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -19,8 +21,36 @@ import org.quorate.simulate.whatif.state.ClusterCondition;
 /// and of fencing attempts can have [former names][#hasFormerNames].
 public final class Predictions {
 
-    /// @param origin the outcomes of the first design that differs only cosmetically; `own` if there is none
-    private record Stores(KeptOutcomes own, KeptOutcomes origin, Lazy<Source> source) {
+    private static final class Stores {
+
+        private final KeptOutcomes own;
+        /// The outcomes of the first design that differs only cosmetically, or else the own ones. They yield if memory is short.
+        private final SoftReference<KeptOutcomes> first;
+        /// Empty if the first outcomes cannot be used.
+        private final Lazy<Optional<Set<String>>> changedNames = new Lazy<>(this::compare);
+
+        Stores(KeptOutcomes own, KeptOutcomes first) {
+            this.own = own;
+            this.first = new SoftReference<>(first);
+        }
+
+        KeptOutcomes origin() {
+            return Objects.requireNonNullElse(first.get(), own);
+        }
+
+        Source source() {
+            KeptOutcomes origin = origin();
+            return origin == own ? ownSource() : changedNames.get().map(names -> new Source(origin, names)).orElseGet(this::ownSource);
+        }
+
+        Source ownSource() {
+            return new Source(own, Set.of());
+        }
+
+        private Optional<Set<String>> compare() {
+            CosmeticChange change = new CosmeticChange(origin().facts().asWritten(), own.facts().asWritten());
+            return change.isCertain() ? Optional.of(change.changedNames()) : Optional.empty();
+        }
     }
 
     private record Source(KeptOutcomes outcomes, Set<String> changedNames) {
@@ -45,13 +75,13 @@ public final class Predictions {
     }
 
     public static Predictions of(WhatIf whatIf) {
-        return new Predictions(whatIf, stores(whatIf).map(stores -> stores.source().get()));
+        return new Predictions(whatIf, stores(whatIf).map(Stores::source));
     }
 
     /// The same for a caller that shows any sentence of an outcome.
     public static Predictions withPresentNames(WhatIf whatIf) {
         Predictions shared = of(whatIf);
-        return shared.hasFormerNames() ? new Predictions(whatIf, stores(whatIf).map(stores -> new Source(stores.own(), Set.of()))) : shared;
+        return shared.hasFormerNames() ? new Predictions(whatIf, stores(whatIf).map(Stores::ownSource)) : shared;
     }
 
     /// Keeps the outcomes after a fresh start of new facts, and shares those of earlier facts if possible. It predicts nothing.
@@ -60,21 +90,13 @@ public final class Predictions {
         KeptOutcomes own = new KeptOutcomes(fresh);
         KeptOutcomes origin = earlier.stream().filter(each -> CosmeticChange.isPossible(each.asWritten(), fresh.asWritten()))
                 .flatMap(each -> stores(each.withoutStatus()).stream()).map(Stores::origin).findFirst().orElse(own);
-        Stores stores = new Stores(own, origin, new Lazy<>(() -> source(own, origin)));
+        Stores stores = new Stores(own, origin);
         fresh.keep(Keeping.class, () -> new Keeping(Optional.of(stores)));
     }
 
     /// Returns the number of nodes and resource instances in the outcomes that were predicted and kept for some facts.
     public static long keptSize(Facts facts) {
-        return stores(facts.withoutStatus()).map(stores -> stores.own().size()).orElse(0L);
-    }
-
-    private static Source source(KeptOutcomes own, KeptOutcomes origin) {
-        if (origin == own) {
-            return new Source(own, Set.of());
-        }
-        CosmeticChange change = new CosmeticChange(origin.facts().asWritten(), own.facts().asWritten());
-        return change.isCertain() ? new Source(origin, change.changedNames()) : new Source(own, Set.of());
+        return stores(facts.withoutStatus()).map(stores -> stores.own.size()).orElse(0L);
     }
 
     /// A simulation with another engine or start state has none.
