@@ -2,7 +2,9 @@ package org.quorate.analysis;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.agents.Verb;
@@ -18,6 +20,8 @@ import org.quorate.model.VirtualMachine;
 public final class Flows {
 
     private final Facts facts;
+    /// Each prediction asks for the places of the remote connections.
+    private final Map<String, List<Node>> clusterNodesByResource = new ConcurrentHashMap<>();
     private final Endpoints endpoints;
     private final FencingFlows fencing;
     private final ResourceFlows resources;
@@ -109,8 +113,12 @@ public final class Flows {
     public List<Node> places(Primitive resource) {
         Resource outermost = facts.resources().outermost(resource);
         Locations locations = facts.locations();
-        return facts.colocations().places(outermost, locations,
-                Preferences.runsOnClusterNodesOnly(resource) ? locations.allowedClusterNodes(outermost) : locations.allowed(outermost));
+        Colocations colocations = facts.colocations();
+        if (!Preferences.runsOnClusterNodesOnly(resource)) {
+            return colocations.places(outermost, locations);
+        }
+        return clusterNodesByResource.computeIfAbsent(outermost.name(),
+                _ -> colocations.places(outermost, locations, locations.allowedClusterNodes(outermost)));
     }
 
     /// Returns one flow for each Corosync link. Any of them is enough.
