@@ -24,6 +24,8 @@ import org.quorate.diff.Restoration;
 import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.drift.DriftImport;
+import org.quorate.export.pcs.OperatorSetting;
+import org.quorate.export.pcs.OperatorSettings;
 import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
 import org.quorate.importing.Form;
@@ -201,6 +203,10 @@ final class ImportCommand implements Callable<Integer> {
             say(ImportSummary.updated(changes, output));
             changes.forEach(change -> DiffReport.lines(change).stream().limit(streams.display().isVerbose() ? Long.MAX_VALUE : 1)
                     .forEach(line -> streams.notes().println(Terminal.line(line))));
+        }
+        for (OperatorSetting setting : OperatorSettings.missingIn(existing.design(), design)) {
+            streams.notes().println(Terminal.line("warning: The design now has a setting of operators, and scripts will apply it: %s."
+                    .formatted(setting.description())));
         }
         return design;
     }

@@ -23,9 +23,6 @@ import org.quorate.model.Value;
 /// Source: `op-digest` and `op-restart-digest` in lib/pengine/pe_digest.c; held against crm_simulate
 final class ChangedDefinitions {
 
-    /// The meta attributes of a VM that become the parameters of its guest node's connection.
-    private static final List<String> OF_GUEST_CONNECTION = List.of("remote-addr", "remote-port");
-
     private final Set<String> restarted = new HashSet<>();
     private final Set<String> reloaded = new HashSet<>();
 
@@ -36,8 +33,11 @@ final class ChangedDefinitions {
         Map<String, Primitive> earlierVms = guestVms(before);
         for (Map.Entry<String, Primitive> guest : guestVms(after).entrySet()) {
             Primitive old = earlierVms.getOrDefault(guest.getKey(), guest.getValue());
-            if (OF_GUEST_CONNECTION.stream().anyMatch(name -> !old.meta(name).equals(guest.getValue().meta(name)))) {
+            if (!old.meta("remote-port").equals(guest.getValue().meta("remote-port"))) {
                 restarted.add(guest.getKey());
+            } else if (!old.meta("remote-addr").equals(guest.getValue().meta("remote-addr"))) {
+                // Measured with Pacemaker 2.1.5: only server and port force a restart, and a guest node's connection has addr instead.
+                reloaded.add(guest.getKey());
             }
         }
     }

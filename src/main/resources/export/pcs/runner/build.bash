@@ -5,6 +5,17 @@ new() {
     CURRENT_STEP="pcs ${*//@$SALT:/@}"
     CURRENT_STEP=${CURRENT_STEP//[^[:print:]]/?}
     progress "$CURRENT_STEP"
+    # pcs refuses to add a remote or guest node that has an entry, as after a standby or an earlier removal.
+    if is_change && [[ "${*:1:3}" == 'cluster node add-'* ]]; then
+        must helper set-entries-aside new.xml entries.xml
+        run_pcs "$@"
+        must helper restore-entries new.xml entries.xml
+    else
+        run_pcs "$@"
+    fi
+}
+
+run_pcs() {
     if capture pcs -f new.xml "$@"; then
         printf '%s\n' "$(<output)" >>build.log
         return

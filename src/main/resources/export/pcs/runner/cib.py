@@ -81,6 +81,17 @@ def child(parent, tag):
     return ET.SubElement(parent, tag) if found is None else found
 
 
+def set_like(old_set, new_owner):
+    """Returns the set for a kept value. A value keeps the rule of its set, and gains none."""
+    rules = old_set.findall("rule")
+    for each in new_owner.findall(old_set.tag):
+        if each.get("id") == old_set.get("id") or not rules and each.find("rule") is None:
+            return each
+    created = ET.SubElement(new_owner, old_set.tag, old_set.attrib)
+    created.extend(rules)
+    return created
+
+
 def schema_version(schema):
     return [int(number) for number in re.findall(r"\d+", schema)]
 

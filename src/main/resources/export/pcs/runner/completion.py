@@ -32,7 +32,7 @@ def finish(old_file, new_file, salt):
         history.keep_spellings(new, old)
     cib.release_held_values(new)
     runtime.keep(new, old, runtime.read_table())
-    retirement.remove_entries(new, old)
+    retirement.pass_on_settings(new, old)
     tree.write(new_file)
     require_writable(new, new_file)
 
@@ -50,25 +50,13 @@ def keep_run_time_properties(new, old):
             if pair.get("name") in cib.RUN_TIME_PROPERTIES:
                 copied = properties.find(f"*/nvpair[@name='{pair.get('name')}']")
                 if copied is None:
-                    set_like(old_set, properties).append(pair)
+                    cib.set_like(old_set, properties).append(pair)
                 elif copied.get("id") == pair.get("id"):
                     copied.attrib.update(pair.attrib)
 
 
-def set_like(old_set, new_owner):
-    """Returns the set for a kept value. A value keeps the rule of its set, and gains none."""
-    rules = old_set.findall("rule")
-    for each in new_owner.findall(old_set.tag):
-        if each.get("id") == old_set.get("id") or not rules and each.find("rule") is None:
-            return each
-    created = ET.SubElement(new_owner, old_set.tag, old_set.attrib)
-    created.extend(rules)
-    return created
-
-
 def keep_settings_of_operators(new, old):
     keep_nodes(new, old)
-    retirement.remove_entries(new, old)
     new_owners = owners_of_values(new)
     for key, old_owner in owners_of_values(old).items():
         if key in new_owners:
@@ -143,7 +131,7 @@ def keep_switches(new_owner, old_owner, owner_name):
             is_switch = name in cib.SWITCHES and not cib.is_removal_stop(pair)
             if not is_switch or new_owner.find(f"{old_set.tag}/nvpair[@name='{name}']") is not None:
                 continue
-            set_like(old_set, new_owner).append(pair)
+            cib.set_like(old_set, new_owner).append(pair)
             print(f"  = {owner_name}: {name}={value} was set manually and is kept")
             if old_owner.get("class") == "stonith" and (name, value.lower()) == ("target-role", "stopped"):
                 print(f"  ! {owner_name} fences nothing until it is enabled: pcs stonith enable {owner_name}")

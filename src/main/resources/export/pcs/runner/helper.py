@@ -21,6 +21,8 @@ import workcopy
 COMMANDS = {
     "start": workcopy.start,
     "start-change": workcopy.start_change,
+    "set-entries-aside": workcopy.set_entries_aside,
+    "restore-entries": workcopy.restore_entries,
     "back": workcopy.start_from_backup,
     "adapt-embedded": workcopy.adapt_embedded,
     "restore-agents": workcopy.restore_agents,

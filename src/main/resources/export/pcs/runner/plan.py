@@ -5,6 +5,7 @@ import re
 import cib
 import constraints
 import history
+import joining
 import runtime
 from masking import is_secret, is_secret_of_alert, printable
 from objects import id_of, object_name, objects_in
@@ -64,6 +65,10 @@ class Plan:
         old, new = cib.read_configuration(old_file), cib.read_configuration(new_file)
         history.match_names(old, new)
         self.old, self.new = objects_in(old), objects_in(new)
+        # A remote or guest node has an entry only while it has attributes.
+        for name in set(joining.nodes_in(old)) & set(joining.nodes_in(new)):
+            for objects in (self.old, self.new):
+                objects.setdefault("node " + name, {"type": "remote"})
         self.old_constraints, self.new_constraints = read_constraints(old_file), read_constraints(new_file)
         self.old_ids = cib.ids_in(cib.read_configuration(old_file))
         self.kinds = {sign: collections.Counter() for sign in VERBS}

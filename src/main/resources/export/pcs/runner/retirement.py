@@ -1,4 +1,6 @@
 """Finds the remote and guest nodes that a change removes. Pacemaker would keep showing them as offline."""
+import xml.etree.ElementTree as ET
+
 import cib
 import joining
 from masking import printable
@@ -10,11 +12,14 @@ def retired_nodes(old, new):
     return [name for name in joining.nodes_in(old) if name not in remaining]
 
 
-def passes_on_daemon(name, old_nodes, new_nodes):
-    """Whether a new connection, of another name or kind, uses the daemon of a node."""
+def successor(name, old_nodes, new_nodes):
+    """Returns the name of the new connection, of another name or kind, that uses the daemon of a node; or None."""
     old = old_nodes[name]
-    added = [node for key, node in new_nodes.items() if key not in old_nodes or old_nodes[key].kind != node.kind]
-    return any(node.resource == old.resource or node.address == old.address for node in added)
+    for key, node in new_nodes.items():
+        is_added = key not in old_nodes or old_nodes[key].kind != node.kind
+        if is_added and (node.resource == old.resource or node.address == old.address):
+            return key
+    return None
 
 
 def replaced_guests(old, new):
@@ -26,7 +31,7 @@ def replaced_guests(old, new):
     return {
         name: node.resource
         for name, node in old_nodes.items()
-        if node.kind == "guest" and node.resource in ids and passes_on_daemon(name, old_nodes, new_nodes)
+        if node.kind == "guest" and node.resource in ids and successor(name, old_nodes, new_nodes)
     }
 
 
@@ -34,7 +39,7 @@ def show_unused_daemons(old_file, new_file):
     old, new = cib.read_configuration(old_file), cib.read_configuration(new_file)
     old_nodes, new_nodes = joining.nodes_in(old), joining.nodes_in(new)
     for name in retired_nodes(old, new):
-        if not passes_on_daemon(name, old_nodes, new_nodes):
+        if not successor(name, old_nodes, new_nodes):
             print(
                 f"{printable(name)} is removed. Unless its machine is still a node, "
                 "stop and disable pacemaker_remote there, and delete /etc/pacemaker/authkey."
@@ -46,8 +51,44 @@ def show_retired(old_file, new_file):
         print(name)
 
 
-def remove_entries(new, old):
-    retired = retired_nodes(old, new)
-    for entry in new.findall("nodes/node[@type='remote']"):
-        if entry.get("uname") in retired:
-            new.find("nodes").remove(entry)
+def pass_on_settings(new, old):
+    """Gives a renamed node the entry, moves and bans that the new configuration has for its old name.
+
+    Those of a removed node are deleted.
+    """
+    old_nodes, new_nodes = joining.nodes_in(old), joining.nodes_in(new)
+    for name in retired_nodes(old, new):
+        new_name = successor(name, old_nodes, new_nodes)
+        for entry in new.findall("nodes/node[@type='remote']"):
+            if entry.get("uname") == name:
+                new.find("nodes").remove(entry)
+                if new_name:
+                    merge_entry(new, entry, new_name)
+        for constraint in new.findall("constraints/rsc_location"):
+            if constraint.get("id").startswith("cli-") and constraint.get("node") == name:
+                new.find("constraints").remove(constraint)
+                if new_name:
+                    add_for_node(new, constraint, new_name)
+
+
+def merge_entry(configuration, entry, name):
+    """Values that the node already has under its new name stay."""
+    target = next((node for node in configuration.findall("nodes/node") if node.get("uname") == name), None)
+    for values in entry:
+        for pair in values.findall("nvpair"):
+            if target is None:
+                target = ET.SubElement(configuration.find("nodes"), "node", id=name, uname=name, type="remote")
+            if all(each.get("name") != pair.get("name") for each in target.findall(values.tag + "/nvpair")):
+                cib.set_like(values, target).append(pair)
+                print(printable(f"  = {name}: {pair.get('name')} is taken over from {entry.get('uname')}"))
+
+
+def add_for_node(configuration, constraint, name):
+    """'pcs resource clear' finds a ban by its id, which ends with the name of the node."""
+    suffix = "-on-" + constraint.get("node")
+    if constraint.get("id").endswith(suffix):
+        constraint.set("id", constraint.get("id")[: -len(suffix)] + "-on-" + name)
+    if constraint.get("id") not in cib.ids_in(configuration):
+        print(printable(f"  = constraint {constraint.get('id')} is taken over from {constraint.get('node')}"))
+        constraint.set("node", name)
+        configuration.find("constraints").append(constraint)

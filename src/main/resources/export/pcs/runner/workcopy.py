@@ -46,6 +46,20 @@ def start_change(old_file, new_file):
     tree.write(new_file)
 
 
+def set_entries_aside(new_file, entries_file):
+    tree = cib.parse_with_comments(new_file)
+    nodes = tree.find("configuration/nodes")
+    ET.ElementTree(nodes).write(entries_file)
+    nodes[:] = [node for node in nodes if node.get("type") != "remote"]
+    tree.write(new_file)
+
+
+def restore_entries(new_file, entries_file):
+    tree = cib.parse_with_comments(new_file)
+    tree.find("configuration/nodes")[:] = cib.parse_with_comments(entries_file).getroot()
+    tree.write(new_file)
+
+
 def start_from_backup(old_file, former_file, new_file):
     tree = cib.parse_with_comments(former_file)
     nodes = tree.findall("configuration/nodes/node")

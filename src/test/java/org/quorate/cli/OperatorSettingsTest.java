@@ -48,6 +48,22 @@ class OperatorSettingsTest {
     }
 
     @Test
+    void aRenamedNodeKeepsItsStandbyAndItsHost() {
+        String renamed = folder.resolve("renamed.yaml").toString();
+        Answer.to("rename", DESIGN, "dune", "heath", "-o", renamed);
+
+        assertThat(Answer.to("diff", CASES.resolve("remote-in-standby.xml").toString(), renamed).out())
+                .containsSubsequence("- node dune", "standby: on", "node heath: standby=on").doesNotContain("Remove host", "authkey");
+    }
+
+    @Test
+    void anImportNamesTheSettingsThatItCopies() throws IOException {
+        Path copy = Files.copy(Path.of(DESIGN), folder.resolve("copy.yaml"));
+
+        assertThat(Answer.to("import", CLUSTER, "-o", copy.toString()).err()).containsSubsequence("setting of operators", "standby=on");
+    }
+
+    @Test
     void anOptionClearsThemAndTheHeaderSaysSo() throws IOException {
         String script = script(CLUSTER, DESIGN, "--clear-operator-settings");
 

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -73,7 +74,6 @@ class AnnouncedActionsTest {
                         "elm vm wiki"),
                 new Change("connection migrates", remote(), banned(remote(), "dune"), "Migrate dune", ""),
                 new Change("remote address", remote(), remote().param("dune", "server", "10.0.0.25"), "Restart dune", "dune"),
-                new Change("guest address", guest(), guest().meta("vm", "remote-addr", "10.0.0.35"), "Restart elm", "elm"),
                 new Change("guest timeout", guest(), guest().meta("vm", "remote-connect-timeout", "99s"), "", ""),
                 new Change("VM becomes a guest", vm(), guest(), "Move wiki, Start elm", "wiki"),
                 new Change("guest becomes a VM", guest(), vm(), "Move wiki, Stop elm", "elm wiki"),
@@ -102,6 +102,15 @@ class AnnouncedActionsTest {
         assertThat(String.join(", ", planned(before, after))).as("crm_simulate").isEqualTo(change.plan());
         assertThat(String.join(", ", announced)).isEqualTo(change.plan());
         assertThat(String.join(" ", interrupted)).isEqualTo(change.interrupted());
+    }
+
+    /// A simulated history has no restart digests, so `YearOfChangesTest` shows this on a cluster.
+    @Test
+    void aGuestNodesNewAddressOnlyReloadsItsConnection() {
+        Design after = guest().meta("vm", "remote-addr", "10.0.0.35").design();
+
+        assertThat(new ResourceMoves(Facts.of(guest().design().topology()), Facts.of(after.topology())).all())
+                .extracting(move -> move.kind().word() + " " + move.resource()).containsExactly("Reload elm");
     }
 
     private Set<String> planned(Design before, Design after) throws IOException {

@@ -13,6 +13,8 @@ import org.quorate.diff.ResourceMove;
 import org.quorate.diff.SimilarConsequences;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.export.change.ObjectChange.Kind;
+import org.quorate.export.change.ValueChange;
+import org.quorate.export.change.ValueKey;
 import org.quorate.finding.Severity;
 import org.quorate.text.Count;
 import org.quorate.text.Folds;
@@ -178,11 +180,16 @@ record DiffText(Comparison comparison, Map<Consequence, List<ObjectChange>> caus
         heading(title, changes);
         for (List<ObjectChange> similar : out.folded(changes, ChangePattern::of)) {
             ObjectChange change = similar.getFirst();
-            // The title of properties and defaults does not say what is removed.
-            boolean isTitleEnough = change.kind() == Kind.REMOVED && change.element().isPresent() && !out.isVerbose();
+            // The title of properties, defaults and a node's entry does not say what is removed.
+            boolean isTitleEnough = change.kind() == Kind.REMOVED && change.element().isPresent() && !out.isVerbose()
+                    && change.values().stream().noneMatch(DiffText::marksRemoteEntry);
             DiffReport.lines(change).stream().limit(isTitleEnough ? 1 : Long.MAX_VALUE)
                     .forEach(line -> out.unwrapped("  ", Style.PLAIN, line, ""));
             Folds.others(similar, "change", ObjectChange::title).ifPresent(others -> out.field("    and ", others));
         }
+    }
+
+    private static boolean marksRemoteEntry(ValueChange value) {
+        return value.key().equals(ValueKey.of("type")) && value.before().filter("remote"::equals).isPresent();
     }
 }

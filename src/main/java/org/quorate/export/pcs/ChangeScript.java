@@ -59,7 +59,8 @@ public final class ChangeScript {
     private static final Map<String, String> FUNCTIONS = Map.of(LIVE, "changes corosync.conf while the cluster runs",
             STOPPED, "stops the cluster on all nodes, changes corosync.conf, and starts it again",
             JOIN, "configures fencing, then adds and starts the new nodes; a rule keeps resources off them until the push",
-            "build", "builds new.xml from the current configuration or from a file, and shows the impact; changes nothing",
+            "build",
+            "builds new.xml from the current configuration, or from the CIB file that follows, and shows the impact; changes nothing",
             "push", "stops the resources to be removed, then applies new.xml. Review it first:  pcs -f new.xml config");
     private static final String BACK = "back";
 
@@ -292,7 +293,7 @@ public final class ChangeScript {
                         + (functions.size() > 1 ? ", in this order:" : ":"));
         text.line("#");
         text.line(functions.isEmpty() ? "#   No commands: pcs does not support any part of this change."
-                : "#   " + variables + "bash THIS-FILE " + String.join(" | ", functions).replace("build", "build [CIB]"));
+                : "#   " + variables + "bash THIS-FILE FUNCTION");
         text.line("#");
         functions.forEach(name -> text.line("#   %-9s %s".formatted(name, FUNCTIONS.get(name))));
         if (join.isPresent()) {

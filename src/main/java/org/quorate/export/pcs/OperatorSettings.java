@@ -2,6 +2,7 @@ package org.quorate.export.pcs;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.quorate.analysis.Durations;
@@ -26,7 +27,8 @@ import org.quorate.model.Topology;
 import org.quorate.model.Value;
 
 /// Finds the settings of operators that an earlier configuration has and a later one does not specify. The settings of an object
-/// that is removed do not count. `completion.py` keeps the same settings in the guarded script.
+/// that is removed do not count, and those of a renamed remote or guest node pass to its new name.
+/// `completion.py` keeps the same settings in the guarded script.
 public final class OperatorSettings {
 
     private static final String MAINTENANCE_MODE = "maintenance-mode";
@@ -39,22 +41,27 @@ public final class OperatorSettings {
 
     private final Topology later;
     private final Nodes laterNodes;
+    private final Map<String, String> renames;
     private final List<OperatorSetting> found = new ArrayList<>();
 
-    private OperatorSettings(Topology later) {
+    private OperatorSettings(Topology later, Map<String, String> renames) {
+        this.renames = renames;
         this.later = later;
         laterNodes = Facts.of(later).nodes();
     }
 
     public static List<OperatorSetting> missingIn(Design later, Design earlier) {
-        OperatorSettings settings = new OperatorSettings(later.topology());
+        OperatorSettings settings =
+                new OperatorSettings(later.topology(), new RemoteNodeSteps(earlier.topology(), later.topology()).renames());
         settings.addMaintenanceMode(earlier.topology().cluster().properties());
         for (Element element : earlier.topology().elements()) {
             switch (element) {
                 case ClusterNode node -> settings.addNode(node.name(), node.attributes());
-                case RemoteNodeEntry entry -> settings.addNode(entry.name(), entry.attributes());
+                case RemoteNodeEntry entry ->
+                        settings.addNode(settings.renames.getOrDefault(entry.name(), entry.name()), entry.attributes());
                 case Resource resource -> settings.addResource(resource);
-                case LocationConstraint constraint when constraint.isLeftByCommand() -> settings.addConstraint(constraint);
+                case LocationConstraint constraint when constraint.isLeftByCommand() ->
+                        settings.addConstraint(settings.renamed(constraint));
                 default -> {
                 }
             }
@@ -181,6 +188,19 @@ public final class OperatorSettings {
 
     private static List<NvSet> withRule(List<NvSet> sets) {
         return sets.stream().filter(set -> set.rule().isPresent()).toList();
+    }
+
+    /// `pcs resource clear` finds a ban by its id, which ends with the name of the node.
+    private LocationConstraint renamed(LocationConstraint constraint) {
+        if (!(constraint.place() instanceof LocationConstraint.OnNode place) || !renames.containsKey(place.node())) {
+            return constraint;
+        }
+        String node = renames.getOrDefault(place.node(), place.node());
+        String suffix = "-on-" + place.node();
+        String name = constraint.name().endsWith(suffix)
+                ? constraint.name().substring(0, constraint.name().length() - suffix.length()) + "-on-" + node : constraint.name();
+        return new LocationConstraint(constraint.id(), name, constraint.subject(), constraint.role(),
+                new LocationConstraint.OnNode(node, place.score()), constraint.discovery(), constraint.foreign());
     }
 
     private void addConstraint(LocationConstraint constraint) {

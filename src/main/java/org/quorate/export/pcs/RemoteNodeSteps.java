@@ -1,14 +1,18 @@
 package org.quorate.export.pcs;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Remote;
+import org.quorate.export.change.HardwareMatch;
 import org.quorate.export.pcs.command.ShellQuoting;
 import org.quorate.model.ElementId;
+import org.quorate.model.Machine;
 import org.quorate.model.Topology;
 
 /// Lists the work on the machines of the remote and guest nodes that a change adds, readdresses or removes.
@@ -22,13 +26,19 @@ final class RemoteNodeSteps {
     /// The pacemaker_remote daemon of a node in one design.
     ///
     /// @param resource the connection of a remote node, or the VM of a guest node
+    /// @param machine  empty if it is unknown, or has only a name, as in a cluster's files
+    /// @param config   the definition of a guest node's VM
     private record Daemon(String node, boolean isGuest, String resource, ElementId element, Optional<ElementId> machine, String address,
-            String port, boolean isEnabled) {
+            String port, boolean isEnabled, Optional<String> config) {
 
         static Daemon of(Facts facts, Remote remote) {
             Node node = remote.node();
-            return new Daemon(node.name(), node.kind() == Node.Kind.GUEST, remote.resource().name(), node.element(), node.machine(),
-                    remote.writtenAddress().orElse(node.name()), remote.port(), letsRun(facts, remote.resource().name()));
+            Optional<ElementId> machine =
+                    facts.topology().find(node.machine(), Machine.class).filter(each -> !HardwareMatch.hasOnlyName(each))
+                            .map(Machine::id);
+            return new Daemon(node.name(), node.kind() == Node.Kind.GUEST, remote.resource().name(), node.element(), machine,
+                    remote.writtenAddress().orElse(node.name()), remote.port(), letsRun(facts, remote.resource().name()),
+                    remote.resource().parameter("config"));
         }
 
         boolean hasSocketOf(Daemon other) {
@@ -36,7 +46,8 @@ final class RemoteNodeSteps {
         }
 
         boolean hasMachineOf(Daemon other) {
-            return machine.isPresent() && machine.equals(other.machine) || isGuest && other.isGuest && resource.equals(other.resource);
+            boolean hasSameVm = resource.equals(other.resource) || (config.isPresent() && config.equals(other.config));
+            return (machine.isPresent() && machine.equals(other.machine)) || (isGuest && other.isGuest && hasSameVm);
         }
 
         boolean hasOtherMachineThan(Daemon other) {
@@ -94,6 +105,17 @@ final class RemoteNodeSteps {
                     .ifPresent(old -> resources.add(old.resource()));
         }
         return resources;
+    }
+
+    /// The new name of each renamed node, by its old name.
+    Map<String, String> renames() {
+        Map<String, String> names = new HashMap<>();
+        for (Daemon daemon : newDaemons) {
+            earlier(daemon).filter(old -> !old.node().equals(daemon.node()))
+                    .filter(old -> newDaemons.stream().noneMatch(each -> each.node().equals(old.node())))
+                    .ifPresent(old -> names.put(old.node(), daemon.node()));
+        }
+        return names;
     }
 
     /// The VMs whose guest node the runner disconnects before the push, because another connection takes over the daemon.

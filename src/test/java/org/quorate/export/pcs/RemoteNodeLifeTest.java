@@ -149,6 +149,29 @@ class RemoteNodeLifeTest {
         assertThat(cluster.cib()).contains("<primitive id=\"vm\"").doesNotContain("remote-node", "within");
     }
 
+    private static final String STANDBY_AND_BAN = """
+            cibadmin --create -o nodes --xml-text '<node id="inner" uname="inner" type="remote"/>'
+            live node standby inner; live resource ban web inner
+            bash change.bash build live.xml""";
+
+    private String built(Designs before, Designs after) throws IOException {
+        Outcome outcome = changing(before, after).run(STANDBY_AND_BAN);
+        assertThat(outcome.exit()).as(outcome.said()).isZero();
+        return Files.readString(folder.resolve("new.xml"));
+    }
+
+    @Test
+    void aGuestNodeWithAnEntryGetsANewAddress() throws IOException {
+        assertThat(built(withGuest("inner", "10.0.0.51"), withGuest("inner", "10.0.0.52"))).contains("10.0.0.52", "name=\"standby\"");
+    }
+
+    @Test
+    void standbyAndBansFollowARenameAndEndWithARemoval() throws IOException {
+        assertThat(built(withGuest("inner", "10.0.0.51"), withGuest("within", "10.0.0.51")))
+                .containsSubsequence("uname=\"within\"", "name=\"standby\"", "id=\"cli-ban-web-on-within\"").doesNotContain("\"inner\"");
+        assertThat(built(withGuest("inner", "10.0.0.51"), withVm())).doesNotContain("standby", "cli-ban");
+    }
+
     @Test
     void aGuestNodeCanBecomeARemoteNode() throws IOException {
         Designs after = withVm().resource("inner", "ocf:pacemaker:remote").param("inner", "server", "10.0.0.51");

@@ -26,6 +26,7 @@ import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.MissingFact;
 import org.quorate.simulate.goal.Requirement;
 import org.quorate.simulate.sweep.ServiceEffect;
+import org.quorate.simulate.whatif.Predictions;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.UnclearEventException;
@@ -210,7 +211,7 @@ final class WorstCases {
         WhatIf whatIf = context.whatIf();
         try {
             return preparation.isEmpty() ? whatIf.running()
-                    : whatIf.play(whatIf.words().instants(preparation.stream().map(List::of).toList())).getLast().after();
+                    : Predictions.of(whatIf).play(whatIf.words().instants(preparation.stream().map(List::of).toList())).getLast().after();
         } catch (UnclearEventException unreadable) {
             throw new IllegalStateException("A trial does not replay.", unreadable);
         }
