@@ -32,7 +32,7 @@ class AgentNamesTest {
     /// Agent names that are also ordinary words, daemons, node types or container engines.
     private static final Set<String> WORDS =
             Set.of("attribute", "remote", "docker", "podman", "ping", "pingd", "controld", "nagios", "Delay",
-                    "Xen", "null", "ssh", "suicide");
+                    "Xen", "lxc", "null", "ssh", "suicide");
 
     private static final Pattern LITERAL = Pattern.compile("\"(?:\\w+:){0,2}([\\w/-]+)\"");
 
