@@ -147,11 +147,12 @@ class EveryKeyInTheWindowTest {
             startWith(window, only(complete, other -> other.equals(element) || (refersToHardware && other instanceof PhysicalElement)));
             window.selection().set(element.id());
             // Only a fence device has wiring, so it must remain one.
-            explorer.explore(isFenceDevice(element) ? List.of("field-agent", "field-template") : List.of());
+            explorer.explore(isFenceDevice(element) ? List.of("field-agent", "field-template") : List.of(),
+                    () -> window.design().topology().elements().contains(element.id()));
         }
         window.selection().clear();
         startWith(window, only(complete, Network.class::isInstance));
-        explorer.explore(List.of());
+        explorer.explore(List.of(), () -> true);
         startWith(window, complete);
     }
 

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import javafx.event.ActionEvent;
 import javafx.event.Event;
@@ -74,19 +75,20 @@ final class FormExplorer {
     }
 
     /// @param kept the ids of fields that stay as they are
-    void explore(List<String> kept) {
-        operate(Phase.FILL, kept);
+    /// @param isShown false once the form's object is gone, as an entry is after its last value
+    void explore(List<String> kept, BooleanSupplier isShown) {
+        operate(Phase.FILL, kept, isShown);
     }
 
     /// Only empties and removes.
     void takeApart() {
-        operate(Phase.TAKE_APART, List.of());
+        operate(Phase.TAKE_APART, List.of(), () -> true);
     }
 
-    private void operate(Phase first, List<String> kept) {
+    private void operate(Phase first, List<String> kept, BooleanSupplier isShown) {
         Set<String> done = new HashSet<>();
         originalTexts.clear();
-        while (true) {
+        while (isShown.getAsBoolean()) {
             List<Step> steps = new ArrayList<>();
             FoldingSection.attachBodies(inspector);
             collect(inspector, "", 0, steps);
