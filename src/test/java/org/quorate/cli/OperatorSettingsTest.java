@@ -112,7 +112,8 @@ class OperatorSettingsTest {
         String cluster = CASES.resolve("remote-in-standby.xml").toString();
 
         assertThat(built(cluster, script(cluster, changedDesign()))).contains("name=\"standby\"", "10.61.0.81");
-        assertThat(script(cluster, CASES.resolve("no-remote.yaml").toString())).doesNotContain("settings of operators");
+        assertThat(script(cluster, CASES.resolve("no-remote.yaml").toString()))
+                .containsSubsequence("ends these settings", "node dune: standby=on").doesNotContain("operators are kept");
     }
 
     @Test

@@ -301,6 +301,8 @@ public final class ChangeScript {
         }
         text.list("This change ends these settings of operators:", ended.stream().map(OperatorSetting::description).toList());
         text.list("These settings of operators are kept:", kept.stream().map(OperatorSetting::line).toList());
+        text.paragraph(options.interruptions().isEmpty() ? List.of()
+                : List.of("The warning above is a prediction from the old version. Only the plan of build knows the cluster as it is."));
         text.paragraph(stages.description());
         text.paragraph(tasks);
         text.paragraph(WatchdogNotice.checked(after.topology(), "CONFIRM_WATCHDOG=yes"));

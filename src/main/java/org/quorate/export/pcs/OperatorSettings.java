@@ -27,7 +27,7 @@ import org.quorate.model.Topology;
 import org.quorate.model.Value;
 
 /// Finds the settings of operators that an earlier configuration has and a later one does not specify. The settings of an object
-/// that is removed do not count, and those of a renamed remote or guest node pass to its new name.
+/// that is removed cannot be kept, and those of a renamed remote or guest node pass to its new name.
 /// `completion.py` keeps the same settings in the guarded script.
 public final class OperatorSettings {
 
@@ -90,6 +90,7 @@ public final class OperatorSettings {
 
     private void addNode(String node, List<NvSet> attributes) {
         if (laterNodes.find(node).isEmpty()) {
+            addOfRemoved("node " + node, OF_NODES, attributes);
             return;
         }
         List<NvSet> specified = later.named(ClusterNode.class, node).map(ClusterNode::attributes)
@@ -102,6 +103,17 @@ public final class OperatorSettings {
                         topology -> withNodeAttribute(topology, node, name, value.get())));
             }
         }
+    }
+
+    /// Such a setting is named but not kept. Pacemaker would fence a renamed remote node that begins disabled.
+    private void addOfRemoved(String object, List<String> names, List<NvSet> sets) {
+        for (String name : names) {
+            missing(name, sets, List.of()).ifPresent(value -> addEnded("%s: %s=%s".formatted(object, name, value)));
+        }
+    }
+
+    private void addEnded(String description) {
+        found.add(new OperatorSetting(description + " (its object is removed or renamed)", List.of(), topology -> topology));
     }
 
     private static Topology withNodeAttribute(Topology topology, String node, String name, String value) {
@@ -118,6 +130,7 @@ public final class OperatorSettings {
     private void addResource(Resource earlier) {
         Optional<? extends Resource> same = later.named(earlier.getClass(), earlier.name());
         if (same.isEmpty()) {
+            addOfRemoved("resource " + earlier.name(), OF_RESOURCES, earlier.metaAttributes());
             return;
         }
         for (String name : OF_RESOURCES) {
@@ -207,10 +220,16 @@ public final class OperatorSettings {
         boolean hasResource = constraint.subject() instanceof LocationConstraint.Named(String resource)
                 && later.named(Resource.class, resource).isPresent();
         boolean lacksNode = constraint.place() instanceof LocationConstraint.OnNode place && laterNodes.find(place.node()).isEmpty();
-        if (hasResource && !lacksNode && later.named(LocationConstraint.class, constraint.name()).isEmpty()) {
-            String kind = constraint.name().startsWith("cli-ban-") ? "ban" : "move";
-            found.add(new OperatorSetting("%s of %s: %s".formatted(kind, constraint.resources().getFirst(), constraint.name()),
-                    List.of("constraint", "remove", constraint.name()), topology -> withConstraint(topology, constraint)));
+        if (later.named(LocationConstraint.class, constraint.name()).isPresent()) {
+            return;
+        }
+        String kind = constraint.name().startsWith("cli-ban-") ? "ban" : "move";
+        String description = "%s of %s: %s".formatted(kind, String.join(", ", constraint.resources()), constraint.name());
+        if (hasResource && !lacksNode) {
+            found.add(new OperatorSetting(description, List.of("constraint", "remove", constraint.name()),
+                    topology -> withConstraint(topology, constraint)));
+        } else {
+            addEnded(description);
         }
     }
 

@@ -106,6 +106,14 @@ class RemoteNodeLifeTest {
         assertThat(warning(withRemote("inner", "10.0.0.31"), withRemote("inner", "10.0.0.32"))).doesNotContain("web");
     }
 
+    @Test
+    void theHeaderNamesTheDisablingThatARenameEnds() {
+        Design disabled = withRemote("far", "10.0.0.31").meta("far", "target-role", "Stopped").design();
+
+        assertThat(ChangeScriptTest.ownPart(disabled, withRemote("near", "10.0.0.31").design()))
+                .containsSubsequence("This change ends these settings", "resource far: target-role=Stopped");
+    }
+
     private ClusterOnAFile changing(Designs before, Designs after) throws IOException {
         return ClusterOnAFile.of(folder, before.design(),
                 ChangeScript.of(before.design(), after.design(), List.of(), ExportOptions.DEFAULT).text());

@@ -285,7 +285,6 @@ public final class InspectorPanel implements Panel {
         fencing.show(elements.size() == 1 && elements.getFirst() instanceof ClusterNode ? List.of() : elements, session.facts());
         List<Object> wanted = new ArrayList<>();
         Stream.concat(elements.stream(), parts.stream()).forEach(element -> wanted.add(List.of(element.id(), element.getClass())));
-        wanted.add(needsPlatformField(elements, parts));
         if (!wanted.equals(built) || shows.isEmpty()) {
             built = wanted;
             build(elements, parts);
@@ -425,9 +424,9 @@ public final class InspectorPanel implements Panel {
         }
     }
 
-    private boolean needsPlatformField(List<Element> elements, List<Element> parts) {
+    private static boolean needsPlatformField(List<Element> elements, List<Element> parts) {
         return elements.size() == 1 && parts.stream().noneMatch(RemoteNodeEntry.class::isInstance)
-                && PlatformField.remoteNode(elements.getFirst().id(), session).isPresent();
+                && (elements.getFirst() instanceof Primitive || elements.getFirst() instanceof Machine);
     }
 
     private Form<?> formOf(Element element) {

@@ -24,6 +24,7 @@ import org.quorate.app.view.canvas.gesture.Spots;
 import org.quorate.designfile.DesignText;
 import org.quorate.export.ExportOptions;
 import org.quorate.export.pcs.PcsExporter;
+import org.quorate.export.pcs.Runner;
 import org.quorate.model.Components;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
@@ -267,7 +268,7 @@ class PreviewPanelTest {
 
         window.commit(Edit.remove("Delete", List.of(Designs.id("db"))));
         Frames.until(() -> script(window).contains("resource remove db"));
-        assertThat(script(window)).doesNotContain("resource create").startsWith("#!/usr/bin/env bash\n#\n# WARNING: ");
+        assertThat(Runner.omittedFrom(script(window))).doesNotContain("resource create").startsWith("#!/usr/bin/env bash\n#\n# WARNING: ");
         assertThat(window.labels("#export-interruptions")).singleElement().asString().contains("stops db");
         window.run(Command.SAVE);
         Frames.until(() -> script(window).isEmpty());
