@@ -43,7 +43,7 @@ record PossibleDependency(MissingFact fact, Part part, String subject, List<Elem
     /// The lists can name every switch of a design, so they are left out.
     @Override
     public int hashCode() {
-        return part.hashCode() * 31 + fact.ordinal();
+        return part.hashCode() * 31 + fact.name().hashCode();
     }
 
     @Override
