@@ -171,7 +171,7 @@ def show_interruptions(old_file, effects_file):
         verb, name = found.groups()
         # Fence devices and connections work wherever they run.
         agent = old.get("resource " + name, {}).get("agent", "")
-        if not agent.startswith("stonith:") and (verb == "Stop" or agent != "ocf:pacemaker:remote"):
+        if verb == "Stop" or not agent.startswith(("stonith:", "ocf:pacemaker:remote")):
             interrupted[" later" if line.endswith(LATER) else ""].add(name)
     for when, names in sorted(interrupted.items()):
         if names:
