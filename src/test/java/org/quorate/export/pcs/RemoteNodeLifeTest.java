@@ -138,6 +138,18 @@ class RemoteNodeLifeTest {
     }
 
     @Test
+    void aNodeWhoseHistoryCannotBeReadKeepsItsState() throws IOException {
+        ClusterOnAFile cluster = changing(withRemote("far", "10.0.0.31"), cluster());
+
+        Outcome outcome = cluster.run("""
+                echo '[[ $2 != --xpath ]] || exit 102; exec cibadmin "$@"' | stand_in cibadmin
+                started; bash change.bash build; bash change.bash push""");
+
+        assertThat(outcome.error()).contains("the status still lists far");
+        assertThat(cluster.calls()).contains("cib-push new.xml").doesNotContain("crm_node");
+    }
+
+    @Test
     void aNodeWhoseConnectionHasNotClosedKeepsItsState() throws IOException {
         ClusterOnAFile cluster = changing(withGuest("inner", "10.0.0.51"), withVm());
 
