@@ -153,7 +153,11 @@ final class WorstCases {
     /// Names the dependencies that cause a miss alone, and then the smallest sets of the others that do.
     private List<Threat> explain(GoalTrial miss, Origin origin, Requirement requirement) {
         Predicate<List<List<PossibleDependency>>> misses = groups -> {
-            List<Event> events = events(origin.failure(), groups.stream().flatMap(List::stream).toList());
+            List<PossibleDependency> chosen = groups.stream().flatMap(List::stream).toList();
+            if (chosen.size() == origin.dependencies().size()) {
+                return true; // That is the miss itself.
+            }
+            List<Event> events = events(origin.failure(), chosen);
             ServiceEffect effect = simulate(new Simulation(miss.preparation(), events)).get(miss.service());
             return effect != null && requirement.verdict(effect) == GoalVerdict.NOT_MET;
         };
