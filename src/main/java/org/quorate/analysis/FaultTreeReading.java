@@ -24,6 +24,7 @@ import org.quorate.model.Rack;
 import org.quorate.model.Resource;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Site;
+import org.quorate.model.SiteCables;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
@@ -52,6 +53,9 @@ final class FaultTreeReading {
         Topology topology = facts.topology();
         FaultTreeReading reading = new FaultTreeReading(facts);
         topology.all(PhysicalElement.class).forEach(reading::add);
+        SiteCables cables = SiteCables.of(topology);
+        cables.all().forEach(cable -> reading.needs.put(Part.cable(cable.first().id(), cable.number()), Needs.NOTHING));
+        cables.sites().forEach(site -> reading.needs.put(Part.gateway(site), Needs.NOTHING));
         topology.all(ClusterNode.class).forEach(reading::addNode);
         topology.all(QuorumDevice.class).forEach(device -> reading.all(Part.of(device.id()), facts.endpoints().places(device)));
         topology.all(Resource.class).forEach(resource -> reading.needs.put(Part.of(resource.id()), Needs.NOTHING));

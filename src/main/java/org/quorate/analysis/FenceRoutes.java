@@ -7,7 +7,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.agents.Verb;
-import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Primitive;
 
@@ -145,6 +144,6 @@ final class FenceRoutes {
     }
 
     private String name(Part part) {
-        return facts.topology().find(part.element()).map(Element::name).orElse(part.element().value()) + part.suffix();
+        return part.nameIn(facts.topology());
     }
 }

@@ -1,7 +1,11 @@
 package org.quorate.analysis;
 
 import org.jspecify.annotations.Nullable;
+import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.SiteCable;
+import org.quorate.model.SiteCables;
+import org.quorate.model.Topology;
 
 /// Something that can fail: an element, or a part of one that has no id of its own.
 ///
@@ -25,7 +29,11 @@ public record Part(ElementId element, Aspect aspect, int number) {
         /// whether a network has a switch left: nothing that fails by itself
         SWITCHES("switches"),
         /// the API of a cloud, which is not an element of the design: see [Platform#api]
-        API("api");
+        API("api"),
+        /// a cable between two sites, as a part of its first switch: see [SiteCable]
+        CABLE("cable"),
+        /// the way from a site with such cables to clients and other networks
+        GATEWAY("gateway");
 
         private final String word;
 
@@ -59,6 +67,14 @@ public record Part(ElementId element, Aspect aspect, int number) {
         return new Part(node, Aspect.LINK, number);
     }
 
+    public static Part cable(ElementId firstSwitch, int number) {
+        return new Part(firstSwitch, Aspect.CABLE, number);
+    }
+
+    public static Part gateway(ElementId site) {
+        return new Part(site, Aspect.GATEWAY, 0);
+    }
+
     static Part power(ElementId host) {
         return new Part(host, Aspect.POWER, 0);
     }
@@ -76,9 +92,15 @@ public record Part(ElementId element, Aspect aspect, int number) {
     public String suffix() {
         return switch (aspect) {
             case WHOLE, API -> "";
-            case CONTROLLER, POWER, SWITCHES -> "/" + aspect.word();
-            case SUPPLY, PORT, LINK -> "/" + aspect.word() + number;
+            case CONTROLLER, POWER, SWITCHES, GATEWAY -> "/" + aspect.word();
+            case SUPPLY, PORT, LINK, CABLE -> "/" + aspect.word() + number;
         };
+    }
+
+    /// Returns its name without the type of its object: `n1/psu2`, `cable:sw-1/sw-3`.
+    public String nameIn(Topology topology) {
+        String own = topology.find(element).map(Element::name).orElse(element.value()) + suffix();
+        return aspect == Aspect.CABLE ? SiteCables.of(topology).find(element, number).map(SiteCable::name).orElse(own) : own;
     }
 
     /// Paths look up many parts, and the quick compiler does not inline a record's generated `equals` and `hashCode`.

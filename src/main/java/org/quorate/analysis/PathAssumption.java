@@ -11,7 +11,8 @@ public record PathAssumption(Kind kind, String subject) {
         ROUTED("traffic to %s is routed over any working port"),
         NO_UPLINK("no uplink joins %s"),
         NO_SITE_LINK("no site link joins %s"),
-        NOT_PLACED("the host of %s is not known");
+        NOT_PLACED("the host of %s is not known"),
+        NO_GATEWAY("the gateway of %s is not known");
 
         private final String text;
 

@@ -7,11 +7,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.NetworkPath.End;
 import org.quorate.analysis.PathAssumption.Kind;
-import org.quorate.model.Element;
+import org.quorate.analysis.SwitchGraph.Exit;
+import org.quorate.analysis.SwitchGraph.Trip;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.PlaceTree;
 import org.quorate.model.QuorumDevice;
+import org.quorate.model.SiteCables;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 
@@ -24,6 +26,8 @@ final class PathBuilder {
     private final List<Segment> segments = new ArrayList<>();
     private final List<Part> blocking = new ArrayList<>();
     private final List<PathAssumption> assumptions = new ArrayList<>();
+    /// Whether the segments between switches already lead from the site of one end to that of the other.
+    private boolean hasCrossedSites;
 
     /// @param isPlaced whether the ends were placed, so that a remaining resource is stopped
     PathBuilder(Topology topology, End from, End to, boolean isPlaced) {
@@ -46,15 +50,15 @@ final class PathBuilder {
         addCableToOtherSite(sites, from);
         if (isRouted()) {
             assume(Kind.ROUTED, to.endpoint().name());
-            boolean usesSiteLink = usesSiteLink(sites);
-            from.attachment()
-                    .ifPresent(own -> addUplinks(switches, own.network(), position(own), Optional.of(own.network()), usesSiteLink));
-            addSiteLinks(sites);
-            to.attachment().ifPresent(own -> addUplinks(switches, own.network(), Optional.of(own.network()), position(own), usesSiteLink));
+            Trip trip = trip(true, usesSiteLink(sites));
+            from.network().ifPresent(network -> addUplinks(switches, network, position(switches, from), Optional.of(network), trip));
+            int middle = segments.size();
+            to.network().ifPresent(network -> addUplinks(switches, network, Optional.of(network), position(switches, to), trip));
+            addSiteLinks(switches, sites, middle);
         } else {
-            to.attachment().ifPresent(
-                    own -> addUplinks(switches, own.network(), from.attachment().flatMap(PathBuilder::position), position(own), false));
-            addSiteLinks(sites);
+            Trip trip = trip(false, false);
+            to.network().ifPresent(network -> addUplinks(switches, network, position(switches, from), position(switches, to), trip));
+            addSiteLinks(switches, sites, segments.size());
         }
         addCableToOtherSite(sites, to);
         return new NetworkPath(from, to, cabledParts(from), segments, cabledParts(to).reversed(), blocking, assumptions);
@@ -124,27 +128,56 @@ final class PathBuilder {
         return attachment.isOutside() ? Optional.of(attachment.network()) : attachment.through();
     }
 
-    private void addUplinks(SwitchGraph switches, ElementId network, Optional<ElementId> first, Optional<ElementId> last,
-            boolean withinSites) {
-        if (switches.hasUplinks() && first.isPresent() && last.isPresent() && !first.equals(last)) {
-            switches.between(network, first.get(), last.get(), withinSites).ifPresentOrElse(segments::add,
+    /// An unknown switch is somewhere in the site of its end, which matters if cables join that site to another.
+    private static Optional<ElementId> position(SwitchGraph switches, End end) {
+        return end.attachment()
+                .flatMap(own -> position(own).or(() -> end.endpoint().site().filter(switches.cablesOf(own.network())::reach)));
+    }
+
+    private Trip trip(boolean isRouted, boolean withinSites) {
+        return new Trip(siteOfSwitch(from).or(from.endpoint()::site), siteOfSwitch(to).or(to.endpoint()::site), isRouted, withinSites);
+    }
+
+    private void addUplinks(SwitchGraph switches, ElementId network, Optional<ElementId> first, Optional<ElementId> last, Trip trip) {
+        if (!switches.hasUplinks() || first.isEmpty() || last.isEmpty()) {
+            return;
+        }
+        if (!first.equals(last)) {
+            switches.between(network, first.get(), last.get(), trip).ifPresentOrElse(segments::add,
                     () -> assume(Kind.NO_UPLINK, pair(first.get(), last.get())));
+        }
+        SiteCables cables = switches.cablesOf(network);
+        for (ElementId end : List.of(first.get(), last.get())) {
+            for (ElementId site : PlaceTree.of(topology).site(end).filter(cables::reach).stream().toList()) {
+                Exit exit = switches.exit(network, site, trip);
+                hasCrossedSites |= exit == Exit.NONE || exit == Exit.ANY_LINK;
+                if (exit == Exit.GATEWAY && cables.isGatewayAssumed(site)) {
+                    assume(Kind.NO_GATEWAY, name(site));
+                }
+            }
         }
     }
 
-    private void addSiteLinks(SiteGraph sites) {
+    /// Adds the direct links between the sites of the ends, or else their cables, or else a chain of links.
+    private void addSiteLinks(SwitchGraph switches, SiteGraph sites, int index) {
         Optional<ElementId> first = site(from);
         Optional<ElementId> last = site(to);
-        if (first.isEmpty() || last.isEmpty() || first.equals(last)) {
+        if (first.isEmpty() || last.isEmpty() || first.equals(last) || hasCrossedSites) {
             return;
         }
         List<ElementId> networks = Stream.concat(to.network().stream(), from.network().stream()).distinct().toList();
+        Optional<Segment> cables =
+                sites.direct(first.get(), last.get()).isEmpty() ? switches.overCables(first.get(), last.get(), networks) : Optional.empty();
+        if (cables.isPresent()) {
+            segments.add(index, cables.get());
+            return;
+        }
         Optional<Segment> segment = sites.between(first.get(), last.get(), networks);
         boolean mayUseOtherNetworks = from.network().isEmpty() || to.network().isEmpty();
         if (mayUseOtherNetworks && segment.filter(each -> each.chain(_ -> true).isEmpty()).isPresent()) {
             segment = sites.between(first.get(), last.get(), List.of());
         }
-        segment.ifPresentOrElse(segments::add, () -> assume(Kind.NO_SITE_LINK, pair(first.get(), last.get())));
+        segment.ifPresentOrElse(links -> segments.add(index, links), () -> assume(Kind.NO_SITE_LINK, pair(first.get(), last.get())));
     }
 
     /// A port on a switch in another site needs the links between the two sites.
@@ -165,11 +198,18 @@ final class PathBuilder {
     }
 
     private String pair(ElementId one, ElementId other) {
-        return Stream.of(one, other).map(id -> topology.find(id).map(Element::name).orElse(id.value())).sorted()
+        return Stream.of(one, other).map(this::name).sorted()
                 .collect(Collectors.joining(" and "));
     }
 
+    private String name(ElementId id) {
+        return Part.of(id).nameIn(topology);
+    }
+
     private void assume(Kind kind, String subject) {
-        assumptions.add(new PathAssumption(kind, subject));
+        PathAssumption assumption = new PathAssumption(kind, subject);
+        if (kind != Kind.NO_GATEWAY || !assumptions.contains(assumption)) {
+            assumptions.add(assumption);
+        }
     }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import org.quorate.analysis.NetworkPath.End;
+import org.quorate.model.ElementId;
 import org.quorate.model.Network;
 
 /// Finds the paths of flows. Keep a [Route] to test it against many outages.
@@ -38,6 +39,14 @@ public final class Routes {
     /// Whether a port is on a switch without its network, or uplinks or site links divide a network.
     public boolean mayBeCutWithoutFailure() {
         return mayBeCut.get();
+    }
+
+    /// Whether an outage leaves no way over the cables between two sites, for some network that has such cables.
+    public boolean cutsCables(Outage outage, ElementId oneSite, ElementId otherSite) {
+        return facts.topology().all(Network.class).map(Network::id)
+                .filter(network -> switches.cablesOf(network).joinedTo(oneSite).contains(otherSite))
+                .flatMap(network -> switches.between(network, oneSite, otherSite, SwitchGraph.Trip.between(oneSite, otherSite)).stream())
+                .anyMatch(segment -> !segment.isOpen(outage::forwards));
     }
 
     private boolean lacksANetwork() {

@@ -20,7 +20,7 @@ import org.jgrapht.graph.MaskSubgraph;
 /// The vertices of its graph are parts. Results are cached by the parts that are down, because many flows share a segment.
 final class Segment {
 
-    /// An edge of the graph. An uplink between two sites needs their site links.
+    /// An edge of the graph. An uplink between two sites needs their site links, if they have some.
     static final class Cable {
 
         private final Optional<Segment> crossing;

@@ -60,7 +60,7 @@ final class SimulateCommand implements Callable<Integer> {
     @Parameters(paramLabel = "DESIGN", arity = "1..*", description = "A design file, or a CIB and its corosync.conf. Use - for standard input.")
     private List<String> inputs = List.of();
 
-    @Option(names = "--fail", paramLabel = "NAME,...", description = "Fail these objects at the same time. Components: host1/bmc, host1/psu1, host1/port1, node1/link0.")
+    @Option(names = "--fail", paramLabel = "NAME,...", description = "Fail these objects at the same time. Components: host1/bmc, host1/psu1, host1/port1, node1/link0, cable:switch1/switch2.")
     private List<String> failures = List.of();
 
     @Option(names = "--do", paramLabel = "EVENT,...", description = "Apply these events at the same time: fail:NAME, crash:NAME[@NODE], return:NAME, standby:NODE, unstandby:NODE, "

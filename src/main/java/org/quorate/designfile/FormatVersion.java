@@ -32,6 +32,11 @@ final class FormatVersion {
 
     private static final int OF_COLD_STARTS = 5;
 
+    private static final int OF_SITE_CABLES = 6;
+
+    /// Matches an event for a cable between sites, or for the gateway of a site.
+    private static final Pattern SITE_CABLE = Pattern.compile("(?:fail:|return:|cold-start-without:)?(cable:.+/.+|.+/gateway)");
+
     private static final Pattern COLD_START = Pattern.compile("cold-start(:|-without:.*)?");
 
     /// Matches `return:` with a node, an IPv4 address, a domain name or an IPv6 address.
@@ -53,7 +58,20 @@ final class FormatVersion {
     static int of(Node written, Design design) {
         Reading reading = new Reading(new Problems(), LEAST, "");
         DocumentForms.DOCUMENT.read(written, "The design", reading);
-        return Math.max(hasColdStart(design) ? OF_COLD_STARTS : hasPathValues(design) ? OF_PATHS : LEAST, reading.neededVersion());
+        return Math.max(ofValues(design), reading.neededVersion());
+    }
+
+    private static int ofValues(Design design) {
+        if (hasSiteCable(design)) {
+            return OF_SITE_CABLES;
+        }
+        return hasColdStart(design) ? OF_COLD_STARTS : hasPathValues(design) ? OF_PATHS : LEAST;
+    }
+
+    private static boolean hasSiteCable(Design design) {
+        return design.scenarios().stream().flatMap(each -> each.steps().stream()).flatMap(List::stream)
+                .filter(event -> !event.startsWith("split:")).map(SITE_CABLE::matcher)
+                .anyMatch(event -> event.matches() && design.topology().named(Element.class, event.group(1)).isEmpty());
     }
 
     private static boolean hasColdStart(Design design) {

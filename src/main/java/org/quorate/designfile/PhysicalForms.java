@@ -43,7 +43,9 @@ final class PhysicalForms {
     private static final Field<?> SUPPLIES = Field.list("supplies", SUPPLY, "The power supply units.");
     private static final Field<?> PORTS = Field.list("ports", PORT, "The connections to networks.");
 
-    static final RecordForm<Site> SITE = RecordForm.element(Site.class, "name", "A data centre or other location that can fail independently.");
+    static final RecordForm<Site> SITE = RecordForm.element(Site.class, "name", "A data centre or other location that can fail independently.",
+            Field.optional("gateway", Forms.FLAG,
+                    "Whether clients and routed traffic reach the site without its cables to other sites. Unknown if omitted.").since(6));
 
     static final RecordForm<SiteLink> SITE_LINK = RecordForm.element(SiteLink.class, "name", "The connection between two sites.",
             Field.required("from", Forms.reference(Site.class), "One site."),

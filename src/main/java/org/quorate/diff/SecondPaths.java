@@ -17,7 +17,6 @@ import org.quorate.analysis.Flow.Purpose;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.Remote;
 import org.quorate.finding.Severity;
-import org.quorate.model.Element;
 import org.quorate.model.PhysicalElement;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.SiteLink;
@@ -123,13 +122,13 @@ final class SecondPaths {
     private boolean isIn(Layer layer, Part part) {
         return switch (layer) {
             case PORT -> part.aspect() == Part.Aspect.PORT;
-            case SWITCH -> topology.find(part.element(), Switch.class).isPresent();
-            case SITE_LINK -> topology.find(part.element(), SiteLink.class).isPresent();
+            case SWITCH -> part.aspect() == Part.Aspect.WHOLE && topology.find(part.element(), Switch.class).isPresent();
+            case SITE_LINK -> part.aspect() == Part.Aspect.CABLE || topology.find(part.element(), SiteLink.class).isPresent();
             case COPY -> topology.find(part.element(), SharedStorage.class).isPresent();
         };
     }
 
     private String name(Part part) {
-        return topology.find(part.element()).map(Element::name).orElse(part.element().value()) + part.suffix();
+        return part.nameIn(topology);
     }
 }

@@ -21,6 +21,8 @@ import org.quorate.model.QuorumDevice;
 import org.quorate.model.Rack;
 import org.quorate.model.Resource;
 import org.quorate.model.Site;
+import org.quorate.model.SiteCable;
+import org.quorate.model.SiteCables;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.VirtualMachine;
@@ -157,6 +159,10 @@ final class FailureInjection {
             case API -> Deed.byHand("Block access to the cloud API on all cluster nodes.");
             case SUPPLY -> Deed.byHand("Unplug power cord %d of %s.".formatted(part.number(), name));
             case PORT -> Deed.byHand("Unplug port %d of %s.".formatted(part.number(), name));
+            case CABLE -> Deed.byHand("Unplug the cable between %s.".formatted(
+                    SiteCables.of(review.design().topology()).find(part.element(), part.number()).map(SiteCable::ends)
+                            .orElse("the sites")));
+            case GATEWAY -> Deed.byHand("Disconnect the gateway of %s.".formatted(name));
             case WHOLE, LINK, POWER, SWITCHES -> switch (element(part).orElse(null)) {
                 case Host host -> Deed.command(review.facts().nodes().on(host.id()).map(Node::name).orElse(host.name()), CRASH);
                 case VirtualMachine vm when vm.isInZone() ->

@@ -39,7 +39,7 @@ final class FailureWords {
     private String name(Part part) {
         String name = review.design().topology().find(part.element()).map(Element::name).orElse(part.element().value());
         return switch (part.aspect()) {
-            case PORT, SUPPLY -> review.fresh().words().of(part).replaceFirst("^[a-z]+:", "");
+            case PORT, SUPPLY, CABLE -> review.fresh().words().of(part).replaceFirst("^[a-z]+:", "");
             default -> name;
         };
     }
@@ -68,6 +68,7 @@ final class FailureWords {
             case PORT -> new Noun("port", "ports");
             case SUPPLY -> new Noun("power supply", "power supplies");
             case CONTROLLER -> noun(Term.CONTROLLER);
+            case CABLE -> new Noun("cable", "cables between sites");
             case API -> noun(Term.CLOUD_API);
             default -> noun(review.design().topology().find(part.element()).map(Term::of).orElse(Term.RESOURCE));
         };

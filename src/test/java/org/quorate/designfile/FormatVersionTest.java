@@ -74,6 +74,10 @@ class FormatVersionTest {
             4 | topology: {storage: [{name: a}, {name: b, luns: [{name: c, mirrors: [a]}]}]}
             5 | goals: [{survive: [host, return]}]
             6 | cluster: {nodes: [{entry: a, platform: Debian 13}]}
+            6 | topology: {sites: [{name: a, gateway: false}]}
+            6 | scenarios: [{scenario: a, steps: [["fail:cable:a/b"]]}]
+            6 | scenarios: [{scenario: a, steps: [["return:a/gateway"]]}]
+            1 | scenarios: [{scenario: a, steps: [["split:a/gateway"]]}]
             1 | cluster: {nodes: [{entry: a, attributes: {room: 7}}]}
             5 | goals: [{survive: [cold-start]}]
             5 | scenarios: [{scenario: a, steps: [[cold-start]]}]

@@ -118,7 +118,8 @@ public final class StandingsReading {
                 arrangement.find(NetworkBoxes.inList(death.part().element())).ifPresent(listed -> states.put(listed.id(), standing));
             } else if (!whole && death.cause().isEmpty()) {
                 arrangement.show(death.part().element()).filter(placed -> !states.containsKey(placed.id()))
-                        .ifPresent(placed -> states.put(placed.id(), new Standing(State.DEGRADED, death.part().suffix().replace("/", "") + " failed")));
+                        .ifPresent(placed -> states.put(placed.id(), new Standing(State.DEGRADED, death.part().aspect() == Part.Aspect.CABLE ? "cable cut"
+                                : death.part().suffix().replace("/", "") + " failed")));
             }
         }
     }
@@ -136,7 +137,7 @@ public final class StandingsReading {
     }
 
     private String name(Part part) {
-        return facts.topology().find(part.element()).map(org.quorate.model.Element::name).orElse(part.element().value()) + part.suffix();
+        return part.nameIn(facts.topology());
     }
 
     private void nodes(List<Outcome> past, Snapshot snapshot) {

@@ -28,9 +28,10 @@ final class GoalReferences {
 
     /// The `failure` of this rule's waivers names objects.
     private static final String MISSED_GOAL = "GOAL-01";
-    /// The name in each event of a failure such as `crash:web` or `host:n1/psu1,host:n1/psu2`.
+    /// The name in each event of a failure such as `crash:web`, `cable:sw-1/sw-3` or `host:n1/psu1,host:n1/psu2`.
     private static final Pattern FAILED_OBJECT =
-            Pattern.compile("(?<=^|,)(?<verb>crash:|fail:|return:|cold-start-without:|)(?<name>[^,/@]+)");
+            Pattern.compile(
+                    "(?:(?<=^|,)|(?<=^cable:[^/]{1,200}/))(?<verb>crash:|fail:|return:|cold-start-without:|cable:|)(?<name>[^,/@]+)");
 
     private GoalReferences() {
     }

@@ -52,7 +52,7 @@ public record ClusterRows(Facts facts) {
     }
 
     private boolean isSiteLink(Part part) {
-        return facts.topology().find(part.element(), SiteLink.class).isPresent();
+        return part.aspect() == Part.Aspect.CABLE || facts.topology().find(part.element(), SiteLink.class).isPresent();
     }
 
     public Entry quorumHeading() {

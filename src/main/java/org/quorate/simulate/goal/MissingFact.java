@@ -21,6 +21,8 @@ public enum MissingFact {
     UPLINKS("uplinks"),
     /// The links of a site that has none, while other sites have some.
     SITE_LINKS("site links"),
+    /// Whether a site that cables join to another has its own gateway.
+    GATEWAY("gateway"),
     /// The ports of a machine or storage.
     PORTS("ports"),
     /// The subnet of a network, without which no address is known to be on it.

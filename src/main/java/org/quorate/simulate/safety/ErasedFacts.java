@@ -20,6 +20,7 @@ import org.quorate.model.Port;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.SharedStorage;
+import org.quorate.model.Site;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
@@ -97,6 +98,7 @@ final class ErasedFacts {
                 device.uplinks().forEach(_ -> facts.add("an uplink"));
                 device.networks().stream().findAny().ifPresent(_ -> facts.add(NETWORKS));
             }
+            case Site site -> site.gateway().ifPresent(_ -> facts.add("the gateway"));
             case SiteLink link -> {
                 link.roundTrip().ifPresent(_ -> facts.add("the round-trip time"));
                 link.networks().stream().findAny().ifPresent(_ -> facts.add(NETWORKS));

@@ -75,7 +75,7 @@ public final class CombinedFailures {
     private static boolean decides(Part part, Topology topology) {
         return switch (part.aspect()) {
             case SUPPLY, POWER -> false;
-            case CONTROLLER, PORT, LINK, SWITCHES, API -> true;
+            case CONTROLLER, PORT, LINK, SWITCHES, API, CABLE, GATEWAY -> true;
             case WHOLE -> topology.find(part.element()).filter(element -> element instanceof Site || element instanceof Rack).isEmpty();
         };
     }

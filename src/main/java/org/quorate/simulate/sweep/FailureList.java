@@ -41,6 +41,7 @@ public final class FailureList {
     private FailureList(Facts facts) {
         this.facts = facts;
         add(FailureKind.SITE, Stream.concat(whole(Site.class), whole(SiteLink.class)));
+        add(FailureKind.SITE, parts(Part.Aspect.CABLE));
         add(FailureKind.RACK, whole(Rack.class));
         add(FailureKind.POWER, Stream.concat(whole(PowerFeed.class), whole(Pdu.class)));
         addWithoutKind(whole(Network.class));

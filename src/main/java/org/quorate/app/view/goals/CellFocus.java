@@ -128,12 +128,17 @@ record CellFocus(GoalMatrix matrix, GoalRow row, GoalCell cell, Optional<GoalTri
                 : Count.form(count, " affects ", " affect ") + row.label() + ".");
     }
 
-    String noun() {
+    /// Returns the label of the box that requires this kind of failure.
+    String demand() {
+        return cell.kind() == FailureKind.COLD_START ? "Must survive a cold start, also without one node" : "Must survive any " + noun();
+    }
+
+    private String noun() {
         return switch (cell.kind()) {
             case CRASH -> "crash";
             case NODES -> "node failure";
             case RETURN -> "failure and return";
-            case COLD_START -> "cold start";
+            case COLD_START -> "simulated cold start";
             default -> cell.kind().word() + " failure";
         };
     }

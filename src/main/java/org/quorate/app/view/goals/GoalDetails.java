@@ -109,7 +109,7 @@ final class GoalDetails extends VBox {
                     link("goal-edit", "Edit…", () -> editing.edit(requirement))));
         });
         boolean isRequired = editing.isRequired(focus.row(), kind);
-        CheckBox box = GoalControls.box("goal-required", "Must survive any " + focus.noun(), isRequired);
+        CheckBox box = GoalControls.box("goal-required", focus.demand(), isRequired);
         box.setOnAction(_ -> {
             if (leave()) {
                 editing.toggle(focus.row(), kind);

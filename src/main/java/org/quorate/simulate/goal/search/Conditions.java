@@ -101,6 +101,9 @@ public record Conditions(Facts facts) {
         List<String> subjects = clause.dependencies().stream().map(PossibleDependency::subject).distinct().toList();
         PossibleDependency first = clause.dependencies().getFirst();
         List<String> names = names(avoided);
+        if (clause.dependencies().stream().allMatch(each -> each.fact() == MissingFact.GATEWAY)) {
+            return PossibleGateways.condition(facts, clause.dependencies());
+        }
         if (first.fact() == MissingFact.HYPERVISOR && areAll(avoided, VirtualMachine.class)) {
             return subjects.size() == 1 ? "%s does not share a host with %s".formatted(first.subject(), either(names))
                     : "%s run on different hosts".formatted(Names.listed(subjects, NAMED));

@@ -217,7 +217,8 @@ public final class GoalSearch {
     /// Names the missing cabling on which the failures of switches and site links depend.
     private Stream<String> cabling(List<GoalColumn> columns) {
         List<ClusterCondition> conditions = columns.stream().flatMap(column -> column.failures().stream())
-                .filter(failure -> failure.parts().stream().filter(part -> part.aspect() == Part.Aspect.WHOLE)
+                .filter(failure -> failure.parts().stream()
+                        .filter(part -> part.aspect() == Part.Aspect.WHOLE || part.aspect() == Part.Aspect.CABLE)
                         .flatMap(part -> facts.topology().find(part.element()).stream())
                         .anyMatch(each -> each instanceof Switch || each instanceof SiteLink))
                 .map(failure -> whatIf().plan(whatIf().running(), failure.events()).failures().condition()).toList();

@@ -29,6 +29,7 @@ import org.quorate.model.QuorumDevice;
 import org.quorate.model.Rack;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Site;
+import org.quorate.model.SiteCables;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
@@ -111,7 +112,8 @@ final class PossibleDependencies {
     private void addSiteLinks() {
         List<SiteLink> links = topology.all(SiteLink.class).toList();
         for (Site site : links.isEmpty() ? List.<Site>of() : topology.all(Site.class).toList()) {
-            if (links.stream().noneMatch(link -> link.from().equals(site.id()) || link.to().equals(site.id()))) {
+            Set<ElementId> cabled = SiteCables.of(topology).joinedTo(site.id());
+            if (links.stream().noneMatch(link -> cabled.contains(link.from()) || cabled.contains(link.to()))) {
                 add(MissingFact.SITE_LINKS, site, joined(ids(Site.class, other -> !other.equals(site)), ids(SiteLink.class)), whole(site));
             }
         }

@@ -73,15 +73,19 @@ final class WorstCases {
     WorstCases(SearchContext context, FailureKind kind, List<PossibleDependency> possible) {
         this.context = context;
         this.kind = kind;
-        boolean isHardware = kind != FailureKind.CRASH && !possible.isEmpty();
+        PossibleGateways gateways = new PossibleGateways(context.whatIf().facts());
+        boolean isHardware = kind != FailureKind.CRASH && (!possible.isEmpty() || gateways.exist());
         Map<ElementId, BitSet> byCandidate = isHardware ? positionsByCandidate(possible) : Map.of();
         for (GoalFailure failure : isHardware ? context.failures().of(kind, context.whatIf().running()) : List.<GoalFailure>of()) {
             Outage outage = outage(failure);
             BitSet concerned = new BitSet();
             outage.dead().stream().filter(byCandidate::containsKey).forEach(element -> concerned.or(byCandidate.get(element)));
             List<PossibleDependency> following = concerned.stream().mapToObj(possible::get).filter(each -> each.mayFollow(outage)).toList();
-            if (!following.isEmpty()) {
-                origins.put(context.failures().failure(kind, events(failure, following)), new Origin(failure, outage, following));
+            for (List<PossibleDependency> answer : gateways.after(outage)) {
+                List<PossibleDependency> all = Stream.concat(following.stream(), answer.stream()).toList();
+                if (!all.isEmpty()) {
+                    origins.put(context.failures().failure(kind, events(failure, all)), new Origin(failure, outage, all));
+                }
             }
         }
     }

@@ -9,15 +9,20 @@ import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Elements;
 import org.quorate.model.Names;
+import org.quorate.model.SiteCable;
+import org.quorate.model.SiteCables;
+import org.quorate.model.Topology;
 
 /// Events as clauses of a sentence: `rack-b fails`, `node1 goes into standby`.
 final class EventPhrases {
 
+    private final Topology topology;
     private final Elements elements;
     private final Names names;
 
-    EventPhrases(Elements elements, Names names) {
-        this.elements = elements;
+    EventPhrases(Topology topology, Names names) {
+        this.topology = topology;
+        elements = topology.elements();
         this.names = names;
     }
 
@@ -69,6 +74,8 @@ final class EventPhrases {
             case SUPPLY -> "power supply %d of %s".formatted(part.number(), name);
             case PORT -> "network port %d of %s".formatted(part.number(), name);
             case LINK -> "Corosync link %d of %s".formatted(part.number(), name);
+            case CABLE -> "the cable between " + SiteCables.of(topology).find(part.element(), part.number()).map(SiteCable::ends).orElse("two sites");
+            case GATEWAY -> "the gateway of " + name;
             case POWER -> "the power of " + name;
             case SWITCHES -> "the switches of " + name;
         };

@@ -38,7 +38,7 @@ public final class EventWords {
     public EventWords(Facts facts, Names names) {
         this.facts = facts;
         parts = new PartWords(facts, names, VERBS);
-        phrases = new EventPhrases(facts.topology().elements(), names);
+        phrases = new EventPhrases(facts.topology(), names);
     }
 
     /// The events of steps, those of one instant together.

@@ -14,6 +14,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Host;
 import org.quorate.model.Machine;
 import org.quorate.model.Names;
+import org.quorate.model.SiteCables;
 
 /// The names of what can fail: `rack-a`, `host:node1`, `host1/psu2`.
 final class PartWords {
@@ -37,6 +38,10 @@ final class PartWords {
         if (whole.isPresent()) {
             return whole.get();
         }
+        Optional<Part> betweenSites = betweenSites(name);
+        if (betweenSites.isPresent()) {
+            return betweenSites.get();
+        }
         Matcher suffix = SUFFIX.matcher(name);
         Optional<Part> part = Optional.empty();
         if (suffix.matches()) {
@@ -48,6 +53,13 @@ final class PartWords {
             }).filter(wanted -> facts.faultTree().number(wanted).isPresent());
         }
         return part.orElseThrow(() -> new UnclearEventException("The design has no object named " + name + " that can fail." + hint(name)));
+    }
+
+    /// Returns a cable between two sites, or the gateway of such a site.
+    private Optional<Part> betweenSites(String name) {
+        SiteCables cables = SiteCables.of(facts.topology());
+        return cables.all().stream().filter(cable -> cable.isCalled(name)).map(cable -> Part.cable(cable.first().id(), cable.number())).findFirst()
+                .or(() -> cables.sites().stream().map(Part::gateway).filter(gateway -> of(gateway).equals(name)).findFirst());
     }
 
     private String hint(String name) {
@@ -95,6 +107,6 @@ final class PartWords {
 
     /// The name of a part, as it is read by [#part].
     String of(Part part) {
-        return names.of(part.element()) + part.suffix();
+        return part.aspect() == Part.Aspect.CABLE ? part.nameIn(facts.topology()) : names.of(part.element()) + part.suffix();
     }
 }

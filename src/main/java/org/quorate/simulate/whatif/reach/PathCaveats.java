@@ -30,6 +30,7 @@ import org.quorate.model.Machine;
 import org.quorate.model.Network;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
+import org.quorate.model.SiteCables;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
@@ -118,6 +119,8 @@ public final class PathCaveats {
             case Machine machine when part.aspect() == Part.Aspect.PORT -> Stream.of(machine.ports().get(part.number() - 1).network());
             case Switch device when part.aspect() == Part.Aspect.WHOLE -> topology.all(Network.class).map(Network::id)
                     .filter(network -> PortSwitches.carriers(facts, network).contains(device.id()));
+            case Switch device when part.aspect() == Part.Aspect.CABLE -> topology.all(Network.class).map(Network::id)
+                    .filter(network -> SiteCables.of(topology).of(network).find(device.id(), part.number()).isPresent());
             case Network network -> Stream.of(network.id());
             case null, default -> Stream.<ElementId>empty();
         }).collect(Collectors.toSet());

@@ -73,7 +73,7 @@ final class Casualties {
     }
 
     private String name(Part part) {
-        return facts.topology().find(part.element()).map(Element::name).orElse(part.element().value()) + part.suffix();
+        return part.nameIn(facts.topology());
     }
 
     private String counted(List<Part> parts) {
@@ -100,6 +100,8 @@ final class Casualties {
             case CONTROLLER -> new Word("BMC");
             case SUPPLY -> new Word("power supply", "power supplies");
             case PORT -> new Word("network port");
+            case CABLE -> new Word("cable");
+            case GATEWAY -> new Word("gateway");
             case LINK -> new Word("Corosync link");
             case API -> Word.of(Term.CLOUD_API);
             case POWER -> new Word("host power input");

@@ -18,6 +18,9 @@ import org.quorate.layout.BoxId;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Resource;
+import org.quorate.model.Site;
+import org.quorate.model.SiteCable;
+import org.quorate.model.SiteCables;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.TicketConstraint;
@@ -57,6 +60,7 @@ final class PlannedEvents {
                 .map(api -> (EventChoice) new Play(words.of(api), new Event.Fail(api))).toList());
         several(all, "Fail switch", failures(facts.topology().all(Switch.class)));
         several(all, "Fail site link", failures(facts.topology().all(SiteLink.class)));
+        several(all, "Cut cable between sites", cables(_ -> true));
         AddressEvents addresses = new AddressEvents(facts, condition);
         several(all, "Make address unreachable", addresses.losses());
         several(all, "Make address reachable", addresses.returns(_ -> true));
@@ -82,6 +86,21 @@ final class PlannedEvents {
         }
         if (!choices.isEmpty()) {
             choices.addFirst(new Play("With all nodes", new Event.ColdStart(Optional.empty())));
+            List<Site> sites = facts.topology().all(Site.class).toList();
+            for (Site site : sites.size() > 1 ? sites : List.<Site>of()) {
+                choices.add(new Play("Without site " + site.name(), new Event.ColdStart(Optional.of(Part.of(site.id())))));
+            }
+        }
+        return choices;
+    }
+
+    private List<EventChoice> cables(Predicate<SiteCable> wanted) {
+        List<EventChoice> choices = new ArrayList<>();
+        for (SiteCable cable : SiteCables.of(facts.topology()).all()) {
+            Part part = Part.cable(cable.first().id(), cable.number());
+            if (wanted.test(cable) && !states.hasFailed(part)) {
+                choices.add(new Play("Between " + cable.ends(), new Event.Fail(part)));
+            }
         }
         return choices;
     }
@@ -169,7 +188,8 @@ final class PlannedEvents {
             all.add(new Play(facts.nodes().role(element).isManaged() ? "Destroy" : "Fail", new Event.Fail(whole)));
         }
         several(all, "Fail switch", failures(facts.topology().all(Switch.class).filter(each -> each.networks().contains(element))));
-        several(all, "Fail component", parts.stream().filter(part -> !part.equals(whole) && !states.hasFailed(part))
+        several(all, "Cut cable between sites", cables(cable -> cable.first().id().equals(element) || cable.second().id().equals(element)));
+        several(all, "Fail component", parts.stream().filter(part -> !part.equals(whole) && part.aspect() != Part.Aspect.CABLE && !states.hasFailed(part))
                 .map(part -> (EventChoice) new Play(name(part), new Event.Fail(part))).toList());
         if (parts.contains(whole) && facts.topology().find(element).filter(PlannedEvents::canCrash).isPresent() && !states.hasFailed(whole)) {
             all.add(new Play("Crash", new Event.Crash(whole)));
@@ -190,9 +210,10 @@ final class PlannedEvents {
         return element instanceof VirtualMachine || element instanceof Resource;
     }
 
-    private static String name(Part part) {
+    private String name(Part part) {
         return switch (part.aspect()) {
-            case WHOLE, POWER, SWITCHES, API -> part.aspect().word();
+            case WHOLE, POWER, SWITCHES, API, GATEWAY -> part.aspect().word();
+            case CABLE -> words.of(part);
             case CONTROLLER -> "BMC";
             case SUPPLY -> "power supply " + part.number();
             case PORT -> "network port " + part.number();

@@ -47,7 +47,9 @@ final class PhysicalForms {
     }
 
     private static Form<Site> site() {
-        return new Form<>(Site.class, List.of(Form.general(NAME)));
+        return new Form<>(Site.class, List.of(Form.general(NAME),
+                section("Network", Field.of("gateway", "Own gateway", Controls.answer())
+                        .help("Whether clients and routed traffic reach this site without its cables to other sites"))));
     }
 
     private static Form<SiteLink> siteLink() {

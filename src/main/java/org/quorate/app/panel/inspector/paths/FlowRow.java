@@ -106,7 +106,8 @@ record FlowRow(String title, String ends, Route.Status status, List<String> cuts
     /// A Corosync link is left out, because its ports and network are listed.
     private static List<String> names(List<Part> parts, Facts facts) {
         return parts.stream().filter(part -> part.aspect() != Part.Aspect.LINK)
-                .map(part -> facts.topology().find(part.element()).map(FlowRow::name).orElse(part.element().value()) + part.suffix())
+                .map(part -> part.aspect() == Part.Aspect.CABLE ? part.nameIn(facts.topology())
+                        : facts.topology().find(part.element()).map(FlowRow::name).orElse(part.element().value()) + part.suffix())
                 .distinct().toList();
     }
 

@@ -86,6 +86,7 @@ record FactFields(Forms forms, Topology topology, Facts facts) {
             case SUPPLY -> supply(question.part(), object);
             case FEED -> FieldPath.of("feed");
             case SWITCH -> port(question.part(), object).isPresent() ? through(question.part(), object) : ports(question.part(), object);
+            case GATEWAY -> FieldPath.of("gateway");
             case UPLINKS -> FieldPath.of("uplinks");
             case PORTS, ADDRESS -> ports(question.part(), object);
             case SUBNET -> FieldPath.of("subnet");
