@@ -266,11 +266,13 @@ public final class FencingTimes {
         if (ways.isEmpty()) {
             return 0;
         }
-        long time = ways.getLast().devices().stream().mapToLong(this::typically).sum();
-        for (FencingMatrix.Way way : ways.subList(0, ways.size() - 1)) {
-            Failure failure = failure(Attempt.failed(way.level(), way.devices()), node.name());
-            time += failure.typical() - failure.delay();
-        }
-        return time + facts.fenceDelays().until(ways.getLast().devices(), node).least();
+        List<Attempt> failed = ways.stream().limit(ways.size() - 1).map(way -> Attempt.failed(way.level(), way.devices())).toList();
+        return untilFenced(node, failed, ways.getLast().devices());
+    }
+
+    /// The typical time, in ms, until some devices have fenced a node, after some attempts have failed.
+    public long untilFenced(Node node, List<Attempt> failed, List<String> devices) {
+        long lost = failures(failed, node.name()).stream().mapToLong(failure -> failure.typical() - failure.delay()).sum();
+        return lost + devices.stream().mapToLong(this::typically).sum() + facts.fenceDelays().until(devices, node).least();
     }
 }

@@ -2,8 +2,6 @@ package org.quorate.cli;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +27,6 @@ import org.quorate.rules.Checker;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.explain.Explainer;
 import org.quorate.simulate.explain.Explanation;
-import org.quorate.simulate.goal.search.StepGoals;
 import org.quorate.simulate.maintenance.RollingUpdate;
 import org.quorate.simulate.schedule.CrmSimulate;
 import org.quorate.simulate.whatif.ScenarioRun;
@@ -152,7 +149,7 @@ final class SimulateCommand implements Callable<Integer> {
             } else if (explanation.isPresent()) {
                 new ExplanationText(caveats, streams.text()).write(explanation.get(), run);
             } else {
-                new OutcomeText(facts, whatIf, new StepGoals(whatIf, design, LocalDate.now(ZoneId.systemDefault())), caveats, streams.text()).write(run);
+                new OutcomeText(facts, whatIf, checker.stepGoals(design, whatIf), caveats, streams.text()).write(run);
             }
             return caveats.refusal().isEmpty() && run.checks().stream().allMatch(ScenarioRun.Check::isMet) ? ExitCode.FINE : ExitCode.FOUND;
         } catch (UnclearEventException unclear) {

@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Lazy;
 import org.quorate.analysis.LongWork;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
@@ -29,6 +31,8 @@ import org.quorate.simulate.goal.Requirements;
 import org.quorate.simulate.goal.search.GoalSearch;
 import org.quorate.simulate.goal.search.Overloads;
 import org.quorate.simulate.goal.search.SearchLimits;
+import org.quorate.simulate.goal.search.StepGoals;
+import org.quorate.simulate.whatif.WhatIf;
 
 /// Holds a design against the rules. How bad a problem is, is settled here: the design's settings, else the rule for this
 /// problem, else the rule's page. What settings switch off or accept is muted, not hidden.
@@ -125,12 +129,12 @@ public final class Checker {
 
     /// Returns the verdicts for the kinds of failure that the goals and intentions require, and for the saved scenarios.
     public GoalMatrix goals(Design design, Facts facts) {
-        return withDoubts(simulatedGoals(design, facts), design, facts, () -> possibleDoubts(design, facts));
+        return withDoubts(each -> simulatedGoals(design, each), design, facts, () -> possibleDoubts(design, facts));
     }
 
     /// The same for a caller that has the result of [#check].
     public GoalMatrix goals(Design design, Facts facts, CheckResult checked) {
-        return withDoubts(simulatedGoals(design, facts), design, facts, () -> checked);
+        return withDoubts(each -> simulatedGoals(design, each), design, facts, () -> checked);
     }
 
     /// The same without the effect of findings.
@@ -148,13 +152,13 @@ public final class Checker {
 
     /// Returns the verdicts for some kinds of failure, and for the required ones.
     public GoalMatrix goalsIncluding(Design design, Facts facts, List<FailureKind> kinds) {
-        return withDoubts(goalSearch(design, facts).including(described(design), today.get(), kinds), design, facts,
+        return withDoubts(each -> goalSearch(design, each).including(described(design), today.get(), kinds), design, facts,
                 () -> possibleDoubts(design, facts));
     }
 
     /// The same for a caller that has the result of [#check].
     public GoalMatrix allGoals(Design design, Facts facts, CheckResult checked) {
-        return withDoubts(goalSearch(design, facts).all(described(design), today.get()), design, facts, () -> checked);
+        return withDoubts(each -> goalSearch(design, each).all(described(design), today.get()), design, facts, () -> checked);
     }
 
     /// Returns some columns of that matrix, without the effect of findings and without scenarios.
@@ -166,21 +170,31 @@ public final class Checker {
         return check(design, facts, id -> GoalDoubts.counts(rules.check(id).orElseThrow(), Severity.ERROR, rules, facts));
     }
 
-    private GoalMatrix withDoubts(GoalMatrix simulated, Design design, Facts facts, Supplier<CheckResult> checked) {
+    private GoalMatrix withDoubts(Function<Facts, GoalMatrix> search, Design design, Facts facts, Supplier<CheckResult> checked) {
         Facts described = described(design, facts);
         GoalMatrix matrix =
-                Overloads.of(described).inPlainCells(simulated).withEmptyGoals(new Requirements(described, design).emptyGoals());
+                Overloads.of(described).inPlainCells(search.apply(facts)).withEmptyGoals(new Requirements(described, design).emptyGoals());
         if (matrix.cells().stream().noneMatch(cell -> GoalDoubts.canChange(cell, described))) {
             return matrix;
         }
-        List<GoalDoubts.Known> doubts = withUsualSeverities(checked.get(), design, facts).stream()
+        return doubts(design, facts, checked.get()).apply(matrix, goalSearch(design, facts), search);
+    }
+
+    /// Returns the verdicts for single simulated failures. Findings change them as they change those of [#goals].
+    public StepGoals stepGoals(Design design, WhatIf whatIf) {
+        Lazy<GoalDoubts> doubts = new Lazy<>(() -> doubts(design, whatIf.facts(), possibleDoubts(design, whatIf.facts())));
+        return new StepGoals(whatIf, design, today.get()).correctedBy((result, steps) -> doubts.get().apply(result, steps));
+    }
+
+    private GoalDoubts doubts(Design design, Facts facts, CheckResult checked) {
+        List<GoalDoubts.Known> doubts = withUsualSeverities(checked, design, facts).stream()
                 .filter(each -> rules.check(each.finding().rule())
                         .filter(rule -> GoalDoubts.counts(rule, each.finding().severity(), rules, facts)).isPresent())
                 .sorted(Comparator.comparing((GoalDoubts.Known each) -> each.acceptance().isPresent())
                         .thenComparing(GoalDoubts.Known::finding, worstFirst()))
                 .toList();
         List<Settings.Waiver> waivers = design.settings().waivers().stream().filter(each -> !each.hasEnded(today.get())).toList();
-        return new GoalDoubts(described, doubts, waivers).apply(matrix);
+        return new GoalDoubts(described(design, facts), doubts, waivers);
     }
 
     /// Returns the findings as they are without a team's severities and accepted risks. Advice thus stays advice, even if the team treats

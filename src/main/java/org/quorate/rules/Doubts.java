@@ -12,7 +12,7 @@ import org.quorate.simulate.whatif.Outcome;
 import org.quorate.text.Count;
 
 /// The findings that put a prediction in doubt. A rule may know that an agent refuses to start or a device switches the wrong machine, and
-/// the prediction may not. So every error and warning counts, unless its rule declares another [Coverage].
+/// the prediction may not. So every error and warning counts, unless its [Coverage] or its [GoalImpact] excludes it.
 public final class Doubts {
 
     private Doubts() {
@@ -32,7 +32,7 @@ public final class Doubts {
 
     /// Those among findings. A team's own rules say what the team wants, and not what a cluster does.
     public static List<Finding> among(List<Finding> findings, Rules standard, Facts facts) {
-        return findings.stream()
+        return findings.stream().filter(finding -> GoalImpact.of(finding).isDoubt())
                 .filter(finding -> standard.check(finding.rule()).filter(rule -> rule.coverage(facts).isDoubt(finding.severity()))
                         .isPresent()
                         && standard.page(finding.rule()).filter(page -> page.kind() == RulePage.Kind.CHECK).isPresent()).toList();

@@ -1,12 +1,16 @@
 package org.quorate.rules;
 
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.faults.KnownFaults;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
@@ -14,21 +18,26 @@ import org.quorate.model.FailureKind;
 import org.quorate.model.Pdu;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.Rack;
-import org.quorate.model.Resource;
 import org.quorate.model.Settings;
 import org.quorate.model.Site;
 import org.quorate.simulate.goal.GoalCell;
-import org.quorate.simulate.goal.GoalColumn;
+import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.goal.GoalFinding;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalMiss;
+import org.quorate.simulate.goal.GoalService;
+import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.Requirement;
+import org.quorate.simulate.goal.search.GoalSearch;
 import org.quorate.simulate.goal.search.Overloads;
+import org.quorate.simulate.goal.search.StepGoals;
+import org.quorate.simulate.sweep.ServiceEffect;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.fencing.FencingOutcome;
 
-/// Corrects the simulated verdicts by what the rules know. A service that is proved not to fit misses its goal. Any other finding that
-/// can change a verdict makes it unknown while the finding is open, and accepted otherwise. Of the [Doubts], these findings are the
-/// errors, and the warnings of rules that declare [Rule#warnsOfFailedRecovery()].
+/// Corrects the simulated verdicts by the findings, as their [GoalImpact] specifies. A service that never works, or is proved not to
+/// fit, misses its goal. A doubt makes the verdicts that it can affect unknown while its finding is open, and accepted otherwise.
 final class GoalDoubts {
 
     /// @param finding    with the severity that its rule gives it
@@ -51,6 +60,7 @@ final class GoalDoubts {
     private final Facts facts;
     private final List<Settings.Waiver> waivers;
     private final List<Doubt> doubts = new ArrayList<>();
+    private final AcceptedFaults acceptedFaults;
     private final Map<String, List<Doubt>> byService = new HashMap<>();
 
     /// @param findings those that pass [#counts]: the open ones first, then the worst first
@@ -58,9 +68,12 @@ final class GoalDoubts {
     GoalDoubts(Facts facts, List<Known> findings, List<Settings.Waiver> waivers) {
         this.facts = facts;
         this.waivers = waivers;
+        acceptedFaults = new AcceptedFaults(facts, findings);
         for (Known known : findings) {
-            for (DoubtScope scope : DoubtScope.of(facts, known.finding()).filter(each -> !each.finding().has(Trait.NO_GOAL)).toList()) {
-                doubts.add(new Doubt(scope, new GoalFinding(known.finding().id(), scope.finding().message(), known.acceptance())));
+            for (DoubtScope scope : DoubtScope.of(facts, known.finding()).toList()) {
+                if (scope.impact().isDoubt() && !scope.finding().has(Trait.NO_GOAL)) {
+                    doubts.add(new Doubt(scope, new GoalFinding(known.finding().id(), scope.finding().message(), known.acceptance())));
+                }
             }
         }
     }
@@ -71,22 +84,65 @@ final class GoalDoubts {
                 && known.page(rule.id()).filter(page -> page.kind() == RulePage.Kind.CHECK).isPresent();
     }
 
-    /// Whether a service must survive, and the simulation has found no open counterexample or has overlooked an overload.
+    /// Whether a service must survive, and has no open counterexample that is independent of all findings.
     static boolean canChange(GoalCell cell, Facts facts) {
-        return cell.requirement().filter(Requirement::mustSurvive).isPresent()
-                && (!cell.is(GoalVerdict.NOT_MET) || !Overloads.of(facts).misses(cell, List.of()).isEmpty());
+        return cell.requirement().filter(Requirement::mustSurvive).isPresent() && (!cell.is(GoalVerdict.NOT_MET)
+                || !KnownFaults.of(facts).isEmpty() || !Overloads.of(facts).misses(cell, List.of()).isEmpty());
     }
 
-    GoalMatrix apply(GoalMatrix matrix) {
-        List<FailureKind> fenced =
-                matrix.columns().stream().filter(column -> column.hardestFencing().isPresent()).map(GoalColumn::kind).toList();
-        return matrix.withCells(
-                matrix.cells().stream().map(cell -> canChange(cell, facts) ? apply(cell, fenced.contains(cell.kind())) : cell).toList());
+    /// @param searched returns the same matrix for other facts of the design
+    GoalMatrix apply(GoalMatrix matrix, GoalSearch search, Function<Facts, GoalMatrix> searched) {
+        Map<FailureKind, ColumnDoubts> columns = new EnumMap<>(FailureKind.class);
+        matrix.columns().forEach(column -> columns.put(column.kind(), new ColumnDoubts(column, search)));
+        return matrix.withCells(acceptedFaults.cells(matrix, searched).stream()
+                .map(cell -> canChange(cell, facts) ? apply(cell, Objects.requireNonNull(columns.get(cell.kind()))) : cell).toList());
     }
 
-    private GoalCell apply(GoalCell simulated, boolean needsFencing) {
-        List<Doubt> relevant = byService.computeIfAbsent(simulated.service().name(), _ -> about(simulated.service().resource())).stream()
-                .filter(doubt -> (needsFencing || !doubt.scope().needsNodeLoss()) && includes(simulated.kind(), doubt.scope().finding()))
+    /// Corrects the verdict for one simulated failure in the same way.
+    ///
+    /// @param steps the last one or two are the failure, and its return
+    StepGoals.Result apply(StepGoals.Result simulated, List<Outcome> steps) {
+        StepGoals.Result result = acceptedFaults.result(simulated, steps);
+        if (!result.requirement().mustSurvive() || result.verdict() == GoalVerdict.NOT_MET) {
+            return result;
+        }
+        Optional<ServiceEffect> broken = brokenEffect(result.service());
+        if (broken.isPresent()) {
+            return result.with(waiver(result.service()).isPresent() ? GoalVerdict.ACCEPTED : GoalVerdict.NOT_MET, broken.get().doubt());
+        }
+        List<FencingOutcome> fenced = steps.stream().flatMap(step -> step.fenced().stream()).toList();
+        for (Doubt doubt : about(result.service())) {
+            // Overloads are part of the result already.
+            if (!doubt.lacksCapacity() && (!doubt.scope().needsNodeLoss() || fenced.stream().anyMatch(doubt.scope()::mattersFor))) {
+                GoalVerdict verdict = doubt.finding().isOpen() ? GoalVerdict.UNKNOWN : GoalVerdict.ACCEPTED;
+                return result.verdict() == GoalVerdict.UNKNOWN ? result : result.with(verdict, Optional.of(doubt.finding().text()));
+            }
+        }
+        return result;
+    }
+
+    /// Returns the state of a service that an open finding keeps from working.
+    private Optional<ServiceEffect> brokenEffect(GoalService service) {
+        return about(service).stream().filter(doubt -> doubt.scope().impact() == GoalImpact.NEVER_WORKS && doubt.finding().isOpen())
+                .filter(doubt -> doubt.scope().isNeededBy(service.resource())).findFirst()
+                .map(doubt -> new ServiceEffect(ServiceEffect.State.BROKEN, Optional.empty(), 0, List.of(), false,
+                        Optional.of(doubt.finding().message())));
+    }
+
+    private Optional<Settings.Waiver> waiver(GoalService service) {
+        return waivers.stream().filter(each -> each.rule().equals(GoalMiss.RULE) && GoalFailure.NONE.isAccepted(service, each)).findFirst();
+    }
+
+    private GoalCell apply(GoalCell simulated, ColumnDoubts column) {
+        GoalService service = simulated.service();
+        Optional<ServiceEffect> broken = brokenEffect(service).filter(_ -> !simulated.is(GoalVerdict.NOT_MET));
+        if (broken.isPresent()) {
+            GoalTrial trial = new GoalTrial(service.name(), List.of(), "", GoalFailure.NONE, broken.get());
+            return simulated.withMisses(
+                    List.of(new GoalMiss(service, simulated.kind(), simulated.requirement().orElseThrow(), trial, waiver(service))));
+        }
+        List<Doubt> relevant = about(service).stream()
+                .filter(doubt -> includes(simulated.kind(), doubt.scope().finding()) && column.canAffect(doubt.scope(), simulated))
                 .toList();
         boolean isShortageAccepted =
                 relevant.stream().filter(Doubt::lacksCapacity).findFirst().filter(doubt -> !doubt.finding().isOpen()).isPresent();
@@ -112,7 +168,8 @@ final class GoalDoubts {
         };
     }
 
-    private List<Doubt> about(Resource service) {
-        return doubts.stream().filter(doubt -> doubt.scope().concerns(service)).toList();
+    private List<Doubt> about(GoalService service) {
+        return byService.computeIfAbsent(service.name(),
+                _ -> doubts.stream().filter(doubt -> doubt.scope().concerns(service.resource())).toList());
     }
 }

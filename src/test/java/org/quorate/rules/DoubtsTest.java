@@ -129,7 +129,7 @@ class DoubtsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"--do standby:n3, ''", "--fail n3, FEN-32", "--do standby:n1, RES-23", "--fail n1, FEN-32 RES-23"})
+    @CsvSource({"--do standby:n3, ''", "--fail n3, ''", "--do standby:n1, RES-23", "--fail n1, FEN-32 RES-23"})
     void aFindingThatCannotChangeThePredictionIsNoDoubt(String events, String rules) {
         assertThat(String.join(" ", SimulateAnswer.typing("""
                 pcs cluster setup shop n1 n2 n3

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
+import org.quorate.analysis.faults.KnownFaults;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
@@ -35,6 +36,9 @@ final class PredictionLaw {
     }
 
     private static boolean isShown(Facts facts, Finding error) {
+        if (!GoalImpact.of(error).isDoubt()) {
+            return GoalImpact.of(error) != GoalImpact.KNOWN_FAULT || !KnownFaults.of(facts).isEmpty();
+        }
         WhatIf whatIf = WhatIf.of(facts);
         // a single node has nobody to be fenced by, or to be parted from
         return whatIf.refusal().isPresent() || facts.nodes().all().size() < 2

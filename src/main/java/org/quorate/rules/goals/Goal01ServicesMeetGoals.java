@@ -99,6 +99,7 @@ final class Goal01ServicesMeetGoals implements GoalRule {
             case DATA_LOSS -> "data-loss";
             case WAIT_FOR_ALL -> "wait-for-all";
             case START_CIRCLE -> "start-circle";
+            case FAULT -> "fault";
         };
     }
 

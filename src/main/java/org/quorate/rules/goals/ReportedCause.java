@@ -15,6 +15,7 @@ import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Resource;
 import org.quorate.rules.Coverage;
+import org.quorate.rules.GoalImpact;
 import org.quorate.rules.Harm;
 import org.quorate.rules.RequirementRule;
 import org.quorate.rules.Rule;
@@ -62,6 +63,7 @@ record ReportedCause(Facts facts, GoalCause cause) {
                     || (concernsService(finding) && rule.page().harm().equals(Optional.of(Harm.DATA_DAMAGED)));
             case NODES, BAN, RESOURCE, INSTANCES ->
                     concernsService(finding) && (coverage == Coverage.PLACEMENT || (finding.has(Trait.NO_FAILOVER_NODE) && isDown));
+            case FAULT -> GoalImpact.of(finding).decides() && concernsService(finding);
             case TIME, DEPENDENCY, PATH, PORT, FAILBACK, RESTART, DATA_LOSS, WAIT_FOR_ALL, START_CIRCLE -> false;
         };
     }

@@ -12,10 +12,12 @@ import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Actions;
 import org.quorate.analysis.AgentNeeds;
 import org.quorate.analysis.Facts;
+import org.quorate.finding.Severity;
 import org.quorate.model.Bundle;
 import org.quorate.model.Clone;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.ColocationConstraint;
+import org.quorate.model.Constraint;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.Primitive;
@@ -139,6 +141,9 @@ final class Res29PromotedRoleExists implements Rule {
     private static Problem problem(Facts facts, Resource resource, List<String> speaking) {
         Problem problem = Problem.of("%s is not promotable, but %s %s to its promoted role.".formatted(resource.name(),
                 Names.listed(speaking, 3), Count.form(speaking.size(), "refers", "refer")), resource.id()).withCase("not-promotable");
+        if (hasOnlyIdleMonitors(facts, resource, speaking)) {
+            return problem.as(Severity.INFO).because("Pacemaker never runs that monitor. pcs adds it by default.");
+        }
         boolean mayBe = facts.resources().primitives(resource).allMatch(each -> Actions.mayPromote(each.agent()));
         if (mayBe && resource instanceof Clone clone && facts.resources().primitives(resource).noneMatch(each -> promotes(facts, each))) {
             return problem.choice(Remedy.setMeta(clone, "promotable", "true"));
@@ -146,6 +151,13 @@ final class Res29PromotedRoleExists implements Rule {
         return resource instanceof Clone clone ? mayBe ? problem.fix(Remedy.setMeta(clone, "promotable", "true"))
                 : problem.because("The agent does not support promotion.")
                 : following(facts, problem, resource, speaking.size());
+    }
+
+    /// @param speaking the names of constraints, and the descriptions of monitors
+    private static boolean hasOnlyIdleMonitors(Facts facts, Resource resource, List<String> speaking) {
+        return !(resource instanceof Clone || resource instanceof Bundle)
+                && facts.resources().primitives(resource).noneMatch(each -> facts.agent(each).is(AgentTrait.NEEDS_PROMOTION))
+                && speaking.stream().noneMatch(name -> facts.topology().named(Constraint.class, name).isPresent());
     }
 
     /// An unknown agent may never promote, and the dependents of its promoted role would then stop.

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Asset;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
 import org.quorate.analysis.Prerequisite;
+import org.quorate.analysis.faults.UnmetPrerequisites;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
@@ -38,11 +38,8 @@ final class Res38RunsWhereItsFilesAre implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return Prerequisite.unmet(Prerequisite.all(facts), need -> need.isColocated(facts)).flatMap(List::stream)
-                .flatMap(need -> isMount(facts, need.user()) ? volume(facts, need).stream()
-                        : isMount(facts, need.bringer()) && facts.resources().cloneOf(need.user().name()).isEmpty()
-                                ? files(facts, need).stream()
-                        : Stream.empty());
+        return new UnmetPrerequisites(facts).uncolocated().flatMap(List::stream)
+                .map(need -> facts.agent(need.user()).is(AgentTrait.MOUNT) ? volume(facts, need) : files(facts, need));
     }
 
     /// A definition outside of `/etc` is usually on shared storage.
@@ -62,36 +59,24 @@ final class Res38RunsWhereItsFilesAre implements Rule {
                         .formatted(Names.listed(open, 3)));
     }
 
-    private static boolean isMount(Facts facts, Primitive primitive) {
-        return facts.agent(primitive).is(AgentTrait.MOUNT);
-    }
-
     /// A mount needs its logical volume, which is active on one node.
-    private static Optional<Problem> volume(Facts facts, Prerequisite need) {
+    private static Problem volume(Facts facts, Prerequisite need) {
         Primitive mount = need.user();
-        return Optional.of(need.bringer())
-                .filter(volume -> facts.agent(volume).is(AgentTrait.STORAGE) && !isMount(facts, volume)
-                        && facts.resources().cloneOf(volume.name()).isEmpty())
-                .filter(volume -> mayPart(facts, mount, volume))
-                .map(volume -> colocated(facts, mount, volume, Problem.of(
-                        "%s mounts %s but is not colocated with %s, which activates the volume."
-                                .formatted(mount.name(), need.what(), volume.name()), mount.id()).atValue(need.what())
-                        .withCase("volume").because("On a node where the volume is not active, the mount fails.")));
+        return colocated(facts, mount, need.bringer(), Problem.of("%s mounts %s but is not colocated with %s, which activates the volume."
+                .formatted(mount.name(), need.what(), need.bringer().name()), mount.id()).atValue(need.what())
+                .withCase("volume").because("On a node where the volume is not active, the mount fails."));
     }
 
-    private static Optional<Problem> files(Facts facts, Prerequisite need) {
+    private static Problem files(Facts facts, Prerequisite need) {
         Primitive primitive = need.user();
         Primitive mount = need.bringer();
         boolean isEverywhere = facts.resources().cloneOf(mount.name()).isPresent();
         String where = isEverywhere ? "can run where the mount has failed" : "can run on a different node";
-        return Optional.of(need.what())
-                .filter(_ -> isEverywhere || mayPart(facts, primitive, mount))
-                .map(text -> colocated(facts, primitive, isEverywhere ? facts.resources().outermost(mount) : mount, Problem
-                        .of("%s uses %s but is not colocated with %s, which mounts that path."
-                                .formatted(primitive.name(), text, mount.name()), primitive.id())
-                        .atValue(need.what())
-                        .withCase(isEverywhere ? "cloned-mount" : "mount").because("%s %s and find an empty directory or old files."
-                                .formatted(primitive.name(), where))));
+        return colocated(facts, primitive, isEverywhere ? facts.resources().outermost(mount) : mount, Problem
+                .of("%s uses %s but is not colocated with %s, which mounts that path."
+                        .formatted(primitive.name(), need.what(), mount.name()), primitive.id())
+                .atValue(need.what()).withCase(isEverywhere ? "cloned-mount" : "mount")
+                .because("%s %s and find an empty directory or old files.".formatted(primitive.name(), where)));
     }
 
     /// With the remedy, unless the user may not follow everywhere: it would then stop where it ran on before.
@@ -99,11 +84,5 @@ final class Res38RunsWhereItsFilesAre implements Rule {
         return !facts.locations().allowed(user).containsAll(facts.locations().allowed(bringer)) ? problem
                 : problem.fix(ResourceRemedy.colocate("Colocate %s with %s".formatted(user.name(), bringer.name()),
                         facts.resources().outermost(user).name(), bringer.name(), Score.INFINITY));
-    }
-
-    /// Constraints may keep both on one node each for itself.
-    private static boolean mayPart(Facts facts, Primitive primitive, Primitive mount) {
-        List<Node> ones = facts.locations().allowed(primitive);
-        return ones.size() != 1 || !ones.equals(facts.locations().allowed(mount));
     }
 }

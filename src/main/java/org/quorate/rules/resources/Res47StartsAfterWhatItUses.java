@@ -1,21 +1,18 @@
 package org.quorate.rules.resources;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Prerequisite;
+import org.quorate.analysis.faults.UnmetPrerequisites;
 import org.quorate.finding.Severity;
-import org.quorate.model.Bundle;
 import org.quorate.model.CibBoolean;
-import org.quorate.model.Clone;
 import org.quorate.model.Group;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.Primitive;
-import org.quorate.model.Resource;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
@@ -35,7 +32,7 @@ final class Res47StartsAfterWhatItUses implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return Stream.concat(Stream.concat(named(facts), unmounted(facts)),
+        return Stream.concat(Stream.concat(new UnmetPrerequisites(facts).unordered().map(need -> problem(facts, need)), unmounted(facts)),
                 facts.topology().all(Group.class).flatMap(group -> sapBeforeAddress(facts, group).stream()));
     }
 
@@ -65,20 +62,6 @@ final class Res47StartsAfterWhatItUses implements Rule {
                         .map(sap -> Problem.of("%s starts before %s, which provides the IP address of its virtual host name."
                                 .formatted(sap.name(), address.name()), sap.id(), address.id()).withCase("sap-address")
                                 .because("The members of group %s start in the listed order.".formatted(group.name()))));
-    }
-
-    private static Stream<Problem> named(Facts facts) {
-        return Prerequisite.unmet(Prerequisite.all(facts), need -> need.isOrdered(facts))
-                .flatMap(same -> same.stream().filter(each -> isMeant(facts, each)).limit(1)).map(each -> problem(facts, each));
-    }
-
-    /// What runs on every node does not count on what one node has, and a path in a container is not the host's.
-    private static boolean isMeant(Facts facts, Prerequisite need) {
-        Resource user = facts.resources().outermost(need.user());
-        // a link may point to what is not there yet
-        return !facts.agent(need.user()).mayBe(AgentTrait.LINK) && !(user instanceof Bundle)
-                && (!(user instanceof Clone) || facts.resources().outermost(need.bringer()) instanceof Clone)
-                && !Collections.disjoint(facts.locations().allowed(need.user()), facts.locations().allowed(need.bringer()));
     }
 
     private static Problem problem(Facts facts, Prerequisite need) {

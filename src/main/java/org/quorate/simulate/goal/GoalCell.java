@@ -48,6 +48,11 @@ public record GoalCell(GoalService service, FailureKind kind, Optional<Requireme
         return new GoalCell(service, kind, requirement, atBestAccepted(), worst, misses, trials, gap, conditions, Optional.of(doubt));
     }
 
+    /// Returns the verdict of another cell with the trials of this one.
+    public GoalCell withVerdictOf(GoalCell other) {
+        return new GoalCell(service, kind, other.requirement, other.verdict, worst, other.misses, trials, other.gap, other.conditions);
+    }
+
     /// Makes the verdict unknown, without conditions.
     public GoalCell with(GoalGap doubt) {
         return new GoalCell(service, kind, requirement, Optional.of(GoalVerdict.UNKNOWN), worst, misses, trials, Optional.of(doubt),

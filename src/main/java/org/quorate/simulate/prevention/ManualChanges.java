@@ -83,6 +83,7 @@ final class ManualChanges {
             case WAIT_FOR_ALL -> root.names().contains("two_node") ? "Add a quorum device or a third cluster node."
                     : "Remove wait_for_all if no other quorum option needs it, or accept that an administrator unblocks quorum.";
             case START_CIRCLE -> "Provide the VM or storage for %s from outside the cluster.".formatted(names);
+            case FAULT -> "Fix the finding about %s.".formatted(names);
             case TIME -> "Shorten the recovery by %d s, or allow more time."
                     .formatted(trial.effect().downtime().map(Downtime::seconds).orElse(0L) - miss.requirement().within().orElse(0));
         };

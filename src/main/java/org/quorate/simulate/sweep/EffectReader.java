@@ -143,8 +143,11 @@ public final class EffectReader {
             case BLOCKED -> State.BLOCKED;
             case UNPROMOTED -> State.UNPROMOTED;
             case HANGING -> State.HANGS;
-            case UNAVAILABLE -> result.cause().filter(cause -> cause.kind() != Unavailable.Kind.UNREACHABLE).isPresent()
-                    ? State.HANGS : State.UNREACHABLE;
+            case UNAVAILABLE -> switch (result.cause().map(Unavailable::kind).orElse(Unavailable.Kind.UNREACHABLE)) {
+                case STORAGE, DEPENDENCY -> State.HANGS;
+                case UNREACHABLE -> State.UNREACHABLE;
+                case FAULT -> State.BROKEN;
+            };
             case INTERRUPTED, STARTED, MIGRATED, CONTINUED, UNAFFECTED, IDLE -> State.SERVES;
         };
     }

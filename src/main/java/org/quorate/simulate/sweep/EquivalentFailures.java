@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
-import org.quorate.analysis.SlowOperations;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.schedule.PathLimits;
@@ -54,7 +53,7 @@ public final class EquivalentFailures {
     private final TieBreaks ties;
     private final FencingSteps fencing;
     private final Symmetry symmetry;
-    private final boolean hasTimeouts;
+    private final boolean hasFailingOperations;
     private final Situation unchanged;
     private final Lazy<Boolean> isStable = new Lazy<>(this::isStable);
 
@@ -65,7 +64,7 @@ public final class EquivalentFailures {
         ties = new TieBreaks(facts, whatIf.running());
         fencing = new FencingSteps(facts, new FencingOrder(facts));
         symmetry = new Symmetry(facts, whatIf.running());
-        hasTimeouts = SlowOperations.of(facts).anyTimesOut();
+        hasFailingOperations = whatIf.hasFailingOperations();
         unchanged = whatIf.plan(List.of()).situation();
     }
 
@@ -169,7 +168,7 @@ public final class EquivalentFailures {
     }
 
     private boolean isContained(Footprint footprint) {
-        boolean othersStay = footprint.cells().isEmpty() || (ties.keepPlaces() && !hasTimeouts);
+        boolean othersStay = footprint.cells().isEmpty() || (ties.keepPlaces() && !hasFailingOperations);
         return othersStay && footprint.isLocal() && footprint.cells().stream().allMatch(ties::isSelfContained) && isStable.get();
     }
 

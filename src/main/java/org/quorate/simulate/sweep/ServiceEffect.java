@@ -33,6 +33,8 @@ public record ServiceEffect(State state, Optional<Downtime> downtime, int instan
         OVERLOADED("Does not fit", "does not fit on the remaining nodes", "do not fit on the remaining nodes"),
         UNREACHABLE("Unreachable", "is unreachable", "are unreachable"),
         HANGS("Hangs", "hangs", "hang"),
+        /// A fault of the configuration keeps it from working, although Pacemaker places it.
+        BROKEN("Does not work", "does not work", "do not work"),
         UNPROMOTED("No primary", "has no promoted instance", "have no promoted instance"),
         BLOCKED("Blocked", "is blocked", "are blocked"),
         STOPS("Stops", "stops", "stop"),

@@ -5,6 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
@@ -16,6 +18,7 @@ import org.quorate.simulate.whatif.membership.PartitionOutcome;
 import org.quorate.simulate.whatif.outage.Death;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
+import org.quorate.simulate.whatif.reach.Availability;
 import org.quorate.simulate.whatif.reach.CutFlow;
 import org.quorate.simulate.whatif.reach.CutFlows;
 import org.quorate.simulate.whatif.reach.Unavailable;
@@ -46,6 +49,8 @@ public record Outcome(List<Event> events, List<Death> dead, List<PartitionOutcom
                       List<TimelineStep> timeline, Map<String, Downtime> downtimes, boolean isTimePartial, String engine, boolean loopsEstimated,
                       ClusterCondition after, Decision decision, Map<Action, Action.Wait> actions, List<Unavailable> unavailable) {
 
+    private static final Set<Turn> ARRIVING = Set.of(Turn.STARTED, Turn.RESTARTED, Turn.MOVED, Turn.MIGRATED);
+
     public Outcome {
         events = List.copyOf(events);
         dead = List.copyOf(dead);
@@ -57,7 +62,10 @@ public record Outcome(List<Event> events, List<Death> dead, List<PartitionOutcom
         downtimes = Map.copyOf(downtimes);
     }
 
-    Outcome withUnavailable(List<Unavailable> instances) {
+    /// Finds the instances that cannot serve, and explains them with the names of some facts.
+    Outcome withUnavailable(Facts facts) {
+        Set<String> started = fates.stream().filter(fate -> ARRIVING.contains(fate.turn())).map(Fate::instance).collect(Collectors.toSet());
+        List<Unavailable> instances = Availability.after(facts, after, started);
         return new Outcome(events, dead, partitions, fenced, fates, warnings, timeline, downtimes, isTimePartial, engine, loopsEstimated,
                 after, decision, actions, instances);
     }

@@ -11,7 +11,6 @@ import java.util.function.Supplier;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
 import org.quorate.simulate.whatif.event.Event;
-import org.quorate.simulate.whatif.reach.Availability;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 
 /// Answers like [WhatIf#next], but from kept outcomes if the caller has asked to [keep][#keepFor] them. Designs with a [CosmeticChange]
@@ -134,7 +133,7 @@ public final class Predictions {
     }
 
     private Outcome withPresentReasons(Outcome kept) {
-        return hasFormerNames() && !kept.unavailable().isEmpty() ? kept.withUnavailable(Availability.after(whatIf.facts(), kept.after()))
+        return hasFormerNames() && !kept.unavailable().isEmpty() ? kept.withUnavailable(whatIf.facts())
                 : kept;
     }
 }

@@ -20,6 +20,7 @@ import org.quorate.analysis.Part;
 import org.quorate.analysis.Resources;
 import org.quorate.analysis.SlowOperations;
 import org.quorate.analysis.WatchdogWait;
+import org.quorate.analysis.faults.KnownFaults;
 import org.quorate.model.Host;
 import org.quorate.model.Names;
 import org.quorate.model.Primitive;
@@ -56,7 +57,6 @@ import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.PlacementStage;
 import org.quorate.simulate.whatif.placement.StableCondition;
 import org.quorate.simulate.whatif.placement.Turn;
-import org.quorate.simulate.whatif.reach.Availability;
 import org.quorate.simulate.whatif.reach.PathCaveats;
 import org.quorate.simulate.whatif.reach.ReachStage;
 import org.quorate.simulate.whatif.reach.RunningPaths;
@@ -285,9 +285,14 @@ public final class WhatIf implements Baseline {
                 .allFates();
     }
 
-    /// Whether a service can be down although [#place] runs it: because of its replicas, or because an operation times out.
+    /// Whether a service can be down although [#place] runs it: because of its replicas, a timeout or a known fault.
     public boolean hasEffectsBeyondPlacement() {
-        return running.replication().known().findAny().isPresent() || SlowOperations.of(facts).anyTimesOut();
+        return running.replication().known().findAny().isPresent() || hasFailingOperations();
+    }
+
+    /// Whether an operation times out or a [known fault][KnownFaults] acts. Nodes that look alike can then have different results.
+    public boolean hasFailingOperations() {
+        return SlowOperations.of(facts).anyTimesOut() || !KnownFaults.of(facts).isEmpty();
     }
 
     /// What nobody says and some outcomes were predicted with all the same.
@@ -402,7 +407,7 @@ public final class WhatIf implements Baseline {
         Assignment assignment = course.decision().assignment();
         return new Outcome(course.events(), Death.in(plan.failures().outage()), plan.partitions(), course.fenced(), course.allFates(), warnings, timeline.steps(),
                 timeline.downtimes(), timeline.isPartial(), assignment.engine(), assignment.loopsEstimated(), after, course.decision(),
-                timeline.actions(), Availability.after(facts, after));
+                timeline.actions(), List.of()).withUnavailable(facts);
     }
 
     /// The fencing after an outage of the running cluster. Rules share the result.

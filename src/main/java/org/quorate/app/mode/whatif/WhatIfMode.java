@@ -114,7 +114,7 @@ public final class WhatIfMode implements Mode {
         this.frame = frame;
         this.tasks = tasks;
         this.dialogs = dialogs;
-        playthrough = new Playthrough(session, tasks);
+        playthrough = new Playthrough(session, tasks, checkers);
         timeline = new TimelineBar(playthrough);
         events = new EventMenu(session, playthrough, dialogs);
         probe = new CanvasProbe(session, playthrough, canvas, views, tasks, events);

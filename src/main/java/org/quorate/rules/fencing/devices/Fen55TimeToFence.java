@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.quorate.analysis.Durations;
@@ -18,7 +17,6 @@ import org.quorate.analysis.FencingTimes;
 import org.quorate.analysis.Platform;
 import org.quorate.analysis.TimedStep;
 import org.quorate.analysis.WatchdogWait;
-import org.quorate.finding.Trait;
 import org.quorate.model.Primitive;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
@@ -40,11 +38,6 @@ final class Fen55TimeToFence implements Rule {
     @Override
     public boolean warnsOfFailedRecovery() {
         return true;
-    }
-
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return problem.caseId().filter(KDUMP::equals).isPresent() ? Set.of(Trait.NO_GOAL) : Set.of();
     }
 
     @Override

@@ -11,15 +11,15 @@ import org.quorate.analysis.FencingTimes;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Reconnection;
 import org.quorate.fencing.ReconnectDefaults;
-import org.quorate.finding.Trait;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
+import org.quorate.model.Group;
 import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
-import org.quorate.simulate.Placement;
 import org.quorate.text.Ranges;
 
 final class Rem33ReconnectAfterRecovery implements Rule {
@@ -42,12 +42,6 @@ final class Rem33ReconnectAfterRecovery implements Rule {
         return true;
     }
 
-    /// Without an interval, the predicted recovery is the usual one.
-    @Override
-    public Set<Trait> traits(Problem problem) {
-        return problem.caseId().filter(NONE::equals).isPresent() ? Set.of(Trait.NO_GOAL) : Set.of();
-    }
-
     @Override
     public Stream<Problem> check(Facts facts) {
         List<EarlyAttempt> early = facts.nodes().of(Node.Kind.REMOTE).flatMap(node -> earlyAttempt(facts, node).stream()).toList();
@@ -68,10 +62,17 @@ final class Rem33ReconnectAfterRecovery implements Rule {
                 .filter(each -> each.interval() <= each.fencing());
     }
 
+    /// A standby node counts too, because it has the resource after one failover.
     private static Set<String> nodesWithMovableResources(Facts facts) {
         Set<String> nodes = new HashSet<>();
-        Placement.estimate(facts).nodes().forEach((instance, node) -> facts.resources().find(instance)
-                .filter(resource -> facts.locations().allowed(resource).size() > 1).flatMap(_ -> node).ifPresent(nodes::add));
+        for (Resource resource : facts.resources().topLevel().toList()) {
+            boolean isMovable = (resource instanceof Group || resource instanceof Primitive)
+                    && facts.resources().primitives(resource).noneMatch(each -> each.isFenceDevice() || each.isRemoteConnection());
+            List<Node> places = isMovable ? facts.colocations().places(resource, facts.locations()) : List.of();
+            if (places.size() > 1) {
+                places.forEach(node -> nodes.add(node.name()));
+            }
+        }
         return nodes;
     }
 

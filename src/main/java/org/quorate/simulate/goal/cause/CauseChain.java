@@ -48,7 +48,9 @@ public record CauseChain(List<Link> links, Root root, String clause, String summ
         /// after a cold start, `wait_for_all` withholds quorum
         WAIT_FOR_ALL,
         /// after a cold start, the named objects wait for the cluster, which waits for them
-        START_CIRCLE
+        START_CIRCLE,
+        /// a fault in the configuration of the named resource, which a rule reports
+        FAULT
     }
 
     /// Simulates the trial again. For a miss, prefer [#of(WhatIf, GoalMiss)], which knows whether time or instances are lacking.
@@ -69,6 +71,6 @@ public record CauseChain(List<Link> links, Root root, String clause, String summ
 
     /// Whether it can repeat the reason of a fate or a fencing attempt. Other chains take the names of hardware from the design.
     private boolean quotesOutcome() {
-        return root.kind() == Kind.FENCING || root.kind() == Kind.RESOURCE;
+        return root.kind() == Kind.FENCING || root.kind() == Kind.RESOURCE || root.kind() == Kind.FAULT;
     }
 }

@@ -19,6 +19,7 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.SlowOperations;
+import org.quorate.analysis.faults.KnownFaults;
 import org.quorate.model.Element;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
@@ -105,6 +106,11 @@ final class CauseTracer {
         }
         ServiceResult result =
                 ImpactStage.after(whatIf, outcome).stream().filter(each -> each.name().equals(service.name())).findFirst().orElseThrow();
+        if (trial.effect().state() == ServiceEffect.State.BROKEN) {
+            Optional<Unavailable> simulated = result.cause().filter(cause -> cause.kind() == Unavailable.Kind.FAULT);
+            return simulated.map(cause -> fault(needing(service, cause.origin()), "does not work", cause.reason()))
+                    .orElseGet(() -> fault(service, "does not work", trial.effect().doubt().orElseThrow().replaceFirst("\\.$", "")));
+        }
         Optional<String> failed = result.cause().filter(cause -> cause.kind() == Unavailable.Kind.DEPENDENCY).map(Unavailable::origin);
         if (failed.isPresent()) {
             return stopped(needing(service, facts.resources().outermost(resource(failed.get())).name()), failed.get());
@@ -236,7 +242,8 @@ final class CauseTracer {
         }
         boolean isCut = fates(resource).flatMap(fate -> fate.reason().stream()).anyMatch(FateReason.NoPath.class::isInstance);
         Optional<CauseChain> cut = isCut || reason instanceof FateReason.MachineDead ? withoutPath(resource) : Optional.empty();
-        Optional<CauseChain> known = cut.or(() -> isCut ? withoutPing(resource) : Optional.empty()).or(() -> withoutNode(resource));
+        Optional<CauseChain> known = cut.or(() -> isCut ? withoutPing(resource) : Optional.empty())
+                .or(() -> isCut ? failingStart(resource) : Optional.empty()).or(() -> withoutNode(resource));
         return known.or(() -> withoutPromoted(resource)).orElseGet(() -> {
             chain.add(resource, "cannot run: " + reason.text());
             boolean isShared = reason.equals(new FateReason.Unplaced(Reason.CAPACITY));
@@ -274,6 +281,23 @@ final class CauseTracer {
 
     private List<CutFlow> cuts(Flow.Purpose purpose) {
         return outcome.cutFlows(facts).stream().filter(cut -> cut.route().flow().purpose() == purpose).toList();
+    }
+
+    private Optional<CauseChain> failingStart(Resource resource) {
+        KnownFaults faults = KnownFaults.of(facts);
+        for (Primitive primitive : facts.resources().primitives(resource).toList()) {
+            Optional<String> reason = facts.nodes().all().stream().filter(this::isOnline)
+                    .flatMap(node -> faults.startFailure(primitive.name(), node.name()).stream()).findFirst();
+            if (reason.isPresent()) {
+                return Optional.of(fault(needing(resource, primitive.name()), "cannot start", reason.get()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private CauseChain fault(Resource resource, String effect, String reason) {
+        chain.add(resource, effect + ": " + reason);
+        return chain.end(Kind.FAULT, List.of(resource.name()), Phrase.of("%s", reason));
     }
 
     private Optional<CauseChain> withoutNode(Resource resource) {

@@ -146,8 +146,13 @@ public final class GoalSearch {
                 ? worstCases.computeIfAbsent(kind, this::worstCases).get().withoutQuorum(Set.copyOf(failures)) : List.of();
         List<GoalFailure> withoutNodes = withoutQuorum.stream().filter(each -> plan(each).membership().up().isEmpty()).toList();
         return new GoalColumn(kind, failures, withoutQuorum, withoutNodes, inDoubt,
-                failures.stream().map(this::plan).filter(FencingPlan::isQuorate).flatMap(plan -> plan.duties().stream())
-                        .map(whatIf().fencingStage()::result).max(BY_DIFFICULTY));
+                failures.stream().flatMap(each -> fencing(each).stream()).max(BY_DIFFICULTY));
+    }
+
+    /// Returns how nodes are fenced after a failure in the start state; none if quorum is lost.
+    public List<FencingOutcome> fencing(GoalFailure failure) {
+        FencingPlan plan = plan(failure);
+        return plan.isQuorate() ? plan.duties().stream().map(whatIf().fencingStage()::result).toList() : List.of();
     }
 
     private FencingPlan plan(GoalFailure failure) {

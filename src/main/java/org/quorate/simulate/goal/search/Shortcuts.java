@@ -15,7 +15,6 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceAvailability.Outlook;
 import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Node;
-import org.quorate.analysis.SlowOperations;
 import org.quorate.model.FailureKind;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.Primitive;
@@ -99,7 +98,7 @@ final class Shortcuts {
         SearchContext context = failures.context();
         Facts facts = context.whatIf().facts();
         if (failures.kind() == FailureKind.COLD_START || context.statements().readsSpelling() || context.paths().needsPlacement()
-                || SlowOperations.of(facts).anyTimesOut()
+                || context.whatIf().hasFailingOperations()
                 || context.places().movable().stream().anyMatch(resource -> drifts(context, resource))) {
             return false;
         }

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Node;
@@ -42,13 +43,21 @@ public final class StepGoals {
     private final WhatIf whatIf;
     private final Requirements requirements;
     private final List<Settings.Waiver> waivers;
+    private final BiFunction<Result, List<Outcome>, Result> correction;
 
     /// One requirement of a service that the step affects.
-    public record Result(GoalService service, FailureKind kind, Requirement requirement, ServiceEffect effect, GoalVerdict verdict) {
+    ///
+    /// @param reason sentences that explain a verdict which does not follow from the effect alone
+    public record Result(GoalService service, FailureKind kind, Requirement requirement, ServiceEffect effect, GoalVerdict verdict,
+            Optional<String> reason) {
+
+        public Result with(GoalVerdict corrected, Optional<String> why) {
+            return new Result(service, kind, requirement, effect, corrected, why);
+        }
 
         /// An intention gets a line only if it is not met. Its time limit has a line of its own.
         private boolean isShown() {
-            boolean isAtRisk = requirement.mustSurvive() && (effect.isDown() || effect.doubt().isPresent());
+            boolean isAtRisk = requirement.mustSurvive() && (effect.isDown() || effect.doubt().isPresent() || reason.isPresent());
             return requirement.isGoal() || verdict == GoalVerdict.ACCEPTED || isAtRisk;
         }
 
@@ -60,7 +69,7 @@ public final class StepGoals {
                 case UNKNOWN -> ": unknown.";
                 case NOT_MET -> ": not met%s.".formatted(total);
                 case ACCEPTED -> ": this risk is accepted.";
-            });
+            } + reason.map(" "::concat).orElse(""));
         }
     }
 
@@ -79,9 +88,20 @@ public final class StepGoals {
 
     /// @param waivers those that have not expired
     public StepGoals(WhatIf whatIf, Design design, List<Settings.Waiver> waivers) {
+        this(whatIf, new Requirements(whatIf.facts(), design), waivers, (result, _) -> result);
+    }
+
+    private StepGoals(WhatIf whatIf, Requirements requirements, List<Settings.Waiver> waivers,
+            BiFunction<Result, List<Outcome>, Result> correction) {
         this.whatIf = whatIf;
-        requirements = new Requirements(whatIf.facts(), design);
+        this.requirements = requirements;
         this.waivers = waivers;
+        this.correction = correction;
+    }
+
+    /// @param byFindings gets each result with all steps up to it
+    public StepGoals correctedBy(BiFunction<Result, List<Outcome>, Result> byFindings) {
+        return new StepGoals(whatIf, requirements, waivers, byFindings);
     }
 
     /// Returns the lines for the failover time and live migration, then those for services with the same verdict, the worst first.
@@ -141,7 +161,8 @@ public final class StepGoals {
                     boolean isAccepted =
                             verdict == GoalVerdict.NOT_MET && waivers.stream().anyMatch(each -> failure.isAccepted(service, each));
                     if (!isMaintenance || requirement.duringMaintenance()) {
-                        results.add(new Result(service, kind, requirement, effect, isAccepted ? GoalVerdict.ACCEPTED : verdict));
+                        results.add(correction.apply(new Result(service, kind, requirement, effect,
+                                isAccepted ? GoalVerdict.ACCEPTED : verdict, Optional.empty()), steps));
                     }
                 }
             }

@@ -178,7 +178,8 @@ public final class ServiceImpact {
                 clause(down.getOrDefault(State.BLOCKED, List.of()), "is blocked", "are blocked"),
                 clause(down.getOrDefault(State.UNPROMOTED, List.of()), "has no promoted instance", "have no promoted instance"),
                 clause(down.getOrDefault(State.HANGING, List.of()), "hangs", "hang"),
-                unavailable(Unavailable.Kind.STORAGE), unavailable(Unavailable.Kind.UNREACHABLE), unavailable(Unavailable.Kind.DEPENDENCY))
+                unavailable(Unavailable.Kind.STORAGE), unavailable(Unavailable.Kind.UNREACHABLE), unavailable(Unavailable.Kind.DEPENDENCY),
+                unavailable(Unavailable.Kind.FAULT))
                 .flatMap(Optional::stream).toList();
     }
 

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -14,12 +15,13 @@ import org.quorate.analysis.Flow.Purpose;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Route;
+import org.quorate.analysis.faults.KnownFaults;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.whatif.reach.Unavailable.Kind;
 import org.quorate.simulate.whatif.state.ClusterCondition;
 
-/// Finds the instances that run without their storage or their clients, and those that need them or a failed instance.
+/// Finds the instances that run without their storage, their clients or a prerequisite, and those that need them or a failed instance.
 public final class Availability {
 
     private final Facts facts;
@@ -52,7 +54,48 @@ public final class Availability {
 
     /// Returns them in the order of the placement.
     public static List<Unavailable> after(Facts facts, ClusterCondition condition) {
-        return new Availability(facts, condition).find(condition.outage(facts));
+        return after(facts, condition, Set.of());
+    }
+
+    /// @param started the instances that have arrived on their nodes in the last transition
+    public static List<Unavailable> after(Facts facts, ClusterCondition condition, Set<String> started) {
+        Availability availability = new Availability(facts, condition);
+        availability.addFaults(started);
+        return availability.find(condition.outage(facts));
+    }
+
+    private void addFaults(Set<String> started) {
+        KnownFaults faults = KnownFaults.of(facts);
+        for (KnownFaults.Need need : faults.uncolocated()) {
+            for (String instance : running(need.user())) {
+                if (providersBeside(instance, need).isEmpty()) {
+                    addFault(instance, "%s runs on %s without %s, which provides %s", need);
+                }
+            }
+        }
+        for (KnownFaults.Need need : faults.unordered()) {
+            for (String instance : running(need.user())) {
+                List<String> providers = providersBeside(instance, need);
+                if (started.contains(instance) && !providers.isEmpty() && started.containsAll(providers)) {
+                    addFault(instance, "%s starts on %s before %s provides %s", need);
+                }
+            }
+        }
+    }
+
+    private List<String> running(String primitive) {
+        return problem.instances(primitive).stream().filter(placement::containsKey).toList();
+    }
+
+    private List<String> providersBeside(String instance, KnownFaults.Need need) {
+        return need.providers().stream().flatMap(provider -> running(provider).stream())
+                .filter(provider -> Objects.equals(placement.get(provider), placement.get(instance))).toList();
+    }
+
+    private void addFault(String instance, String form, KnownFaults.Need need) {
+        String node = Objects.requireNonNull(placement.get(instance));
+        add(new Unavailable(instance, node, Kind.FAULT, need.user(),
+                form.formatted(need.user(), node, need.providers().getFirst(), need.what())));
     }
 
     private List<Unavailable> find(Outage outage) {
@@ -125,7 +168,7 @@ public final class Availability {
     /// Returns the instances of a primitive on a node, or else all that run.
     private List<String> nearest(String primitive, String node) {
         List<String> local = on(primitive, node);
-        return local.isEmpty() ? problem.instances(primitive).stream().filter(placement::containsKey).toList() : local;
+        return local.isEmpty() ? running(primitive) : local;
     }
 
     private List<String> on(String primitive, String node) {

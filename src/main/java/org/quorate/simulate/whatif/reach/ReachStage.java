@@ -18,6 +18,7 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Reconnection;
 import org.quorate.analysis.Route;
+import org.quorate.analysis.faults.KnownFaults;
 import org.quorate.model.ElementId;
 import org.quorate.model.Operation;
 import org.quorate.model.Primitive;
@@ -39,8 +40,15 @@ import org.quorate.simulate.whatif.state.Replication;
 /// checks each plan of the scheduler. Effects are only added, so this ends.
 public final class ReachStage {
 
+    /// The reason why a resource cannot start on a node.
+    ///
+    /// @param cut empty for a [known fault][KnownFaults]
+    private record Obstacle(Optional<Route> cut, Supplier<String> text) {
+    }
+
     private final Facts facts;
     private final Reach reach;
+    private final KnownFaults faults;
     private final ClusterCondition before;
     private final Outage outage;
     private final Set<String> survivors;
@@ -64,6 +72,7 @@ public final class ReachStage {
     ReachStage(Facts facts, PathEffects earlier, Failures failures, Membership membership, Collection<User> users) {
         this.facts = facts;
         reach = Reach.of(facts);
+        faults = KnownFaults.of(facts);
         before = failures.condition();
         outage = failures.outage();
         survivors = survivors(membership);
@@ -153,7 +162,7 @@ public final class ReachStage {
         }
         if (!runs) {
             eligible(user).findFirst().flatMap(node -> obstacle(user, node)).filter(_ -> hasNoPath(user))
-                    .ifPresent(cut -> strand(user, cut));
+                    .ifPresent(obstacle -> strand(user, obstacle));
         }
     }
 
@@ -167,7 +176,7 @@ public final class ReachStage {
                     .flatMap(from -> facts.flows().liveMigration(migrating, from, node).stream()).map(facts.routes()::of)
                     .filter(route -> !route.isOpen(outage)).findFirst().ifPresent(cut -> {
                         restarted.add(instance);
-                        explain(migrating, cut);
+                        explain(migrating, obstacle(migrating, cut));
                     });
         }
     }
@@ -199,30 +208,37 @@ public final class ReachStage {
         if (user.has(Purpose.CONNECTIVITY_TEST)) {
             tests.run(user.primitive(), node, reach.routes(user, node, placement));
         }
-        Route cut = refused.getOrDefault(user.name(), Set.of()).contains(node.name()) ? null : obstacle(user, node).orElse(null);
-        if (cut == null) {
+        Obstacle obstacle = refused.getOrDefault(user.name(), Set.of()).contains(node.name()) ? null : obstacle(user, node).orElse(null);
+        if (obstacle == null) {
             return;
         }
-        boolean isDetected = !starts && detect(user, node, cut);
+        boolean isDetected = !starts && obstacle.cut().isPresent() && detect(user, node, obstacle.cut().get());
         if (stranded.contains(user.name()) || hasNoPath(user)) {
-            strand(user, cut);
+            strand(user, obstacle);
         } else if (starts || isDetected) {
             refuse(user, node);
-            explain(user.primitive(), cut);
+            explain(user.primitive(), obstacle);
         }
     }
 
-    /// Returns a cut route without which a resource cannot start on a node.
-    private Optional<Route> obstacle(User user, Node node) {
+    private Optional<Obstacle> obstacle(User user, Node node) {
+        Optional<String> fault = faults.startFailure(user.name(), node.name());
+        if (fault.isPresent()) {
+            return Optional.of(new Obstacle(Optional.empty(), fault::get));
+        }
         List<Route> routes = reach.routes(user, node, placement);
         for (Route route : routes) {
             Purpose purpose = route.flow().purpose();
             if (purpose != Purpose.CLIENTS && !route.isOpen(outage)
                     && (purpose != Purpose.CONNECTIVITY_TEST || tests.fails(user.primitive(), routes))) {
-                return Optional.of(route);
+                return Optional.of(obstacle(user.primitive(), route));
             }
         }
         return Optional.empty();
+    }
+
+    private Obstacle obstacle(Primitive primitive, Route cut) {
+        return new Obstacle(Optional.of(cut), () -> CutText.of(facts).chain(primitive, cut, outage));
     }
 
     /// Records the failure of a monitor, if one tests the route. A remote node is fenced even if another node can reach it.
@@ -258,16 +274,16 @@ public final class ReachStage {
         refused.put(user.name(), Set.copyOf(nodes));
     }
 
-    private void strand(User user, Route cut) {
+    private void strand(User user, Obstacle obstacle) {
         stranded.add(user.name());
-        explain(user.primitive(), cut);
+        explain(user.primitive(), obstacle);
         if (user.primitive().isRemoteConnection()) {
             lostRemotes.add(user.name());
         }
     }
 
-    private void explain(Primitive primitive, Route cut) {
-        causes.putIfAbsent(primitive.name(), () -> CutText.of(facts).chain(primitive, cut, outage));
+    private void explain(Primitive primitive, Obstacle obstacle) {
+        causes.putIfAbsent(primitive.name(), obstacle.text());
     }
 
     private boolean hasNoPath(User user) {

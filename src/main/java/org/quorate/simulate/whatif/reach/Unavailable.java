@@ -15,7 +15,9 @@ public record Unavailable(String instance, String node, Kind kind, String origin
     public enum Kind {
         STORAGE("runs, but has lost its storage", "run, but have lost their storage"),
         UNREACHABLE("runs, but is unreachable", "run, but are unreachable"),
-        DEPENDENCY("runs, but needs a failed resource", "run, but need a failed resource");
+        DEPENDENCY("runs, but needs a failed resource", "run, but need a failed resource"),
+        /// The cause is one of the [org.quorate.analysis.faults.KnownFaults].
+        FAULT("does not work", "do not work");
 
         private final String singular;
         private final String plural;

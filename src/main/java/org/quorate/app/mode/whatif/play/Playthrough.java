@@ -1,11 +1,10 @@
 package org.quorate.app.mode.whatif.play;
 
-import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -16,6 +15,8 @@ import org.quorate.app.document.DesignSession;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
 import org.quorate.model.Design;
+import org.quorate.rules.Checker;
+import org.quorate.rules.Rules;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.goal.search.StepGoals;
 import org.quorate.simulate.maintenance.RollingUpdate;
@@ -31,6 +32,7 @@ import org.quorate.simulate.whatif.timeline.TimelineStep;
 public final class Playthrough {
 
     private final DesignSession session;
+    private final Function<Design, Checker> checkers;
     private final Newest plays;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private @Nullable DesignEngine resting;
@@ -47,8 +49,14 @@ public final class Playthrough {
     private boolean startsAtFirstStep;
     private Optional<TimelineStep.Kind> covered = Optional.empty();
 
+    /// Uses the built-in rules, without a profile.
     public Playthrough(DesignSession session, Tasks tasks) {
+        this(session, tasks, _ -> new Checker(Rules.standard()));
+    }
+
+    public Playthrough(DesignSession session, Tasks tasks, Function<Design, Checker> checkers) {
         this.session = session;
+        this.checkers = checkers;
         plays = new Newest(tasks);
     }
 
@@ -241,7 +249,7 @@ public final class Playthrough {
         List<List<Event>> asked = instants;
         DesignEngine answering = engine();
         Design design = session.design();
-        plays.run(() -> Played.of(answering.get(), design, asked), played -> {
+        plays.run(() -> Played.of(answering.get(), checkers.apply(design).stepGoals(design, answering.get()), asked), played -> {
             outcomes = List.copyOf(played.outcomes());
             condition = Optional.of(played.after());
             gaps = played.gaps();
@@ -259,8 +267,7 @@ public final class Playthrough {
     private record Played(List<Outcome> outcomes, ClusterCondition after, List<Gap> gaps, List<ImpactSummary> summaries,
                           List<List<CutFlow>> cutFlows) {
 
-        static Played of(WhatIf engine, Design design, List<List<Event>> instants) {
-            StepGoals goals = new StepGoals(engine, design, LocalDate.now(ZoneId.systemDefault()));
+        static Played of(WhatIf engine, StepGoals goals, List<List<Event>> instants) {
             List<Outcome> outcomes = engine.play(instants);
             return new Played(outcomes, outcomes.isEmpty() ? engine.running() : outcomes.getLast().after(), engine.gaps(outcomes),
                     IntStream.range(0, outcomes.size()).mapToObj(i -> ImpactSummary.of(engine, goals, outcomes.subList(0, i), outcomes.get(i))).toList(),
