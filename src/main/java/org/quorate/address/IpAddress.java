@@ -41,6 +41,10 @@ public record IpAddress(InetAddress value) {
         return value.isLoopbackAddress();
     }
 
+    public boolean isLinkLocal() {
+        return !isV4() && value.isLinkLocalAddress();
+    }
+
     public int bits() {
         return value.getAddress().length * Byte.SIZE;
     }

@@ -6,6 +6,8 @@ public enum AgentTrait {
     ADDRESS,
     /// refuses an address with a prefix length
     STRICT_ADDRESS,
+    /// starts only on a node with an interface in the subnet of its address, unless it has both an interface and a prefix length
+    ON_LINK,
     /// routes an address to the node without bringing it up there
     ROUTED_ADDRESS,
     /// publishes an address from whichever node it runs on

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.quorate.address.InterfaceTable;
 import org.quorate.address.Subnet;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
@@ -35,6 +36,8 @@ public final class Endpoints {
     private final Lazy<AddressBook> addressBook;
     private final Map<ElementId, Primitive> managers = new HashMap<>();
     private final Map<ElementId, Subnet> subnets = new LinkedHashMap<>();
+    /// By host name, the addresses to which machines resolve it.
+    private final Map<String, Set<String>> resolved = new HashMap<>();
     private final Map<Node, Endpoint> nodes = new ConcurrentHashMap<>();
 
     Endpoints(Facts facts) {
@@ -45,6 +48,19 @@ public final class Endpoints {
                 .forEach(each -> each.machine().ifPresent(machine -> managers.putIfAbsent(machine, each)));
         topology.all(Network.class).forEach(
                 network -> network.subnet().map(String::strip).flatMap(Subnet::parse).ifPresent(net -> subnets.put(network.id(), net)));
+        topology.all(Machine.class).forEach(machine -> machine.resolves().forEach(this::addResolved));
+    }
+
+    private void addResolved(String name, String address) {
+        if (!Addresses.isLoopback(address)) {
+            resolved.computeIfAbsent(Addresses.plain(name), _ -> new HashSet<>()).add(Addresses.plain(address));
+        }
+    }
+
+    /// Returns the address of a host name if the machines agree on it, or else the text itself.
+    private String resolve(String address) {
+        Set<String> known = resolved.isEmpty() ? Set.of() : resolved.getOrDefault(Addresses.plain(address), Set.of());
+        return known.size() == 1 ? known.iterator().next() : address;
     }
 
     public AddressBook addressBook() {
@@ -115,15 +131,22 @@ public final class Endpoints {
 
     /// Returns the network of the port that has an address, or else that of its subnet.
     Optional<ElementId> network(Endpoint endpoint, String address) {
-        return endpoint.attachments().stream().filter(each -> each.hasAddress(address)).findFirst().map(Attachment::network)
-                .or(() -> network(address));
+        return endpoint.attachments().stream().filter(each -> each.hasAddress(address) || each.hasAddress(resolve(address)))
+                .findFirst().map(Attachment::network).or(() -> network(address));
     }
 
     /// Returns the only network whose subnet contains an address.
     public Optional<ElementId> network(String address) {
-        List<ElementId> found = Addresses.parsed(address).stream()
+        List<ElementId> found = Addresses.parsed(resolve(address)).stream()
                 .flatMap(ip -> subnets.entrySet().stream().filter(each -> each.getValue().contains(ip))).map(Map.Entry::getKey).toList();
         return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
+    }
+
+    /// Returns the network that an interface of a machine is connected to, if the design lists the interface with an address.
+    Optional<ElementId> networkOfInterface(Endpoint machine, String name) {
+        return machine.needs().stream().flatMap(part -> topology.find(part.element(), Machine.class).stream()).limit(1)
+                .flatMap(own -> new InterfaceTable(own.interfaces()).onCableOf(InterfaceTable.withoutLabel(name)).stream())
+                .flatMap(entry -> network(machine, entry.address().toString()).stream()).findFirst();
     }
 
     /// Places an endpoint on the node of its resource. The result still has a resource if that resource is stopped.

@@ -161,7 +161,7 @@ public final class Preferences {
     }
 
     /// The value of a node attribute in a healthy cluster. As in predictions, the first node is the DC.
-    @Nullable String attribute(Node node, String attribute) {
+    public @Nullable String attribute(Node node, String attribute) {
         Cluster cluster = facts.topology().cluster();
         BuiltInAttributes builtIn = new BuiltInAttributes(node.name(), ids.getOrDefault(node.element(), node.name()), node.kind(),
                 node.equals(facts.nodes().all().getFirst()), cluster.name());

@@ -83,12 +83,13 @@ final class ResourceFlows {
             return Optional.of(endpoints.at(host));
         }
         String name = host.substring(INTERFACE.length());
-        return interfaces.computeIfAbsent(name, this::networkOfInterface).map(network -> node.on(network).attachments().stream()
-                .map(own -> new Attachment(network, own.through(), Optional.empty(), List.of(), false)).distinct().toList())
+        return endpoints.networkOfInterface(node, name).or(() -> interfaces.computeIfAbsent(name, this::networkOfInterface))
+                .map(network -> node.on(network).attachments().stream()
+                        .map(own -> new Attachment(network, own.through(), Optional.empty(), List.of(), false)).distinct().toList())
                 .map(Endpoint.unknown(name)::withAttachments);
     }
 
-    /// Ports have no interface names, so only the floating IP addresses on an interface show its network.
+    /// If a node lists no interfaces, only the floating IP addresses on an interface show its network.
     private Optional<ElementId> networkOfInterface(String name) {
         List<ElementId> networks = facts.topology().all(Primitive.class).filter(each -> each.parameter("nic").equals(Optional.of(name)))
                 .flatMap(each -> facts.agent(each).owned(Asset.ADDRESS)).flatMap(address -> endpoints.network(address).stream())
@@ -98,10 +99,18 @@ final class ResourceFlows {
 
     Flow clients(Primitive resource, Endpoint node, String address) {
         Endpoint anywhere = Endpoint.unknown("clients");
-        Optional<ElementId> network = endpoints.network(address);
-        Endpoint holder = holding(endpoints, node, address);
+        Optional<ElementId> network = network(resource, node, address);
+        Endpoint holder = holding(network, node, address);
         return new Flow(Purpose.CLIENTS, resource.name(), network.map(anywhere::on).orElse(anywhere), List.of(holder),
                 servicePorts.get().at(resource));
+    }
+
+    /// An address outside the networks of its node is on the network of the interface that its resource names.
+    private Optional<ElementId> network(Primitive resource, Endpoint node, String address) {
+        Optional<ElementId> own = endpoints.network(address);
+        return own.filter(network -> node.attachments().stream().anyMatch(each -> each.network().equals(network)))
+                .or(() -> facts.agent(resource).used(Asset.INTERFACE).findFirst().flatMap(name -> endpoints.networkOfInterface(node, name)))
+                .or(() -> own);
     }
 
     /// Clients reach a VM that is not a node on each of its service networks or, if it has none, at any of its ports.
@@ -129,6 +138,10 @@ final class ResourceFlows {
 
     /// Returns a node at a floating IP address.
     static Endpoint holding(Endpoints endpoints, Endpoint node, String address) {
-        return endpoints.network(address).map(node::on).orElseGet(() -> node.withAttachments(List.of())).withAddress(Optional.of(address));
+        return holding(endpoints.network(address), node, address);
+    }
+
+    private static Endpoint holding(Optional<ElementId> network, Endpoint node, String address) {
+        return network.map(node::on).orElseGet(() -> node.withAttachments(List.of())).withAddress(Optional.of(address));
     }
 }

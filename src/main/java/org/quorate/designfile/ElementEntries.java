@@ -108,6 +108,7 @@ public final class ElementEntries {
         return entries;
     }
 
+    /// Omits interfaces and resolved names. They record what an import has seen, and are no change that anyone must make.
     private static Node node(PhysicalElement element) {
         return switch (element) {
             case Site site -> PhysicalForms.SITE.write(site);
@@ -118,8 +119,8 @@ public final class ElementEntries {
             case Network network -> PhysicalForms.NETWORK.write(network);
             case Switch device -> PhysicalForms.SWITCH.write(device);
             case SharedStorage storage -> PhysicalForms.STORAGE.write(storage);
-            case Host host -> PhysicalForms.HOST.write(host);
-            case VirtualMachine machine -> PhysicalForms.VIRTUAL_MACHINE.write(machine);
+            case Host host -> PhysicalForms.HOST.write(host.withNetworkNames(Map.of(), Map.of()));
+            case VirtualMachine machine -> PhysicalForms.VIRTUAL_MACHINE.write(machine.withNetworkNames(Map.of(), Map.of()));
         };
     }
 

@@ -42,6 +42,10 @@ final class PhysicalForms {
 
     private static final Field<?> SUPPLIES = Field.list("supplies", SUPPLY, "The power supply units.");
     private static final Field<?> PORTS = Field.list("ports", PORT, "The connections to networks.");
+    private static final Field<?> INTERFACES = Field.texts("interfaces", "The network interfaces by name, each with its addresses, "
+            + "separated by spaces: 192.0.2.11/24. A list that includes lo is complete. Unknown if omitted.").since(6);
+    private static final Field<?> RESOLVES =
+            Field.texts("resolves", "The addresses to which this system resolves host names, as in /etc/hosts.").since(6);
 
     static final RecordForm<Site> SITE = RecordForm.element(Site.class, "name", "A data centre or other location that can fail independently.",
             Field.optional("gateway", Forms.FLAG,
@@ -97,7 +101,7 @@ final class PhysicalForms {
             Field.optional("hypervisor", Forms.TEXT, "The hypervisor (KVM). If omitted, the host runs no virtual machines."),
             Field.optional("watchdog", Forms.TEXT, "The device file of the hardware watchdog, or softdog."),
             Field.optional("controller", CONTROLLER, "The BMC of the host."),
-            SUPPLIES, PORTS).inLines();
+            SUPPLIES, PORTS, INTERFACES, RESOLVES).inLines();
 
     static final RecordForm<VirtualMachine> VIRTUAL_MACHINE = RecordForm.element(VirtualMachine.class, "name", "A virtual machine.",
             Field.optional("host", Forms.reference(Host.class), "The host that runs the virtual machine. Omit for virtual machines that the cluster manages."),
@@ -108,7 +112,7 @@ final class PhysicalForms {
             Field.list("disks", Forms.TEXT, "The paths of the image files and block devices on the host. Unknown if omitted.").since(3),
             Field.flag("drifting", "Whether the hypervisor may migrate the virtual machine automatically."),
             Field.optional("reserved", Forms.FLAG, "Whether CPU and memory are reserved. Unknown if omitted."),
-            PORTS);
+            PORTS, INTERFACES, RESOLVES);
 
     private static final RecordForm<SharedStorage.Lun> LUN = RecordForm.of(SharedStorage.Lun.class, "a volume", "A volume on shared storage.",
             Field.required("name", new CheckedForm<>(Forms.TEXT, (name, _, reading) -> reading.part("volume", name)), "The name."),

@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.finding.FileProblem;
 import org.quorate.finding.Severity;
-import org.quorate.importing.survey.Contradictions;
 import org.quorate.importing.survey.Domain;
 import org.quorate.importing.survey.MachineText;
+import org.quorate.importing.survey.NetworkNames;
 import org.quorate.importing.survey.Networks;
 import org.quorate.importing.survey.SbdText;
 import org.quorate.model.CibBoolean;
@@ -32,7 +32,7 @@ import org.quorate.model.VirtualMachine;
 import org.quorate.text.Names;
 import org.quorate.text.Ranges;
 
-/// What nodes say beside the cluster's configuration, as facts of a design: sbd, sizes, watchdogs, networks, versions.
+/// What nodes say beside the cluster's configuration, as facts of a design: sbd, sizes, watchdogs, networks and their names, versions.
 public record Survey(List<NamedText> files) {
 
     private static final String DISKS = "SBD_DEVICE";
@@ -50,7 +50,10 @@ public record Survey(List<NamedText> files) {
         }
         Map<ElementId, MachineText> said = machines(design.topology());
         Topology topology = withPlatforms(measured(design.topology(), true), said);
-        return design.withTopology(withSbd(Networks.in(topology, said))).withInfo(withVersions(design.info()));
+        Set<String> nodes = nodes(topology).keySet();
+        MachineText unowned = new MachineText(joined(files.stream().filter(file -> nodes.stream().noneMatch(file::isOf))));
+        return design.withTopology(withSbd(NetworkNames.in(Networks.in(topology, said), said, unowned)))
+                .withInfo(withVersions(design.info()));
     }
 
     /// The design with what the files say otherwise, and sbd. What it leaves open of its machines stays open.
@@ -200,10 +203,6 @@ public record Survey(List<NamedText> files) {
                     .formatted(new SbdText(naming.getFirst().text()).node().orElseThrow()),
                     naming.getFirst()));
         }
-        files.forEach(file -> Stream.concat(Contradictions.ofNames(topology, file.text()),
-                topology.all(ClusterNode.class).map(ClusterNode::name).filter(file::isOf)
-                        .flatMap(node -> Contradictions.ofInterfaces(topology, node, file.text())))
-                .forEach(sentence -> problems.add(note(Severity.WARNING, sentence, file))));
         Set<String> nodes = nodes(topology).keySet();
         List<NamedText> ofHardware = files.stream().filter(file -> new MachineText(file.text()).hasHardware()).toList();
         List<String> seen = nodes.stream().filter(node -> ofHardware.stream().anyMatch(file -> file.isOf(node))).toList();

@@ -1,6 +1,7 @@
 package org.quorate.model;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// A physical machine.
@@ -11,11 +12,21 @@ import java.util.Optional;
 /// @param hypervisor what runs virtual machines on it (`KVM`); empty: none do
 public record Host(ElementId id, String name, Optional<ElementId> place, List<PowerSupply> supplies, List<Port> ports,
                    Optional<ManagementController> controller, Optional<String> watchdog, Optional<Integer> cores,
-                   Optional<Integer> memory, Optional<String> hypervisor) implements Machine, Equipment {
+                   Optional<Integer> memory, Optional<String> hypervisor, Map<String, String> interfaces,
+                   Map<String, String> resolves) implements Machine, Equipment {
 
     public Host {
         supplies = List.copyOf(supplies);
         ports = List.copyOf(ports);
+        interfaces = Ordered.copyOf(interfaces);
+        resolves = Ordered.copyOf(resolves);
+    }
+
+    /// A host whose interfaces are not known. This constructor is part of the released rule API.
+    public Host(ElementId id, String name, Optional<ElementId> place, List<PowerSupply> supplies, List<Port> ports,
+                Optional<ManagementController> controller, Optional<String> watchdog, Optional<Integer> cores, Optional<Integer> memory,
+                Optional<String> hypervisor) {
+        this(id, name, place, supplies, ports, controller, watchdog, cores, memory, hypervisor, Map.of(), Map.of());
     }
 
     /// A host of which nothing but the name is known.
@@ -26,24 +37,29 @@ public record Host(ElementId id, String name, Optional<ElementId> place, List<Po
 
     @Override
     public Host withPlace(Optional<ElementId> newPlace) {
-        return new Host(id, name, newPlace, supplies, ports, controller, watchdog, cores, memory, hypervisor);
+        return new Host(id, name, newPlace, supplies, ports, controller, watchdog, cores, memory, hypervisor, interfaces, resolves);
     }
 
     @Override
     public Host withSupplies(List<PowerSupply> newSupplies) {
-        return new Host(id, name, place, newSupplies, ports, controller, watchdog, cores, memory, hypervisor);
+        return new Host(id, name, place, newSupplies, ports, controller, watchdog, cores, memory, hypervisor, interfaces, resolves);
     }
 
     @Override
     public Host withPorts(List<Port> newPorts) {
-        return new Host(id, name, place, supplies, newPorts, controller, watchdog, cores, memory, hypervisor);
+        return new Host(id, name, place, supplies, newPorts, controller, watchdog, cores, memory, hypervisor, interfaces, resolves);
+    }
+
+    @Override
+    public Host withNetworkNames(Map<String, String> newInterfaces, Map<String, String> newResolves) {
+        return new Host(id, name, place, supplies, ports, controller, watchdog, cores, memory, hypervisor, newInterfaces, newResolves);
     }
 
     public Host withController(Optional<ManagementController> newController) {
-        return new Host(id, name, place, supplies, ports, newController, watchdog, cores, memory, hypervisor);
+        return new Host(id, name, place, supplies, ports, newController, watchdog, cores, memory, hypervisor, interfaces, resolves);
     }
 
     public Host withWatchdog(Optional<String> newWatchdog) {
-        return new Host(id, name, place, supplies, ports, controller, newWatchdog, cores, memory, hypervisor);
+        return new Host(id, name, place, supplies, ports, controller, newWatchdog, cores, memory, hypervisor, interfaces, resolves);
     }
 }

@@ -95,7 +95,8 @@ public record NvSet(Optional<String> id, Optional<String> reference, Optional<St
         return rule.isEmpty() && reference.isEmpty();
     }
 
-    long rank() {
+    /// Of several sets with the same name, the one with the highest rank counts.
+    public long rank() {
         return id.filter("cib-bootstrap-options"::equals).isPresent() ? Long.MAX_VALUE : score.map(text -> (long) new Score(text).orZero()).orElse(0L);
     }
 

@@ -1,6 +1,7 @@
 package org.quorate.model;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// A virtual machine. A VM that the cluster manages stands where the cluster starts it, so [#host()] speaks only of
@@ -15,12 +16,22 @@ import java.util.Optional;
 /// @param zone     the [Site] that is its cloud zone; it counts only without a host
 public record VirtualMachine(ElementId id, String name, Optional<ElementId> host, List<Port> ports, Optional<Integer> cores,
                              Optional<Integer> memory, List<ElementId> storage, boolean drifting,
-                             Optional<Boolean> reserved, List<String> disks, Optional<ElementId> zone) implements Machine {
+                             Optional<Boolean> reserved, List<String> disks, Optional<ElementId> zone,
+                             Map<String, String> interfaces, Map<String, String> resolves) implements Machine {
 
     public VirtualMachine {
         ports = List.copyOf(ports);
         storage = List.copyOf(storage);
         disks = List.copyOf(disks);
+        interfaces = Ordered.copyOf(interfaces);
+        resolves = Ordered.copyOf(resolves);
+    }
+
+    /// A virtual machine whose interfaces are not known. This constructor is part of the released rule API.
+    public VirtualMachine(ElementId id, String name, Optional<ElementId> host, List<Port> ports, Optional<Integer> cores,
+                          Optional<Integer> memory, List<ElementId> storage, boolean drifting, Optional<Boolean> reserved,
+                          List<String> disks, Optional<ElementId> zone) {
+        this(id, name, host, ports, cores, memory, storage, drifting, reserved, disks, zone, Map.of(), Map.of());
     }
 
     /// A virtual machine whose disks are not known. This constructor is part of the released rule API.
@@ -36,32 +47,38 @@ public record VirtualMachine(ElementId id, String name, Optional<ElementId> host
     }
 
     public VirtualMachine withHost(Optional<ElementId> newHost) {
-        return new VirtualMachine(id, name, newHost, ports, cores, memory, storage, drifting, reserved, disks, zone);
+        return new VirtualMachine(id, name, newHost, ports, cores, memory, storage, drifting, reserved, disks, zone, interfaces, resolves);
     }
 
     @Override
     public VirtualMachine withPorts(List<Port> newPorts) {
-        return new VirtualMachine(id, name, host, newPorts, cores, memory, storage, drifting, reserved, disks, zone);
+        return new VirtualMachine(id, name, host, newPorts, cores, memory, storage, drifting, reserved, disks, zone, interfaces, resolves);
+    }
+
+    @Override
+    public VirtualMachine withNetworkNames(Map<String, String> newInterfaces, Map<String, String> newResolves) {
+        return new VirtualMachine(id, name, host, ports, cores, memory, storage, drifting, reserved, disks, zone, newInterfaces,
+                newResolves);
     }
 
     public VirtualMachine withStorage(List<ElementId> newStorage) {
-        return new VirtualMachine(id, name, host, ports, cores, memory, newStorage, drifting, reserved, disks, zone);
+        return new VirtualMachine(id, name, host, ports, cores, memory, newStorage, drifting, reserved, disks, zone, interfaces, resolves);
     }
 
     public VirtualMachine withDrifting(boolean newDrifting) {
-        return new VirtualMachine(id, name, host, ports, cores, memory, storage, newDrifting, reserved, disks, zone);
+        return new VirtualMachine(id, name, host, ports, cores, memory, storage, newDrifting, reserved, disks, zone, interfaces, resolves);
     }
 
     public VirtualMachine withReserved(Optional<Boolean> newReserved) {
-        return new VirtualMachine(id, name, host, ports, cores, memory, storage, drifting, newReserved, disks, zone);
+        return new VirtualMachine(id, name, host, ports, cores, memory, storage, drifting, newReserved, disks, zone, interfaces, resolves);
     }
 
     public VirtualMachine withDisks(List<String> newDisks) {
-        return new VirtualMachine(id, name, host, ports, cores, memory, storage, drifting, reserved, newDisks, zone);
+        return new VirtualMachine(id, name, host, ports, cores, memory, storage, drifting, reserved, newDisks, zone, interfaces, resolves);
     }
 
     public VirtualMachine withZone(Optional<ElementId> newZone) {
-        return new VirtualMachine(id, name, host, ports, cores, memory, storage, drifting, reserved, disks, newZone);
+        return new VirtualMachine(id, name, host, ports, cores, memory, storage, drifting, reserved, disks, newZone, interfaces, resolves);
     }
 
     /// Returns its host, or else its zone.

@@ -107,7 +107,7 @@ class SurveyTest {
     }
 
     @Test
-    void aNameOfCorosyncOnLoopbackIsTold() throws Exception {
+    void theNamesThatTheClusterUsesAreKept() throws Exception {
         NamedText conf = new NamedText("corosync.conf", """
                 totem {
                     version: 2
@@ -125,14 +125,15 @@ class SurveyTest {
                 }
                 """);
 
-        assertThat(read("false", conf, new NamedText("a/etc/hosts", "127.0.1.1 a.example a\n"),
-                new NamedText("b/etc/hosts", "127.0.1.1 b\n"))
-                .problems()).extracting(FileProblem::message).filteredOn(message -> message.contains("loopback")).singleElement().asString()
-                .startsWith("/etc/hosts has the loopback address 127.0.1.1 for a,");
+        Design design = read("false", conf, new NamedText("hosts", "127.0.1.1 a.example A\n"),
+                new NamedText("b/hosts", "192.0.2.2 b\n127.0.1.1 b\n192.0.2.1 a\n192.0.2.9 printer\n")).design();
+
+        assertThat(design.topology().all(Host.class).map(Host::resolves))
+                .containsExactly(Map.of("a", "127.0.1.1"), Map.of("a", "192.0.2.1", "b", "127.0.1.1"));
     }
 
     @Test
-    void anInterfaceThatANodeLacksIsToldOfAFolder(@TempDir Path folder) throws Exception {
+    void interfacesAreKeptWithTheirOtherNames(@TempDir Path folder) throws Exception {
         Files.writeString(folder.resolve("crm.txt"), """
                 node 1: a
                 node 2: b
@@ -142,8 +143,28 @@ class SurveyTest {
         Files.writeString(Files.createDirectory(folder.resolve("a")).resolve("ip_address"), links + "    altname en0\n");
         Files.writeString(Files.createDirectory(folder.resolve("b")).resolve("ip_address"), links);
 
-        assertThat(Importer.read(Source.read(folder.toString()).files(), false).problems()).extracting(FileProblem::message)
-                .filteredOn(message -> message.contains("interface")).singleElement().asString()
-                .startsWith("b has no interface en0 (for vip).");
+        assertThat(Importer.read(Source.read(folder.toString()).files(), false).design().topology().all(Host.class).map(Host::interfaces))
+                .containsExactly(Map.of("lo", "", "eth0", "", "en0", ""), Map.of("lo", "", "eth0", ""));
+    }
+
+    @Test
+    void onlyLastingInterfacesAndAddressesAreKept() throws Exception {
+        String listed = """
+                1: lo: <LOOPBACK,UP> mtu 65536
+                    link/loopback 00:00:00:00:00:00 brd 00:00:00:00:00:00
+                    inet 127.0.0.1/8 scope host lo
+                    inet6 ::1/128 scope host
+                2: eth0: <BROADCAST,UP> mtu 1500
+                    inet 192.0.2.1/24 brd 192.0.2.255 scope global eth0
+                    inet6 2001:db8::5054:ff:fe00:1/64 scope global dynamic mngtmpaddr
+                    inet6 fe80::5054:ff:fe00:1/64 scope link
+                3: vnet7: <BROADCAST,UP> mtu 1500
+                """;
+        String inOneLine = "1: lo    inet 127.0.0.1/8 scope host lo\n2: eth0    inet 192.0.2.2/24 scope global eth0\n";
+        Design design = read("false", new NamedText("a/ip", listed), new NamedText("b/ip", inOneLine)).design();
+
+        assertThat(design.topology().all(Host.class).map(Host::interfaces)).containsExactly(
+                Map.of("lo", "127.0.0.1/8 ::1/128", "eth0", "192.0.2.1/24 2001:db8::/64"),
+                Map.of("lo", "127.0.0.1/8", "eth0", "192.0.2.2/24", "*", ""));
     }
 }

@@ -48,7 +48,7 @@ class PathRulesTest {
     @Test
     void aFloatingAddressNeedsAPortOnEachEligibleNode() {
         RuleVerdict.of("NET-16", design("vip-not-cabled"))
-                .finds(on("resource.vip", "public").ofCase("floating").as(Severity.INFO).stating("n2", "n3"));
+                .finds(on("resource.vip", "public").ofCase("floating").as(Severity.WARNING).stating("n2", "n3"));
         RuleVerdict.of("NET-16", design("vip-not-cabled", ", {network: public, through: sw-public, address: 192.0.2.1}", ""))
                 .findsNothing();
     }

@@ -26,6 +26,7 @@ import org.quorate.model.Components;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Equipment;
+import org.quorate.model.Machine;
 import org.quorate.model.ManagementController;
 import org.quorate.model.Nv;
 import org.quorate.model.NvSet;
@@ -117,9 +118,17 @@ final class Transcript {
         return switch (element) {
             case ClusterNode node -> renumbered(node);
             case Primitive primitive -> renumbered(primitive);
-            case VirtualMachine vm -> vm.withDisks(vm.disks().stream().filter(this::isFreeDisk).toList());
+            case VirtualMachine vm -> withFreeNetworkNames(vm.withDisks(vm.disks().stream().filter(this::isFreeDisk).toList()));
+            case Machine machine -> withFreeNetworkNames(machine);
             default -> element;
         };
+    }
+
+    /// Interfaces and resolved names describe one installed system, so a copy beside its original has none.
+    private Machine withFreeNetworkNames(Machine machine) {
+        boolean isTaken = into.all(Machine.class)
+                .anyMatch(other -> other.interfaces().equals(machine.interfaces()) && other.resolves().equals(machine.resolves()));
+        return isTaken ? machine.withNetworkNames(Map.of(), Map.of()) : machine;
     }
 
     private boolean isFreeDisk(String path) {

@@ -82,7 +82,7 @@ public final class MachineConversion {
         removeFencing(host, FenceAgent.OUTLET, !host.supplies().isEmpty());
         removeFencing(host, FenceAgent.CHASSIS, false);
         return new VirtualMachine(host.id(), host.name(), Optional.empty(), ports, host.cores(), host.memory(), List.of(), false,
-                Optional.empty());
+                Optional.empty()).withNetworkNames(host.interfaces(), host.resolves());
     }
 
     private Host toHost(VirtualMachine vm) {
@@ -92,7 +92,7 @@ public final class MachineConversion {
         removeFencing(vm, FenceAgent.HYPERVISOR, vm.place().isPresent());
         Optional<ElementId> place = draft.topology().find(vm.host(), Host.class).flatMap(Host::place).or(vm::zone);
         return new Host(vm.id(), vm.name(), place, List.of(), vm.ports(), Optional.empty(), Optional.empty(), vm.cores(), vm.memory(),
-                Optional.empty());
+                Optional.empty(), vm.interfaces(), vm.resolves());
     }
 
     /// A device must not keep a target whose hardware is gone. If the design never had that hardware, as after an import, the device may

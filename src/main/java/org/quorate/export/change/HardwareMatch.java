@@ -41,6 +41,7 @@ public final class HardwareMatch {
     private static final List<Class<? extends PhysicalElement>> KINDS = List.of(Site.class, Rack.class, Network.class, SiteLink.class,
             PowerFeed.class, Pdu.class, Switch.class, SharedStorage.class, Host.class, VirtualMachine.class);
     private static final Set<String> IDENTITY = Set.of("id", "name");
+    private static final Set<String> UNCOMPARED = Set.of("interfaces", "resolves");
 
     private final Topology before;
     private final Topology after;
@@ -123,7 +124,7 @@ public final class HardwareMatch {
 
     private static List<String> parts(Record record) {
         return Arrays.stream(record.getClass().getRecordComponents()).map(RecordComponent::getName)
-                .filter(name -> !(record instanceof Element && IDENTITY.contains(name))).toList();
+                .filter(name -> !(record instanceof Element && IDENTITY.contains(name)) && !UNCOMPARED.contains(name)).toList();
     }
 
     /// An object is renamed if a new one agrees with it, and has its users or its addresses.

@@ -1,18 +1,22 @@
 package org.quorate.importing.survey;
 
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.quorate.address.InterfaceTable;
 import org.quorate.address.IpAddress;
+import org.quorate.address.Subnet;
 
 /// The addresses of one machine and what carries them, from `ip address` and `ip link` in their long and one-line forms, and `/etc/hosts`.
 ///
@@ -25,7 +29,10 @@ final class Interfaces {
     private static final Pattern HOST =
             Pattern.compile("((?:\\d{1,3}\\.){3}\\d{1,3}|[\\da-f]{4}:[\\da-f:]+|::1)[ \\t]++(?!dev |via )([A-Za-z][\\w. \\t-]*+)(?:#.*)?$");
     private static final Pattern OTHER_NAME = Pattern.compile(" +altname (\\S+)");
-    static final List<Pattern> READ = List.of(LINK, ADDRESS, HOST, OTHER_NAME);
+    private static final Pattern LOCAL_ADDRESS =
+            Pattern.compile("(?:\\d+: (\\S+))? +inet(6?) ([\\da-f.:]+)/(\\d{1,3}) .*?scope (?:host|link|site)([^\\\\]*)");
+    private static final Pattern LINK_TYPE = Pattern.compile(" +link/loopback ");
+    static final List<Pattern> READ = List.of(LINK, ADDRESS, HOST, OTHER_NAME, LOCAL_ADDRESS, LINK_TYPE);
     /// bridges that end within the machine
     private static final Pattern INNER = Pattern.compile("lo|(?:virbr|docker|podman|cni|lxcbr|lxdbr).*|br-\\p{XDigit}{12}");
     private static final Pattern CARD = Pattern.compile("(?:eth|en[opsxP]|em|ib|p\\d+p).*");
@@ -37,7 +44,11 @@ final class Interfaces {
     private final Set<Address> addresses = new LinkedHashSet<>();
     private final Map<String, String> hosts = new HashMap<>();
     private final Map<String, String> loopbacks = new HashMap<>();
-    private final Set<String> otherNames = new HashSet<>();
+    /// by alternative name, the interface
+    private final Map<String, String> otherNames = new LinkedHashMap<>();
+    /// by interface, all addresses with their prefix lengths
+    private final Map<String, Set<String>> listed = new LinkedHashMap<>();
+    private final boolean showsLinkTypes;
 
     /// @param parent of a VLAN
     /// @param master the bond or bridge that it is part of
@@ -47,22 +58,39 @@ final class Interfaces {
     record Address(String device, String address, String subnet, boolean isDynamic) {}
 
     Interfaces(String text) {
+        showsLinkTypes = LINK_TYPE.matcher(text).find();
         String device = "";
         for (String line : text.lines().toList()) {
             Matcher link = LINK.matcher(line);
             Matcher address = ADDRESS.matcher(line);
             Matcher host = HOST.matcher(line);
-            OTHER_NAME.matcher(line).results().forEach(name -> otherNames.add(name.group(1)));
+            Matcher local = LOCAL_ADDRESS.matcher(line);
             if (link.lookingAt()) {
                 device = link.group(1);
                 links.put(device, new Link(device, Optional.ofNullable(link.group(2)), link.group(3).contains("MASTER"),
                         Optional.ofNullable(link.group(4))));
+                listed.putIfAbsent(device, new LinkedHashSet<>());
             } else if (address.lookingAt()) {
                 add(Objects.requireNonNullElse(address.group(1), device), address);
+                list(Objects.requireNonNullElse(address.group(1), device), address);
+            } else if (local.lookingAt()) {
+                list(Objects.requireNonNullElse(local.group(1), device), local);
             } else if (host.lookingAt()) {
                 Map<String, String> names = IpAddress.parse(host.group(1)).filter(IpAddress::isLoopback).isPresent() ? loopbacks : hosts;
-                Stream.of(host.group(2).split("\\s+")).forEach(name -> names.putIfAbsent(name, host.group(1)));
+                Stream.of(host.group(2).split("\\s+")).forEach(name -> names.putIfAbsent(name.toLowerCase(Locale.ROOT), host.group(1)));
             }
+            for (MatchResult name : OTHER_NAME.matcher(line).results().toList()) {
+                otherNames.put(name.group(1), device);
+            }
+        }
+    }
+
+    /// Of a dynamic address, only the subnet lasts. Every interface has a link-local address, so that says nothing.
+    private void list(String device, Matcher line) {
+        Set<String> own = listed.computeIfAbsent(device, _ -> new LinkedHashSet<>());
+        String address = line.group(3) + "/" + line.group(4);
+        if (!address.startsWith("fe80:")) {
+            Subnet.parse(address).ifPresent(subnet -> own.add(line.group(5).contains("dynamic") ? subnet.toString() : address));
         }
     }
 
@@ -85,16 +113,34 @@ final class Interfaces {
     }
 
     Optional<String> resolved(String name) {
-        return Optional.ofNullable(hosts.get(name));
+        return Optional.ofNullable(hosts.get(name.toLowerCase(Locale.ROOT)));
     }
 
-    Optional<String> loopback(String name) {
-        return Optional.ofNullable(loopbacks.get(name));
+    /// Returns the address of each name in `/etc/hosts`. A loopback address wins, because the resolver sorts it first (RFC 6724, rule 8).
+    Map<String, String> names() {
+        Map<String, String> names = new TreeMap<>(hosts);
+        names.putAll(loopbacks);
+        return names;
     }
 
-    /// Only a list that has `lo` is taken for whole.
-    boolean lacks(String device) {
-        return links.containsKey("lo") && links.size() > 1 && !links.containsKey(device) && !otherNames.contains(device);
+    /// Returns the addresses of each interface, with their prefix lengths.
+    Map<String, Set<String>> byName() {
+        Map<String, Set<String>> all = new LinkedHashMap<>(listed);
+        all.remove("");
+        if (all.size() == 1) {
+            // the output of `ip address show lo`
+            all.remove(InterfaceTable.LOOPBACK);
+        }
+        if (all.containsKey(InterfaceTable.LOOPBACK) && !showsLinkTypes && all.values().stream().noneMatch(Set::isEmpty)) {
+            // `ip -4 address` and `ip -o address` omit the interfaces without an address
+            all.put(InterfaceTable.OTHERS, Set.of());
+        }
+        return all;
+    }
+
+    /// Returns the interface of each alternative name.
+    Map<String, String> otherNames() {
+        return otherNames;
     }
 
     /// Whether two cards or more carry a device; empty: not known.

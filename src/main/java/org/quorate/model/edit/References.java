@@ -163,7 +163,8 @@ public final class References {
                     keptSupplies(device.supplies()), kept(device.uplinks()));
             case SiteLink link -> new SiteLink(link.id(), link.name(), link.from(), link.to(), link.roundTrip(), kept(link.networks()));
             case Host host -> new Host(host.id(), host.name(), kept(host.place()), keptSupplies(host.supplies()), keptPorts(host.ports()),
-                    host.controller().map(this::kept), host.watchdog(), host.cores(), host.memory(), host.hypervisor());
+                    host.controller().map(this::kept), host.watchdog(), host.cores(), host.memory(), host.hypervisor(),
+                    host.interfaces(), host.resolves());
             case VirtualMachine vm -> vm.withHost(kept(vm.host())).withZone(kept(vm.zone())).withPorts(keptPorts(vm.ports()))
                     .withStorage(kept(vm.storage()));
             case SharedStorage storage -> new SharedStorage(storage.id(), storage.name(), kept(storage.place()), storage.protocol(),

@@ -1,19 +1,13 @@
 package org.quorate.rules.network;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.quorate.agents.AgentTrait;
-import org.quorate.agents.Asset;
 import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Element;
@@ -24,15 +18,17 @@ import org.quorate.model.Network;
 import org.quorate.model.Pdu;
 import org.quorate.model.PhysicalElement;
 import org.quorate.model.Port;
-import org.quorate.model.Primitive;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
-import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 final class Net16AddressesInTheirNetwork implements Rule {
 
     static final String RESERVED = "reserved";
+    static final String FLOATING = "floating";
+    static final String INTERFACE = "interface";
+    static final String OTHER_INTERFACE = "other-interface";
+    static final String MONITORED_INTERFACE = "monitored-interface";
 
     @Override
     public String id() {
@@ -41,36 +37,8 @@ final class Net16AddressesInTheirNetwork implements Rule {
 
     @Override
     public Stream<Problem> check(Facts facts) {
-        return Stream.of(unread(facts), outside(facts), portless(facts), floating(facts), ReservedAddresses.floating(facts))
+        return Stream.of(unread(facts), outside(facts), portless(facts), MissingInterfaces.in(facts), ReservedAddresses.floating(facts))
                 .flatMap(problems -> problems);
-    }
-
-    private static Stream<Problem> floating(Facts facts) {
-        Map<ElementId, Set<Node>> uncabled = new HashMap<>();
-        return facts.primitives(AgentTrait.ADDRESS).flatMap(resource -> facts.agent(resource).owned(Asset.ADDRESS)
-                .flatMap(address -> facts.topology().find(facts.endpoints().network(address), Network.class).stream())
-                .flatMap(network -> floating(facts, resource, network,
-                        uncabled.computeIfAbsent(network.id(), _ -> uncabled(facts, network)))));
-    }
-
-    /// If no node has a port on the network, the design does not describe its cabling.
-    private static Set<Node> uncabled(Facts facts, Network network) {
-        Predicate<Node> isCabled = node -> facts.links().plugged(node.machine())
-                .filter(machine -> machine.ports().stream().anyMatch(port -> port.network().equals(network.id()))).isPresent();
-        return facts.nodes().all().stream().noneMatch(isCabled) ? Set.of() : facts.nodes().all().stream()
-                .filter(node -> facts.links().plugged(node.machine()).isPresent() && !isCabled.test(node)).collect(Collectors.toSet());
-    }
-
-    private static Stream<Problem> floating(Facts facts, Primitive resource, Network network, Set<Node> uncabled) {
-        List<String> without = facts.colocations().places(facts.resources().outermost(resource), facts.locations()).stream()
-                .filter(uncabled::contains).map(Node::name).toList();
-        if (without.isEmpty()) {
-            return Stream.empty();
-        }
-        return Stream.of(Problem.of("%s can run on %s, which %s no port on network %s.".formatted(resource.name(), Names.listed(without, 3),
-                Count.form(without.size(), "has", "have"), network.name()), resource.id(), network.id())
-                .withCase("floating").as(Severity.INFO)
-                .because("If the design lists all ports, the address fails to start there or clients cannot reach it."));
     }
 
     /// An address of a link without a known network, on a machine whose addresses are known. A plan may lack a port; an import has

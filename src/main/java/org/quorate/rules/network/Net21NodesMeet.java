@@ -13,6 +13,8 @@ import org.quorate.rules.Rule;
 
 final class Net21NodesMeet implements Rule {
 
+    static final String RESOLUTION = "resolution";
+
     @Override
     public String id() {
         return "NET-21";
@@ -32,8 +34,8 @@ final class Net21NodesMeet implements Rule {
                 .map(address -> Problem.of("bindnetaddr is the loopback address %s.".formatted(address))
                         .withCase("loopback").at("bindnetaddr", address)
                         .because("The nodes cannot reach each other, so each node forms its own cluster."));
-        return Stream.of(listed, bound, nodes.stream().skip(1).flatMap(node -> crossed(nodes.getFirst(), node).stream()))
-                .flatMap(each -> each);
+        return Stream.of(listed, bound, ResolvedLinks.in(facts),
+                nodes.stream().skip(1).flatMap(node -> crossed(nodes.getFirst(), node).stream())).flatMap(each -> each);
     }
 
     private static boolean isLoopback(String address) {

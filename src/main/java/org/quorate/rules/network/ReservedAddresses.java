@@ -8,6 +8,7 @@ import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Asset;
 import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.addresses.InterfaceNeed;
 import org.quorate.finding.Severity;
 import org.quorate.model.Element;
 import org.quorate.model.Network;
@@ -34,9 +35,7 @@ final class ReservedAddresses {
 
     /// The netmask is a prefix length or dotted. With a length of 32, it does not describe the network.
     private static Optional<Subnet> ownSubnet(Primitive resource, String address) {
-        return resource.parameter("cidr_netmask").map(String::strip)
-                .map(mask -> IpAddress.parseV4(mask).map(dotted -> Integer.toString(dotted.number().bitCount())).orElse(mask))
-                .flatMap(prefix -> Subnet.parseV4(address + "/" + prefix)).filter(subnet -> subnet.broadcast().isPresent());
+        return InterfaceNeed.subnet(resource.parameter("cidr_netmask"), address).filter(subnet -> subnet.broadcast().isPresent());
     }
 
     private static Optional<Problem> in(Subnet subnet, Element owner, String written) {

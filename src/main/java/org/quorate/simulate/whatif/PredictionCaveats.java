@@ -1,7 +1,10 @@
 package org.quorate.simulate.whatif;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -43,9 +46,8 @@ public final class PredictionCaveats {
         Stream<Gap> ofAgents = outcome.fates().stream().flatMap(fate -> facts.resources().find(fate.resource()).stream()
                 .flatMap(
                         resource -> resource instanceof Primitive primitive ? ofAgent(outcome, primitive, fate).stream() : Stream.empty()));
-        Stream<Gap> ofClients = Stream.concat(PathCaveats.ofClients(facts, outcome.after()), outcome.fates(Turn.MOVED).flatMap(
-                fate -> fate.to().flatMap(facts.nodes()::find).stream()
-                        .flatMap(node -> PathCaveats.ofAddress(facts, fate.instance(), node))));
+        Stream<Gap> ofClients =
+                Stream.concat(PathCaveats.ofClients(facts, outcome.after()), PathCaveats.ofInterfaces(facts, moved(facts, outcome)));
         Stream<Gap> ofOperators = outcome.after().former().stream().filter(each -> outcome.after().up().contains(each.node()))
                 .map(each -> new Gap(
                         "whether an administrator has recovered the former primary of %s on %s".formatted(each.resource(), each.node()),
@@ -165,9 +167,19 @@ public final class PredictionCaveats {
                     "The agent of %s chooses the instance to promote: assuming the same instance as before. Many agents choose another one"
                             .formatted(primitive.name())));
         }
-        return primitive.parameter("nic").filter(_ -> fate.turn() == Turn.MOVED).flatMap(nic -> fate.to()
-                .map(node -> new Gap("whether %s has the interface %s of %s".formatted(node, nic, primitive.name()), "yes",
-                        "%s needs network interface %s: assuming that %s has it".formatted(primitive.name(), nic, node))));
+        return Optional.empty();
+    }
+
+    /// Returns the primitives that move to each node.
+    private static Map<Node, Set<Primitive>> moved(Facts facts, Outcome outcome) {
+        Map<Node, Set<Primitive>> moved = new LinkedHashMap<>();
+        for (Fate fate : outcome.fates(Turn.MOVED).toList()) {
+            Optional<Node> node = fate.to().flatMap(facts.nodes()::find);
+            if (node.isPresent() && facts.resources().find(fate.resource()).orElse(null) instanceof Primitive primitive) {
+                moved.computeIfAbsent(node.get(), _ -> new LinkedHashSet<>()).add(primitive);
+            }
+        }
+        return moved;
     }
 
     /// A CIB does not say what the virtual machines of its nodes are called.

@@ -256,7 +256,7 @@ class ResourcePathsTest {
         assertThat(assumed(uncabled, "n1/port3")).hasSize(1);
         assertThat(assumed(uncabled, "n2/port3")).isEmpty();
         assertThat(assumed(design("gateway"), "n1/port3")).isEmpty();
-        assertThat(assumed(design("vip-not-cabled"), "host:n1")).containsExactly("whether n2 has a port on public");
+        assertThat(assumed(design("vip-not-cabled"), "host:n1")).containsExactly("whether n2 has the port on network public of vip");
         assertThat(assumed(design("guest-net"), "host:n1")).containsExactly("the storage of vm-g1");
     }
 

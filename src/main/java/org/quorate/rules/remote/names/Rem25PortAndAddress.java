@@ -1,5 +1,6 @@
 package org.quorate.rules.remote.names;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -7,10 +8,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.address.IpAddress;
 import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Remote;
+import org.quorate.analysis.addresses.ResolvedName;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.Machine;
@@ -48,6 +51,11 @@ final class Rem25PortAndAddress implements Rule {
 
     private static Stream<Problem> address(Facts facts, Remote remote) {
         Node node = remote.node();
+        ResolvedName resolved = ResolvedName.of(facts, remote.writtenAddress().orElse(node.name()));
+        Optional<Problem> misresolved = misresolved(facts, remote, resolved);
+        if (misresolved.isPresent() || (resolved.resolvingNodes() > 0 && resolved.resolvingNodes() == facts.nodes().clusterNodes().size())) {
+            return misresolved.stream();
+        }
         if (remote.writtenAddress().isPresent()) {
             return other(facts, remote, remote.writtenAddress().get());
         }
@@ -55,6 +63,37 @@ final class Rem25PortAndAddress implements Rule {
                 .withCase("no-address");
         return Stream.of(drawnAddress(facts, node).map(address -> problem.fix(set(remote, remote.addressOption(), address)))
                 .orElse(problem.as(Severity.INFO)));
+    }
+
+    /// Finds a cluster node that resolves the name of the node to the wrong address, or that lacks the entry which others have.
+    private static Optional<Problem> misresolved(Facts facts, Remote remote, ResolvedName resolved) {
+        List<Port> ports = ports(facts, remote.node()).toList();
+        List<String> answers = new ArrayList<>();
+        List<String> wrong = new ArrayList<>();
+        for (String address : resolved.nodes().keySet()) {
+            answers.add("%s on %s".formatted(address, Names.listed(resolved.resolving(address), 3)));
+            boolean isForeign = !ports.isEmpty() && ports.stream().noneMatch(port -> mayHave(facts, port, ports, address));
+            if (isForeign || Addresses.isLoopback(address)) {
+                wrong.add(answers.getLast());
+            }
+        }
+        if (!wrong.isEmpty()) {
+            return Optional.of(unreachable(remote, resolved, "resolves to %s. That is not the node's address".formatted(wrong.getFirst()))
+                    .because("The cluster connects to the wrong host, or to none."));
+        }
+        if (resolved.nodes().keySet().stream().map(IpAddress::isV6).distinct().count() < answers.size()) {
+            return Optional.of(unreachable(remote, resolved, "resolves to " + String.join(", but to ", answers))
+                    .because("Some cluster nodes connect to the wrong host, or to none."));
+        }
+        return answers.isEmpty() || resolved.silent().isEmpty() ? Optional.empty()
+                : Optional.of(unreachable(remote, resolved,
+                        "resolves to %s, but is not in /etc/hosts on %s".formatted(answers.getFirst(), Names.listed(resolved.silent(), 3)))
+                        .because("Unless DNS has the name, the connection fails when it moves there."));
+    }
+
+    private static Problem unreachable(Remote remote, ResolvedName resolved, String fault) {
+        return Problem.of("%s is reached at the name %s, which %s.".formatted(capital(remote.node()), resolved.name(), fault),
+                remote.node().element()).withCase("resolution").atValue(resolved.name());
     }
 
     /// The machine has other addresses than the one at which the cluster looks for it.

@@ -1,9 +1,11 @@
 package org.quorate.simulate.whatif.reach;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +26,8 @@ import org.quorate.analysis.PathAssumption;
 import org.quorate.analysis.PathAssumption.Kind;
 import org.quorate.analysis.PortSwitches;
 import org.quorate.analysis.Route;
+import org.quorate.analysis.addresses.NodeInterfaces;
+import org.quorate.analysis.addresses.Presence;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Machine;
@@ -36,6 +40,7 @@ import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 import org.quorate.simulate.whatif.membership.PartitionOutcome;
 import org.quorate.simulate.whatif.state.ClusterCondition;
+import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// Names the missing cabling and disks on which an answer depends.
@@ -137,12 +142,26 @@ public final class PathCaveats {
                 .anyMatch(purpose -> purpose != Network.Purpose.CLUSTER && purpose != Network.Purpose.MANAGEMENT);
     }
 
-    /// Returns an assumption if an instance serves clients on a node that lists ports, but none on the network of the clients.
-    public static Stream<Gap> ofAddress(Facts facts, String instance, Node node) {
-        List<ElementId> cabled = facts.endpoints().of(node).attachments().stream().map(Attachment::network).toList();
-        return Reach.of(facts).user(instance).stream().flatMap(PathCaveats::clientNetworks)
-                .filter(network -> !cabled.isEmpty() && !cabled.contains(network)).flatMap(id -> facts.topology().find(id).stream())
-                .map(network -> assumedPort(node, network, "its floating IP addresses fail"));
+    /// Returns one assumption for each interface or port that is not known on a node to which resources move.
+    ///
+    /// @param moved by node, the primitives
+    public static Stream<Gap> ofInterfaces(Facts facts, Map<Node, Set<Primitive>> moved) {
+        Map<List<String>, List<String>> users = new LinkedHashMap<>();
+        for (Map.Entry<Node, Set<Primitive>> each : moved.entrySet()) {
+            for (Primitive resource : each.getValue()) {
+                Presence presence = NodeInterfaces.of(facts).on(resource, each.getKey());
+                if (presence.answer() == Presence.Answer.UNKNOWN && !presence.need().isEmpty()) {
+                    users.computeIfAbsent(List.of(each.getKey().name(), presence.need()), _ -> new ArrayList<>()).add(resource.name());
+                }
+            }
+        }
+        return users.entrySet().stream().map(each -> assumedInterface(each.getKey().getFirst(), each.getKey().getLast(), each.getValue()));
+    }
+
+    private static Gap assumedInterface(String node, String need, List<String> users) {
+        return new Gap("whether %s has the %s of %s".formatted(node, need, Names.listed(users)), "yes",
+                "%s lists no %s: assuming that it has one. Otherwise, %s %s there".formatted(node, need, Names.listed(users, NAMED),
+                        Count.form(users.size(), "fails", "fail")));
     }
 
     /// Returns an assumption for each member that has lost a port, and lists none on the network of a Corosync link.
@@ -153,13 +172,14 @@ public final class PathCaveats {
             boolean hasLostPort = all.stream().flatMap(each -> each.ports().stream()).anyMatch(port -> !outage.works(port));
             return all.stream().filter(each -> hasLostPort && each.ports().isEmpty())
                     .flatMap(each -> facts.topology().find(each.network()).stream())
-                    .map(network -> assumedPort(node, network, "its Corosync link there fails"));
+                    .map(network -> assumedPort(node, network));
         });
     }
 
-    private static Gap assumedPort(Node node, Element network, String otherwise) {
+    private static Gap assumedPort(Node node, Element network) {
         return new Gap("whether %s has a port on %s".formatted(node.name(), network.name()), "yes",
-                "%s lists no port on %s: assuming that it has one. Otherwise, %s".formatted(node.name(), network.name(), otherwise));
+                "%s lists no port on %s: assuming that it has one. Otherwise, its Corosync link there fails".formatted(node.name(),
+                        network.name()));
     }
 
     /// Returns one assumption for the VMs among some moved resources whose disks are on no known storage.

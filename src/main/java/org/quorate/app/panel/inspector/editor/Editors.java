@@ -71,7 +71,19 @@ public final class Editors {
 
     /// @param row how one of them is edited
     public static EditorType<Map<String, String>> options(EditorType<Option> row) {
-        return ListEditor.of(new ListEditor.Items<>(row, "option", context -> Optional.of(new Option("", "")), option -> !option.name().isBlank()))
+        return rows(row, "option");
+    }
+
+    /// Names and values that are not options. The arguments are their nouns.
+    public static EditorType<Map<String, String>> pairs(String name, String value) {
+        Form<Option> form = Form.of(Option.class,
+                Field.inRow("name", "Name", line(Codec.required("A name"), name)),
+                Field.inRow("value", "Value", text(value)));
+        return rows(RowEditor.of(form), name);
+    }
+
+    private static EditorType<Map<String, String>> rows(EditorType<Option> row, String word) {
+        return ListEditor.of(new ListEditor.Items<>(row, word, context -> Optional.of(new Option("", "")), option -> !option.name().isBlank()))
                 .as(Editors::map, Editors::list);
     }
 

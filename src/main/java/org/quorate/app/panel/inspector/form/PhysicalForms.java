@@ -124,7 +124,8 @@ final class PhysicalForms {
                 section("Capacity",
                         Field.of("cores", "CPU cores", Editors.optional(Codec.number(1, 100_000, ""), "unknown")),
                         Field.of("memory", "Memory", Editors.optional(Quantities.MEMORY, "unknown")),
-                        Field.of("hypervisor", "Hypervisor", Editors.suggesting(Codec.TEXT.optional(), "not specified", "KVM", "Xen", "VMware", "Hyper-V")))));
+                        Field.of("hypervisor", "Hypervisor", Editors.suggesting(Codec.TEXT.optional(), "not specified", "KVM", "Xen", "VMware", "Hyper-V"))),
+                section("Operating system", interfaces(), resolves())));
     }
 
     private static Form<VirtualMachine> virtualMachine() {
@@ -141,7 +142,18 @@ final class PhysicalForms {
                         Field.of("memory", "Memory", Editors.optional(Quantities.MEMORY, "unknown")),
                         Field.of("reserved", "Dedicated CPU and memory", Controls.answer())),
                 section("Storage", Field.of("storage", "", Editors.references("storage", SharedStorage.class)),
-                        Field.of("disks", "Disks", Editors.texts("disk")).help("Paths of image files and block devices on the host"))));
+                        Field.of("disks", "Disks", Editors.texts("disk")).help("Paths of image files and block devices on the host")),
+                section("Operating system", interfaces(), resolves())));
+    }
+
+    private static Field interfaces() {
+        return Field.of("interfaces", "Interfaces", Editors.pairs("interface", "addresses"))
+                .help("Network interfaces and their addresses, such as 192.0.2.11/24. A list that includes lo is complete.");
+    }
+
+    private static Field resolves() {
+        return Field.of("resolves", "Host names", Editors.pairs("host name", "address"))
+                .help("Addresses to which this system resolves host names, as in /etc/hosts");
     }
 
     private static Form<SharedStorage> storage() {

@@ -1,0 +1,45 @@
+package org.quorate.analysis.addresses;
+
+/// States whether a node has the interface or network that a resource needs.
+///
+/// @param need the missing part, for use after "no", such as `interface eno2`; empty if the answer is yes, or nothing is known
+public record Presence(Reason reason, String need) {
+
+    static final Presence PRESENT = new Presence(Reason.PRESENT, "");
+    static final Presence UNDESCRIBED = new Presence(Reason.UNDESCRIBED, "");
+
+    public enum Answer {
+        YES,
+        NO,
+        UNKNOWN
+    }
+
+    public enum Reason {
+        PRESENT,
+        /// The node has no interface of that name.
+        NO_INTERFACE,
+        /// The agent finds no interface for the subnet of its address.
+        NO_SUBNET,
+        /// The named interface exists, but the subnet of the address is on another one.
+        OTHER_INTERFACE,
+        /// The design lists ports or interfaces of the node, and this one should be among them.
+        NOT_LISTED,
+        /// The design could show it, but does not.
+        NOT_STATED,
+        /// The design has no data that could decide it.
+        UNDESCRIBED
+    }
+
+    public Answer answer() {
+        return switch (reason) {
+            case PRESENT -> Answer.YES;
+            case NO_INTERFACE, NO_SUBNET -> Answer.NO;
+            case OTHER_INTERFACE, NOT_LISTED, NOT_STATED, UNDESCRIBED -> Answer.UNKNOWN;
+        };
+    }
+
+    /// Whether the answer is unknown, although the design suggests a fault.
+    public boolean isSuspect() {
+        return reason == Reason.OTHER_INTERFACE || reason == Reason.NOT_LISTED;
+    }
+}

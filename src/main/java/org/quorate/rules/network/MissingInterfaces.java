@@ -1,0 +1,68 @@
+package org.quorate.rules.network;
+
+import static org.quorate.rules.network.Net16AddressesInTheirNetwork.FLOATING;
+import static org.quorate.rules.network.Net16AddressesInTheirNetwork.INTERFACE;
+import static org.quorate.rules.network.Net16AddressesInTheirNetwork.MONITORED_INTERFACE;
+import static org.quorate.rules.network.Net16AddressesInTheirNetwork.OTHER_INTERFACE;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
+import org.quorate.agents.Asset;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.addresses.NodeInterfaces;
+import org.quorate.analysis.addresses.Presence;
+import org.quorate.finding.Severity;
+import org.quorate.model.ElementId;
+import org.quorate.model.Primitive;
+import org.quorate.rules.Problem;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
+
+/// Reports for NET-16 the eligible nodes that lack the interface or network of a resource.
+final class MissingInterfaces {
+
+    private MissingInterfaces() {
+    }
+
+    static Stream<Problem> in(Facts facts) {
+        NodeInterfaces interfaces = NodeInterfaces.of(facts);
+        List<Problem> problems = new ArrayList<>();
+        for (Primitive resource : interfaces.users()) {
+            Map<Presence, List<String>> lacking = new LinkedHashMap<>();
+            for (Node node : facts.colocations().places(facts.resources().outermost(resource), facts.locations())) {
+                Presence presence = interfaces.on(resource, node);
+                if (presence.answer() == Presence.Answer.NO || presence.isSuspect()) {
+                    lacking.computeIfAbsent(presence, _ -> new ArrayList<>()).add(node.name());
+                }
+            }
+            lacking.forEach((presence, nodes) -> problems.add(problem(facts, resource, presence, nodes)));
+        }
+        return problems.stream();
+    }
+
+    private static Problem problem(Facts facts, Primitive resource, Presence presence, List<String> nodes) {
+        List<ElementId> subjects = new ArrayList<>(List.of(resource.id()));
+        facts.agent(resource).owned(Asset.ADDRESS).flatMap(address -> facts.endpoints().network(address).stream()).forEach(subjects::add);
+        Problem problem = Problem.of("%s can run on %s, which %s no %s.".formatted(resource.name(), Names.listed(nodes, 3),
+                Count.form(nodes.size(), "has", "have"), presence.need()), subjects).atValue(presence.need());
+        if (!facts.agent(resource).is(AgentTrait.ADDRESS)) {
+            return problem.withCase(MONITORED_INTERFACE).as(presence.isSuspect() ? Severity.WARNING : Severity.ERROR)
+                    .because("The resource cannot use or test that interface there.");
+        }
+        return switch (presence.reason()) {
+            case NO_INTERFACE -> problem.withCase(INTERFACE)
+                    .because("The start fails there with a fatal error. The resource then stays stopped on all nodes until a cleanup.");
+            case NO_SUBNET ->
+                    problem.withCase(FLOATING).because("The agent finds no interface for the address, so the start fails there.");
+            case OTHER_INTERFACE -> problem.withCase(OTHER_INTERFACE).as(Severity.WARNING)
+                    .because("The subnet is on another interface there, so clients may not reach the address.");
+            default -> problem.withCase(FLOATING).as(Severity.WARNING)
+                    .because("Unless the design is incomplete, the address fails to start there or clients cannot reach it.");
+        };
+    }
+}

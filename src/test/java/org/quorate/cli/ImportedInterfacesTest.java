@@ -1,0 +1,89 @@
+package org.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.designfile.DesignText;
+import org.quorate.export.change.Differences;
+import org.quorate.model.Design;
+
+/// Checks that the interfaces and host names of an import reach findings and predictions.
+class ImportedInterfacesTest {
+
+    private static final String CASES = "src/test/resources/cases/reports/";
+    private static final String NAMES = """
+            quorate: 6
+            topology:
+              hosts:
+                - {name: a, resolves: {localhost: 127.0.0.1, %s}}
+                - {name: b, resolves: {localhost: 127.0.0.1, %s}, interfaces: {lo: 127.0.0.1/8, eno1: 192.0.2.2/24}}
+            cluster:
+              nodes: [{node: a, addresses: [a]}, {node: b, addresses: [b]}]
+              resources: [{primitive: edge, agent: 'ocf:pacemaker:remote'}]
+            """;
+
+    @Test
+    void aMissingInterfaceIsAnError() {
+        CheckAnswer.Reported finding = CheckAnswer.to(CASES + "interface-missing").only("NET-16").states("shop-ip", "birch", "eno2");
+
+        assertThat(finding.severity()).isEqualTo("error");
+    }
+
+    @Test
+    void anAddressOutsideAllSubnetsIsAnError() {
+        CheckAnswer answer = CheckAnswer.to(CASES + "address-without-network");
+
+        assertThat(answer.only("NET-16").states("shop-ip", "alder", "birch", "203.0.113.0/24").severity()).isEqualTo("error");
+    }
+
+    @Test
+    void anAddressOnANamedInterfaceUsesItsPort() {
+        String folder = CASES + "address-on-named-interface";
+        SimulateAnswer answer = SimulateAnswer.to(folder, "--fail", "alder/port2");
+
+        assertThat(CheckAnswer.to(folder).of("NET-16")).isEmpty();
+        assertThat(answer.json().findValues("unavailable").toString()).contains("shop-ip");
+        assertThat(SimulateAnswer.to(folder, "--fail", "alder").assumed().keySet()).noneMatch(option -> option.contains("eno2"));
+    }
+
+    @Test
+    void aCorosyncNameOnLoopbackIsAnError() {
+        assertThat(CheckAnswer.to(CASES + "loopback-name").errors()).contains("NET-21 node:alder", "NET-21 node:birch");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            NET-21 | 0 | b: 192.0.2.2      | b: 192.0.2.2
+            NET-21 | 1 | a: 192.0.2.1      | a: 192.0.2.7
+            NET-21 | 1 | b: 192.0.2.7      | a: 192.0.2.1
+            REM-25 | 0 | edge: 192.0.2.9   | edge: 192.0.2.9
+            REM-25 | 1 | edge: 192.0.2.9   | edge: 192.0.2.8
+            REM-25 | 1 | edge: 192.0.2.9   | a: 192.0.2.1
+            REM-25 | 1 | edge: 127.0.0.1   | edge: 127.0.0.1
+            """)
+    void theNodesMustResolveANameToItsAddress(String rule, int findings, String onA, String onB, @TempDir Path folder) throws Exception {
+        Path file = Files.writeString(folder.resolve("names.yaml"), NAMES.formatted(onA, onB));
+
+        assertThat(CheckAnswer.to(file.toString()).of(rule)).hasSize(findings)
+                .noneMatch(finding -> finding.severity().equals("info"));
+    }
+
+    @Test
+    void aSavedImportKeepsItsFindingsAndIsNoChange(@TempDir Path folder) throws Exception {
+        Path file = folder.resolve("shop.yaml");
+        Answer.to("import", CASES + "interface-missing", "-o", file.toString());
+        String text = Files.readString(file);
+        Design saved = DesignText.parse("shop.yaml", text).design();
+        Design other = DesignText.parse("shop.yaml", text.replace("ens5", "eno2")).design();
+
+        assertThat(text).contains("quorate: 6");
+        CheckAnswer.to(file.toString()).only("NET-16").states("birch", "eno2");
+        assertThat(other).isNotEqualTo(saved);
+        assertThat(Differences.between(saved, other)).isEmpty();
+    }
+}
