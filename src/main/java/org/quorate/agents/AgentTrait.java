@@ -8,6 +8,8 @@ public enum AgentTrait {
     STRICT_ADDRESS,
     /// starts only on a node with an interface in the subnet of its address, unless it has both an interface and a prefix length
     ON_LINK,
+    /// reports a missing interface as a fatal error, which stops the resource on all nodes
+    STRICT_INTERFACE,
     /// routes an address to the node without bringing it up there
     ROUTED_ADDRESS,
     /// publishes an address from whichever node it runs on

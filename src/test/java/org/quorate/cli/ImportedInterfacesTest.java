@@ -26,6 +26,19 @@ class ImportedInterfacesTest {
               nodes: [{node: a, addresses: [a]}, {node: b, addresses: [b]}]
               resources: [{primitive: edge, agent: 'ocf:pacemaker:remote'}]
             """;
+    private static final String THREE_NODES = """
+            quorate: 6
+            topology:
+              hosts:
+                - {name: a, interfaces: {lo: 127.0.0.1/8, eno1: 192.0.2.1/24, eno2: 10.20.0.1/24}}
+                - {name: b, interfaces: {lo: 127.0.0.1/8, eno1: 192.0.2.2/24}}
+                - {name: c, interfaces: {lo: 127.0.0.1/8, eno1: 192.0.2.3/24, eno2: 10.20.0.3/24}}
+            cluster:
+              nodes: [{node: a}, {node: b}, {node: c}]
+              properties: {stonith-enabled: false}
+              resources: [{primitive: vip, agent: 'ocf:heartbeat:IPaddr2', parameters: {%s}}%s]
+              constraints: [{location: first, resource: vip, node: a, score: 20}, {location: second, resource: vip, node: b, score: 10}%s]
+            """;
 
     @Test
     void aMissingInterfaceIsAnError() {
@@ -39,6 +52,47 @@ class ImportedInterfacesTest {
         CheckAnswer answer = CheckAnswer.to(CASES + "address-without-network");
 
         assertThat(answer.only("NET-16").states("shop-ip", "alder", "birch", "203.0.113.0/24").severity()).isEqualTo("error");
+    }
+
+    @Test
+    void anAddressDoesNotStartWhereItsInterfaceIsMissing() {
+        SimulateAnswer answer = SimulateAnswer.to(CASES + "interface-missing", "--fail", "alder");
+
+        assertThat(answer.node("shop-ip")).isEqualTo("-");
+        assertThat(answer.doubts()).doesNotContain("NET-16");
+        assertThat(SimulateAnswer.to(CASES + "address-without-network", "--fail", "birch").node("shop-ip")).isEqualTo("-");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            c | ip: 10.20.0.9
+            - | ip: 10.20.0.9, nic: eno2
+            """)
+    void onlyAMissingNicKeepsAnAddressFromTheNextNode(String node, String parameters, @TempDir Path folder) throws Exception {
+        Path file = Files.writeString(folder.resolve("three.yaml"), THREE_NODES.formatted(parameters, "", ""));
+
+        assertThat(SimulateAnswer.to(file.toString(), "--do", "standby:a").node("vip")).isEqualTo(node);
+    }
+
+    @Test
+    void aMonitorReportsAMissingInterfaceAsDown(@TempDir Path folder) throws Exception {
+        String monitor = """
+                , {primitive: link, agent: 'ocf:heartbeat:ethmonitor', parameters: {interface: eno2}}, {clone: links, of: link}""";
+        String rule = ", {location: linked, resource: vip, rules: [{score: -INFINITY, expressions: [%s]}]}"
+                .formatted("{attribute: ethmonitor-eno2, operation: eq, value: 0}");
+        Path file = Files.writeString(folder.resolve("three.yaml"), THREE_NODES.formatted("ip: 192.0.2.9", monitor, rule));
+
+        CheckAnswer.to(file.toString()).only("NET-16").states("link", "b", "eno2");
+        assertThat(SimulateAnswer.to(file.toString(), "--do", "standby:a").node("vip")).isEqualTo("c");
+    }
+
+    @Test
+    void theGoalOfAnAddressThatCannotStartIsNotMet(@TempDir Path folder) throws Exception {
+        Path file = folder.resolve("shop.yaml");
+        Answer.to("import", CASES + "interface-missing", "-o", file.toString());
+        Files.writeString(file, Files.readString(file) + "goals: [{survive: [host]}]\n");
+
+        CheckAnswer.to(file.toString()).only("GOAL-01").states("shop-ip");
     }
 
     @Test

@@ -79,10 +79,26 @@ public final class NodeInterfaces {
         return need.get().name().isPresent() ? ofInterface(need.get(), need.get().name().get(), node) : ofAddress(need.get(), node);
     }
 
-    /// Whether the start of a resource fails on a node. A resource that only monitors an interface starts without it.
-    public boolean failsToStart(Primitive resource, Node node) {
-        return needs.containsKey(resource.name()) && facts.agent(resource).is(AgentTrait.ADDRESS)
-                && on(resource, node).answer() == Presence.Answer.NO;
+    /// Returns the answers for the nodes where a resource can run, except those that are yes.
+    public Map<Node, Presence> lacking(Primitive resource) {
+        Map<Node, Presence> lacking = new LinkedHashMap<>();
+        for (Node node : facts.colocations().places(facts.resources().outermost(resource), facts.locations())) {
+            Presence presence = on(resource, node);
+            if (presence.answer() != Presence.Answer.YES) {
+                lacking.put(node, presence);
+            }
+        }
+        return lacking;
+    }
+
+    /// Whether a start that fails for this reason stops the resource on all nodes.
+    public boolean isFatal(Primitive resource, Presence presence) {
+        return presence.reason() == Reason.NO_INTERFACE && facts.agent(resource).is(AgentTrait.STRICT_INTERFACE);
+    }
+
+    /// Whether any answer can be no.
+    public boolean hasCompleteLists() {
+        return facts.topology().all(Machine.class).anyMatch(machine -> machine.interfaces().containsKey(InterfaceTable.LOOPBACK));
     }
 
     private Presence ofInterface(InterfaceNeed need, String name, Node node) {

@@ -2,6 +2,7 @@ package org.quorate.analysis.faults;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,8 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Prerequisite;
 import org.quorate.analysis.StorageUse;
+import org.quorate.analysis.addresses.NodeInterfaces;
+import org.quorate.analysis.addresses.Presence;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 
@@ -27,6 +30,10 @@ public final class KnownFaults {
     private final Set<String> ignored;
     /// The reasons by primitive and node.
     private final Map<String, Map<String, String>> startFailures = new HashMap<>();
+    /// The primitives and nodes of those start failures that stop the primitive on all nodes.
+    private final Set<List<String>> fatal = new HashSet<>();
+    /// The reasons by connectivity test and node.
+    private final Map<String, Map<String, String>> failedTests = new HashMap<>();
     private final List<Need> uncolocated = new ArrayList<>();
     private final List<Need> unordered = new ArrayList<>();
 
@@ -34,6 +41,9 @@ public final class KnownFaults {
         this.facts = facts;
         this.ignored = ignored;
         facts.resources().topLevel().forEach(this::addHiddenVolumes);
+        if (NodeInterfaces.of(facts).hasCompleteLists()) {
+            NodeInterfaces.of(facts).users().stream().filter(user -> !isIgnored(user)).forEach(this::addMissingInterfaces);
+        }
         UnmetPrerequisites unmet = new UnmetPrerequisites(facts);
         for (List<Prerequisite> same : unmet.uncolocated().toList()) {
             if (same.stream().anyMatch(unmet::shareNodes)) {
@@ -72,6 +82,26 @@ public final class KnownFaults {
         }
     }
 
+    /// An agent that sets node attributes starts without its interface, and reports that the test fails.
+    private void addMissingInterfaces(Primitive user) {
+        NodeInterfaces interfaces = NodeInterfaces.of(facts);
+        for (Map.Entry<Node, Presence> each : interfaces.lacking(user).entrySet()) {
+            if (each.getValue().answer() != Presence.Answer.NO) {
+                continue;
+            }
+            String node = each.getKey().name();
+            String reason = "%s has no %s".formatted(node, each.getValue().need());
+            if (!facts.agent(user).attributes().isEmpty()) {
+                failedTests.computeIfAbsent(user.name(), _ -> new HashMap<>()).put(node, reason);
+            } else {
+                addStartFailure(user, each.getKey(), reason);
+            }
+            if (interfaces.isFatal(user, each.getValue())) {
+                fatal.add(List.of(user.name(), node));
+            }
+        }
+    }
+
     private void addStartFailure(Primitive primitive, Node node, String reason) {
         if (!isIgnored(primitive)) {
             startFailures.computeIfAbsent(primitive.name(), _ -> new HashMap<>()).putIfAbsent(node.name(), reason);
@@ -89,12 +119,27 @@ public final class KnownFaults {
     }
 
     public boolean isEmpty() {
-        return startFailures.isEmpty() && uncolocated.isEmpty() && unordered.isEmpty();
+        return startFailures.isEmpty() && failedTests.isEmpty() && uncolocated.isEmpty() && unordered.isEmpty();
     }
 
     /// Returns a clause that tells why a primitive cannot start on one of its eligible nodes.
     public Optional<String> startFailure(String primitive, String node) {
         return Optional.ofNullable(startFailures.getOrDefault(primitive, Map.of()).get(node));
+    }
+
+    /// Whether a start on a node stops a primitive on all nodes.
+    public boolean isFatal(String primitive, String node) {
+        return !fatal.isEmpty() && fatal.contains(List.of(primitive, node));
+    }
+
+    /// Returns a clause that tells why a connectivity test always fails on a node.
+    public Optional<String> testFailure(String primitive, String node) {
+        return Optional.ofNullable(failedTests.getOrDefault(primitive, Map.of()).get(node));
+    }
+
+    /// Whether the start or the test of a primitive fails on some node.
+    public boolean failsSomewhere(String primitive) {
+        return startFailures.containsKey(primitive) || failedTests.containsKey(primitive);
     }
 
     /// Returns the needs of primitives that do not work on a node without a provider.

@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Asset;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
@@ -34,10 +33,9 @@ final class MissingInterfaces {
         List<Problem> problems = new ArrayList<>();
         for (Primitive resource : interfaces.users()) {
             Map<Presence, List<String>> lacking = new LinkedHashMap<>();
-            for (Node node : facts.colocations().places(facts.resources().outermost(resource), facts.locations())) {
-                Presence presence = interfaces.on(resource, node);
-                if (presence.answer() == Presence.Answer.NO || presence.isSuspect()) {
-                    lacking.computeIfAbsent(presence, _ -> new ArrayList<>()).add(node.name());
+            for (Map.Entry<Node, Presence> each : interfaces.lacking(resource).entrySet()) {
+                if (each.getValue().answer() == Presence.Answer.NO || each.getValue().isSuspect()) {
+                    lacking.computeIfAbsent(each.getValue(), _ -> new ArrayList<>()).add(each.getKey().name());
                 }
             }
             lacking.forEach((presence, nodes) -> problems.add(problem(facts, resource, presence, nodes)));
@@ -50,19 +48,21 @@ final class MissingInterfaces {
         facts.agent(resource).owned(Asset.ADDRESS).flatMap(address -> facts.endpoints().network(address).stream()).forEach(subjects::add);
         Problem problem = Problem.of("%s can run on %s, which %s no %s.".formatted(resource.name(), Names.listed(nodes, 3),
                 Count.form(nodes.size(), "has", "have"), presence.need()), subjects).atValue(presence.need());
-        if (!facts.agent(resource).is(AgentTrait.ADDRESS)) {
+        if (!facts.agent(resource).attributes().isEmpty()) {
             return problem.withCase(MONITORED_INTERFACE).as(presence.isSuspect() ? Severity.WARNING : Severity.ERROR)
-                    .because("The resource cannot use or test that interface there.");
+                    .because("The resource always reports the link as down there.");
         }
         return switch (presence.reason()) {
             case NO_INTERFACE -> problem.withCase(INTERFACE)
-                    .because("The start fails there with a fatal error. The resource then stays stopped on all nodes until a cleanup.");
+                    .because(NodeInterfaces.of(facts).isFatal(resource, presence)
+                    ? "The start fails there with a fatal error. The resource then stays stopped on all nodes until a cleanup."
+                    : "The start fails there.");
             case NO_SUBNET ->
                     problem.withCase(FLOATING).because("The agent finds no interface for the address, so the start fails there.");
             case OTHER_INTERFACE -> problem.withCase(OTHER_INTERFACE).as(Severity.WARNING)
                     .because("The subnet is on another interface there, so clients may not reach the address.");
             default -> problem.withCase(FLOATING).as(Severity.WARNING)
-                    .because("Unless the design is incomplete, the address fails to start there or clients cannot reach it.");
+                    .because("Unless the design is incomplete, the resource fails to start there or clients cannot reach it.");
         };
     }
 }

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -14,6 +15,7 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Route;
 import org.quorate.analysis.ToldAttributes;
+import org.quorate.analysis.faults.KnownFaults;
 import org.quorate.model.Numbers;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.Assignment;
@@ -25,7 +27,8 @@ import org.quorate.simulate.whatif.state.PathEffects.TestChange;
 /// Source: ocf:pacemaker:ping (`ping_update`); ocf:heartbeat:ethmonitor (`if_monitor`)
 final class ConnectivityTests {
 
-    private record Result(TestChange change, String usual, List<Route> cut) {}
+    /// @param failed the number of targets that do not answer
+    private record Result(TestChange change, String usual, int failed, Supplier<String> cause) {}
 
     private final Facts facts;
     private final Outage outage;
@@ -43,7 +46,7 @@ final class ConnectivityTests {
     void run(Primitive test, Node node, List<Route> routes) {
         for (Result result : evaluate(test, node.name(), routes)) {
             results.computeIfAbsent(node.name(), _ -> new LinkedHashMap<>()).merge(result.change().attribute(), result,
-                    (known, later) -> later.cut().size() > known.cut().size() ? later : known);
+                    (known, later) -> later.failed() > known.failed() ? later : known);
         }
     }
 
@@ -56,20 +59,24 @@ final class ConnectivityTests {
 
     private List<Result> evaluate(Primitive test, String node, List<Route> routes) {
         List<Route> cut = routes.stream().filter(route -> !route.isOpen(outage)).toList();
-        if (cut.isEmpty() && earlier.attributes(node).isEmpty()) {
+        Optional<String> fault = KnownFaults.of(facts).testFailure(test.name(), node);
+        int targets = Math.max(routes.size(), 1);
+        int failed = fault.isPresent() ? targets : cut.size();
+        if (failed == 0 && earlier.attributes(node).isEmpty()) {
             return List.of();
         }
+        Supplier<String> cause = () -> fault.orElseGet(() -> CutText.of(facts).chain(test, cut.getFirst(), outage));
         List<Result> found = new ArrayList<>();
         facts.agent(test).attributes().forEach((attribute, usual) -> {
-            String value = Numbers.integer(usual).map(full -> Long.toString((long) full * (routes.size() - cut.size()) / routes.size()))
-                    .or(() -> facts.agent(test).value(Verb.DETECTS, "failed").filter(_ -> !cut.isEmpty())).orElse(usual);
-            found.add(new Result(new TestChange(test, node, attribute, value, cut.size(), routes.size()), usual, cut));
+            String value = Numbers.integer(usual).map(full -> Long.toString((long) full * (targets - failed) / targets))
+                    .or(() -> facts.agent(test).value(Verb.DETECTS, "failed").filter(_ -> failed > 0)).orElse(usual);
+            found.add(new Result(new TestChange(test, node, attribute, value, failed, targets), usual, failed, cause));
         });
         return found;
     }
 
     Map<String, Map<String, String>> attributes() {
-        return all().filter(result -> !result.cut().isEmpty()).map(Result::change)
+        return all().filter(result -> result.failed() > 0).map(Result::change)
                 .collect(Collectors.groupingBy(TestChange::node, Collectors.toMap(TestChange::attribute, TestChange::value)));
     }
 
@@ -89,7 +96,7 @@ final class ConnectivityTests {
             return causes;
         }
         placement.forEach((instance, node) -> results.getOrDefault(node, Map.of()).values().stream()
-                .filter(result -> !result.cut().isEmpty() && reads(instance, result.change().attribute()))
+                .filter(result -> result.failed() > 0 && reads(instance, result.change().attribute()))
                 .forEach(result -> causes.putIfAbsent(Assignment.resource(instance), () -> text(result))));
         return causes;
     }
@@ -103,7 +110,7 @@ final class ConnectivityTests {
     private String text(Result result) {
         TestChange change = result.change();
         return "%s is %s on %s: %s".formatted(change.attribute(), change.value(), change.node(),
-                CutText.of(facts).chain(change.test(), result.cut().getFirst(), outage));
+                result.cause().get());
     }
 
     private Stream<Result> all() {

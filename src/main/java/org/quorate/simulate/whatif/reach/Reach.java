@@ -17,13 +17,14 @@ import org.quorate.analysis.Flow.Purpose;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Remote;
 import org.quorate.analysis.Route;
+import org.quorate.analysis.faults.KnownFaults;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.schedule.Assignment;
 
 /// Keeps the routes that each resource needs on each node. They are built on first use. Safe for several threads.
 public final class Reach {
 
-    /// A primitive that has flows.
+    /// A primitive that has flows, or a known fault on some node.
     static final class User {
 
         private final Primitive primitive;
@@ -74,7 +75,8 @@ public final class Reach {
         facts.remotes().forEach(remote -> remotes.putIfAbsent(remote.resource().name(), remote));
         facts.nodes().all().stream().limit(1).forEach(node -> facts.topology().all(Primitive.class)
                 .map(each -> new User(each, Optional.ofNullable(remotes.get(each.name())), facts.flows().of(each, node)))
-                .filter(user -> !user.purposes.isEmpty()).forEach(user -> users.putIfAbsent(user.name(), user)));
+                .filter(user -> !user.purposes.isEmpty() || KnownFaults.of(facts).failsSomewhere(user.name()))
+                .forEach(user -> users.putIfAbsent(user.name(), user)));
     }
 
     public static Reach of(Facts facts) {

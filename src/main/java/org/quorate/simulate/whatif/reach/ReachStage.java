@@ -169,6 +169,9 @@ public final class ReachStage {
     private void checkPlanned(String instance, Placed placed, Node node) {
         boolean moves = !placed.before().contains(node.name());
         Reconnection.of(facts, instance).ifPresent(reconnection -> checkConnection(reconnection, placed, node));
+        if ((placed.starts() || moves) && faults.isFatal(Assignment.resource(instance), node.name())) {
+            stranded.add(Assignment.resource(instance));
+        }
         reach.user(instance).ifPresent(user -> check(user, node, placed.starts() || moves));
         if (moves && !placed.starts() && facts.resources().find(instance).orElse(null) instanceof Primitive migrating
                 && !refused.getOrDefault(instance, Set.of()).contains(node.name())) {
@@ -205,7 +208,7 @@ public final class ReachStage {
     }
 
     private void check(User user, Node node, boolean starts) {
-        if (user.has(Purpose.CONNECTIVITY_TEST)) {
+        if (user.has(Purpose.CONNECTIVITY_TEST) || faults.testFailure(user.name(), node.name()).isPresent()) {
             tests.run(user.primitive(), node, reach.routes(user, node, placement));
         }
         Obstacle obstacle = refused.getOrDefault(user.name(), Set.of()).contains(node.name()) ? null : obstacle(user, node).orElse(null);
@@ -267,7 +270,8 @@ public final class ReachStage {
     private void refuse(User user, Node node) {
         Set<String> nodes = new HashSet<>(refused.getOrDefault(user.name(), Set.of()));
         if (nodes.isEmpty()) {
-            eligible(user).filter(other -> obstacle(user, other).isPresent()).forEach(other -> nodes.add(other.name()));
+            eligible(user).filter(other -> obstacle(user, other).isPresent() && !faults.isFatal(user.name(), other.name()))
+                    .forEach(other -> nodes.add(other.name()));
             before.running().problem().instances(user.name()).stream().map(before.placement()::get).forEach(nodes::remove);
         }
         nodes.add(node.name());
