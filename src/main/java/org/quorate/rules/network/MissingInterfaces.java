@@ -55,8 +55,8 @@ final class MissingInterfaces {
         return switch (presence.reason()) {
             case NO_INTERFACE -> problem.withCase(INTERFACE)
                     .because(NodeInterfaces.of(facts).isFatal(resource, presence)
-                    ? "The start fails there with a fatal error. The resource then stays stopped on all nodes until a cleanup."
-                    : "The start fails there.");
+                            ? "The start fails there with a fatal error. The resource then stays stopped on all nodes until a cleanup."
+                            : "The start fails there.");
             case NO_SUBNET ->
                     problem.withCase(FLOATING).because("The agent finds no interface for the address, so the start fails there.");
             case OTHER_INTERFACE -> problem.withCase(OTHER_INTERFACE).as(Severity.WARNING)

@@ -23,12 +23,14 @@ import org.quorate.analysis.RemoteWatchdogs;
 import org.quorate.analysis.StorageUse;
 import org.quorate.model.Element;
 import org.quorate.model.Equipment;
+import org.quorate.model.Host;
 import org.quorate.model.Pdu;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.Primitive;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
+import org.quorate.simulate.whatif.ObjectGap.Subjects;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
@@ -42,24 +44,50 @@ public final class PredictionCaveats {
     private PredictionCaveats() {
     }
 
-    static Stream<Gap> in(Facts facts, Outcome outcome) {
-        Stream<Gap> ofAgents = outcome.fates().stream().flatMap(fate -> facts.resources().find(fate.resource()).stream()
-                .flatMap(
-                        resource -> resource instanceof Primitive primitive ? ofAgent(outcome, primitive, fate).stream() : Stream.empty()));
-        Stream<Gap> ofClients =
-                Stream.concat(PathCaveats.ofClients(facts, outcome.after()), PathCaveats.ofInterfaces(facts, moved(facts, outcome)));
-        Stream<Gap> ofOperators = outcome.after().former().stream().filter(each -> outcome.after().up().contains(each.node()))
-                .map(each -> new Gap(
-                        "whether an administrator has recovered the former primary of %s on %s".formatted(each.resource(), each.node()),
-                        "no; it stays stopped until " + each.until(),
-                        "The former primary of %s on %s needs manual recovery: assuming that it stays stopped until %s"
-                                .formatted(each.resource(), each.node(), each.until())));
-        return Stream.of(ofAgents, ReplicaCaveats.gaps(facts, outcome), ofOperators, ofClients, ofPower(facts.topology(), outcome).stream(),
-                PathCaveats.ofLinks(facts, outcome.after()), ofCycles(facts, outcome), ofTargets(facts, outcome), ofZones(facts, outcome),
-                RecoveryCaveats.in(facts, outcome), ofHypervisors(facts, outcome), ColdStartCaveats.gaps(outcome),
-                RemoteConsequences.gaps(facts, outcome), ofStorage(facts, outcome::isDown).stream(),
+    /// Returns each assumption of some outcomes once.
+    static Stream<Gap> in(Facts facts, List<Outcome> outcomes) {
+        return Stream.of(ObjectGap.merged(Stream.concat(ofMachines(facts), outcomes.stream().flatMap(each -> ofObjects(facts, each)))),
+                PathCaveats.ofInterfaces(facts, moved(facts, outcomes)),
+                outcomes.stream().flatMap(each -> ofCluster(facts, each)).distinct()).flatMap(gaps -> gaps);
+    }
+
+    private static Stream<ObjectGap> ofObjects(Facts facts, Outcome outcome) {
+        return Stream.of(machineNames(facts, outcome), ofAgents(facts, outcome), ReplicaCaveats.gaps(facts, outcome), ofOperators(outcome),
+                ofCycles(facts, outcome), ofTargets(facts, outcome), RecoveryCaveats.ofClouds(facts, outcome),
+                ofHypervisors(facts, outcome)).flatMap(gaps -> gaps);
+    }
+
+    private static Stream<Gap> ofCluster(Facts facts, Outcome outcome) {
+        return Stream.of(PathCaveats.ofClients(facts, outcome.after()), ofPower(facts.topology(), outcome).stream(),
+                PathCaveats.ofLinks(facts, outcome.after()), ofZones(facts, outcome), RecoveryCaveats.in(facts, outcome),
+                ColdStartCaveats.gaps(outcome), RemoteConsequences.gaps(facts, outcome), ofStorage(facts, outcome::isDown).stream(),
                 PathCaveats.ofQnetd(facts, outcome.partitions(), outcome.after()).stream(), RemoteResets.gap(facts, outcome).stream())
                 .flatMap(gaps -> gaps);
+    }
+
+    private static Stream<ObjectGap> ofMachines(Facts facts) {
+        boolean hasHosts = facts.topology().all(Host.class).findAny().isPresent();
+        return facts.nodes().clusterNodes().stream().filter(node -> hasHosts && node.machine().isEmpty())
+                .map(node -> new ObjectGap(List.of("machine"), node.name(), PredictionCaveats::unlinked));
+    }
+
+    private static Gap unlinked(Subjects nodes) {
+        return new Gap("the machine of " + nodes.all(), "none of the hosts of the design",
+                "%s %s not linked to a host: assuming that no host in the design runs %s".formatted(nodes.some(), nodes.form("is", "are"),
+                        nodes.form("it", "them")));
+    }
+
+    private static Stream<ObjectGap> ofOperators(Outcome outcome) {
+        return outcome.after().former().stream().filter(each -> outcome.after().up().contains(each.node()))
+                .map(each -> new ObjectGap(List.of("former primary", each.node(), each.until()), each.resource(),
+                        resources -> formerPrimary(resources, each.node(), each.until())));
+    }
+
+    private static Gap formerPrimary(Subjects resources, String node, String until) {
+        return new Gap("whether an administrator has recovered the former primary of %s on %s".formatted(resources.all(), node),
+                "no; it stays stopped until " + until,
+                "The former primary of %s on %s needs manual recovery: assuming that it stays stopped until %s".formatted(resources.some(),
+                        node, until));
     }
 
     /// Returns one assumption for all remote nodes that sbd fences in these outcomes.
@@ -94,14 +122,17 @@ public final class PredictionCaveats {
     }
 
     /// Pacemaker asks a device without a host list for its targets. The machine's name is a caveat of its own.
-    private static Stream<Gap> ofTargets(Facts facts, Outcome outcome) {
+    private static Stream<ObjectGap> ofTargets(Facts facts, Outcome outcome) {
         return outcome.fenced().stream().filter(FencingOutcome::possible)
                 .flatMap(each -> each.devices().stream().flatMap(name -> facts.fencing().device(name).stream())
                         .filter(device -> device.reach(each.node()) == FenceDevice.Reach.UNKNOWN && !device.asksForNameOf(each.node()))
-                        .map(device -> new Gap("whether %s can fence %s".formatted(device.name(), each.node()),
-                                "yes; if the device does not list the node, fencing fails",
-                                "The targets of %s are unknown: assuming that they include %s. Otherwise, fencing fails"
-                                        .formatted(device.name(), each.node()))));
+                        .map(device -> new ObjectGap(List.of("targets", device.name()), each.node(),
+                                nodes -> targets(device.name(), nodes))));
+    }
+
+    private static Gap targets(String device, Subjects nodes) {
+        return new Gap("whether %s can fence %s".formatted(device, nodes.all()), "yes; if the device does not list the node, fencing fails",
+                "The targets of %s are unknown: assuming that they include %s. Otherwise, fencing fails".formatted(device, nodes.some()));
     }
 
     /// A storage that is down may hold the data of resources that are linked to no storage, or serve resources that do not name it.
@@ -122,18 +153,22 @@ public final class PredictionCaveats {
     }
 
     /// A node that has failed may have failed with a hypervisor that the design does not name.
-    private static Stream<Gap> ofHypervisors(Facts facts, Outcome outcome) {
-        List<Gap> gaps = new ArrayList<>();
+    private static Stream<ObjectGap> ofHypervisors(Facts facts, Outcome outcome) {
+        List<ObjectGap> gaps = new ArrayList<>();
         for (FencingOutcome each : outcome.fenced()) {
             Optional<FenceDevice> manager = each.devices().stream().flatMap(name -> facts.fencing().device(name).stream())
                     .filter(device -> device.agent() == FenceAgent.HYPERVISOR && Platform.of(device.behaviour()).isEmpty()).findFirst();
             if (each.possible() && manager.isPresent() && outcome.isDown(Part.of(each.element())) && lacksHost(facts, each.node())) {
-                gaps.add(new Gap("whether the hypervisor of %s is up".formatted(each.node()), "yes; otherwise fencing fails",
-                        "The hypervisor of %s is unknown: assuming that it is up. Otherwise, %s fails"
-                                .formatted(each.node(), manager.get().name())));
+                String device = manager.get().name();
+                gaps.add(new ObjectGap(List.of("hypervisor", device), each.node(), nodes -> hypervisor(nodes, device)));
             }
         }
         return gaps.stream();
+    }
+
+    private static Gap hypervisor(Subjects nodes, String device) {
+        return new Gap("whether the hypervisor of %s is up".formatted(nodes.all()), "yes; otherwise fencing fails",
+                "The hypervisor of %s is unknown: assuming that it is up. Otherwise, %s fails".formatted(nodes.some(), device));
     }
 
     private static boolean lacksHost(Facts facts, String node) {
@@ -149,31 +184,38 @@ public final class PredictionCaveats {
     }
 
     /// Many controllers refuse to cycle a machine that is off.
-    private static Stream<Gap> ofCycles(Facts facts, Outcome outcome) {
+    private static Stream<ObjectGap> ofCycles(Facts facts, Outcome outcome) {
         return outcome.fenced().stream().filter(FencingOutcome::possible).flatMap(each -> each.devices().stream()
                 .flatMap(name -> facts.fencing().device(name).stream())
                 .filter(device -> device.primitive().parameter("method").filter("cycle"::equalsIgnoreCase).isPresent())
-                .map(device -> new Gap("whether %s (method=cycle) fences %s while that is off".formatted(device.name(), each.node()),
-                        "yes; many controllers refuse, and then nothing is recovered",
-                        ("%s uses method=cycle: assuming that it can fence %s while the host is powered off. "
-                                + "Many BMCs refuse this, which blocks recovery").formatted(device.name(), each.node()))));
+                .map(device -> new ObjectGap(List.of("cycle", device.name()), each.node(), nodes -> cycle(device.name(), nodes))));
     }
 
-    private static Optional<Gap> ofAgent(Outcome outcome, Primitive primitive, Fate fate) {
-        if (fate.turn() == Turn.RESTARTED && fate.role().before() && fate.role().after()
-                && outcome.after().replication().known(primitive.name()).isEmpty()) {
-            return Optional.of(new Gap("which instance of %s its agent prefers after the failure".formatted(primitive.name()),
-                    "the one that was promoted; many agents have another one take over",
-                    "The agent of %s chooses the instance to promote: assuming the same instance as before. Many agents choose another one"
-                            .formatted(primitive.name())));
-        }
-        return Optional.empty();
+    private static Gap cycle(String device, Subjects nodes) {
+        return new Gap("whether %s (method=cycle) fences %s while that is off".formatted(device, nodes.all()),
+                "yes; many controllers refuse, and then nothing is recovered",
+                ("%s uses method=cycle: assuming that it can fence %s while the host is powered off. "
+                        + "Many BMCs refuse this, which blocks recovery").formatted(device, nodes.some()));
+    }
+
+    private static Stream<ObjectGap> ofAgents(Facts facts, Outcome outcome) {
+        return outcome.fates().stream().filter(fate -> fate.turn() == Turn.RESTARTED && fate.role().before() && fate.role().after())
+                .map(Fate::resource).filter(name -> facts.resources().find(name).orElse(null) instanceof Primitive)
+                .filter(name -> outcome.after().replication().known(name).isEmpty())
+                .map(name -> new ObjectGap(List.of("preferred instance"), name, PredictionCaveats::preferredInstance));
+    }
+
+    private static Gap preferredInstance(Subjects resources) {
+        return new Gap("which instance of %s its agent prefers after the failure".formatted(resources.all()),
+                "the one that was promoted; many agents have another one take over",
+                "The agent of %s chooses the instance to promote: assuming the same instance as before. Many agents choose another one"
+                        .formatted(resources.some()));
     }
 
     /// Returns the primitives that move to each node.
-    private static Map<Node, Set<Primitive>> moved(Facts facts, Outcome outcome) {
+    private static Map<Node, Set<Primitive>> moved(Facts facts, List<Outcome> outcomes) {
         Map<Node, Set<Primitive>> moved = new LinkedHashMap<>();
-        for (Fate fate : outcome.fates(Turn.MOVED).toList()) {
+        for (Fate fate : outcomes.stream().flatMap(outcome -> outcome.fates(Turn.MOVED)).toList()) {
             Optional<Node> node = fate.to().flatMap(facts.nodes()::find);
             if (node.isPresent() && facts.resources().find(fate.resource()).orElse(null) instanceof Primitive primitive) {
                 moved.computeIfAbsent(node.get(), _ -> new LinkedHashSet<>()).add(primitive);
@@ -183,13 +225,19 @@ public final class PredictionCaveats {
     }
 
     /// A CIB does not say what the virtual machines of its nodes are called.
-    static Stream<Gap> machineNames(Facts facts, Outcome outcome) {
+    private static Stream<ObjectGap> machineNames(Facts facts, Outcome outcome) {
         return outcome.fenced().stream().filter(FencingOutcome::possible)
                 .filter(each -> facts.topology().all(VirtualMachine.class).noneMatch(machine -> machine.name().equals(each.node())))
                 .flatMap(each -> each.devices().stream().flatMap(name -> facts.fencing().device(name).stream())
                         .filter(device -> device.asksForNameOf(each.node()))
-                        .map(device -> new Gap("the name of %s's virtual machine for %s".formatted(each.node(), device.name()), each.node(),
-                                "The VM name of %1$s is unknown: assuming that %2$s finds it as %1$s".formatted(each.node(),
-                                        device.name()))));
+                        .map(device -> new ObjectGap(List.of("VM name", device.name()), each.node(),
+                                nodes -> machineName(nodes, device.name()))));
+    }
+
+    private static Gap machineName(Subjects nodes, String device) {
+        return new Gap("the name of %s's virtual machine for %s".formatted(nodes.all(), device), nodes.all(),
+                nodes.form("The VM name of %1$s is unknown: assuming that %2$s finds it as %1$s",
+                        "The VM names of %1$s are unknown: assuming that %2$s finds them by their node names")
+                        .formatted(nodes.some(), device));
     }
 }

@@ -26,9 +26,11 @@ public final class RecoveryCaveats {
     }
 
     static Stream<Gap> in(Facts facts, Outcome outcome) {
-        List<Primitive> recovered = recovered(facts, outcome);
-        return Stream.of(ofDatabases(outcome), ofMigration(facts, outcome).stream(),
-                recovered.stream().flatMap(each -> ofCloud(facts, outcome, each).stream())).flatMap(gaps -> gaps);
+        return Stream.concat(ofDatabases(outcome), ofMigration(facts, outcome).stream());
+    }
+
+    static Stream<ObjectGap> ofClouds(Facts facts, Outcome outcome) {
+        return recovered(facts, outcome).stream().flatMap(each -> ofCloud(facts, outcome, each).stream());
     }
 
     private static List<Primitive> recovered(Facts facts, Outcome outcome) {
@@ -64,12 +66,16 @@ public final class RecoveryCaveats {
     }
 
     /// An agent that moves an address or a disk calls the same API as the fence devices.
-    private static Optional<Gap> ofCloud(Facts facts, Outcome outcome, Primitive service) {
+    private static Optional<ObjectGap> ofCloud(Facts facts, Outcome outcome, Primitive service) {
         AgentBehaviour agent = facts.agent(service);
         return Platform.of(agent)
                 .filter(cloud -> outcome.isDown(cloud.api()) && !agent.is(AgentTrait.HEALTH_PROBE) && !agent.is(AgentTrait.WATCHER))
-                .map(cloud -> new Gap("whether %s starts without the cloud API".formatted(service.name()), "yes",
-                        "%s also uses the %s API: assuming that only fencing is affected. Otherwise, its start fails"
-                                .formatted(service.name(), cloud.title())));
+                .map(cloud -> new ObjectGap(List.of(cloud), service.name(), names -> withoutApi(names, cloud)));
+    }
+
+    private static Gap withoutApi(ObjectGap.Subjects names, Platform cloud) {
+        return new Gap("whether %s %s without the cloud API".formatted(names.all(), names.form("starts", "start")), "yes",
+                "%s also %s the %s API: assuming that only fencing is affected. Otherwise, %s".formatted(names.some(),
+                        names.form("uses", "use"), cloud.title(), names.form("its start fails", "their starts fail")));
     }
 }

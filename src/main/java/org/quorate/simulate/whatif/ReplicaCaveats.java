@@ -94,7 +94,7 @@ public final class ReplicaCaveats {
     }
 
     /// Covers only the resources whose roles or replication the outcome affects.
-    static Stream<Gap> gaps(Facts facts, Outcome outcome) {
+    static Stream<ObjectGap> gaps(Facts facts, Outcome outcome) {
         Replication replication = outcome.after().replication();
         return Stream.of(outcome.fates().stream().filter(Fate::isPromotedAnew).map(Fate::resource),
                 replication.links().stream().filter(Replication.Link::isCut).map(Replication.Link::resource),
@@ -104,34 +104,38 @@ public final class ReplicaCaveats {
                 .flatMap(name -> replication.known(name).map(each -> assumptions(each.set())).orElseGet(() -> unknownRules(facts, name)));
     }
 
-    private static Stream<Gap> unknownRules(Facts facts, String name) {
+    private static Stream<ObjectGap> unknownRules(Facts facts, String name) {
         boolean hasData = facts.resources().find(name).orElse(null) instanceof Primitive primitive
                 && !facts.agent(primitive).is(AgentTrait.SELF_CONTAINED);
-        return Stream.of(new Gap("the promotion rules of " + name, "any running replica can be promoted",
+        return Stream.of(new ObjectGap(List.of("promotion rules"), name, names -> new Gap("the promotion rules of " + names.all(),
+                "any running replica can be promoted",
                 "The promotion rules of %s are unknown: assuming that any running replica can be promoted. Data loss is not predicted"
-                        .formatted(name))).filter(_ -> hasData);
+                        .formatted(names.some())))).filter(_ -> hasData);
     }
 
-    private static Stream<Gap> assumptions(ReplicaSet set) {
+    private static Stream<ObjectGap> assumptions(ReplicaSet set) {
         String name = set.resource().name();
-        List<Gap> gaps = new ArrayList<>();
+        List<ObjectGap> gaps = new ArrayList<>();
         List<String> open = set.nodes().stream()
                 .filter(node -> set.specifiedMode(node).isEmpty() && !set.isWorker(node) && !set.primary().equals(Optional.of(node)))
                 .toList();
         if (!open.isEmpty()) {
             String mode = set.mode(open.getFirst()).name().toLowerCase(Locale.ROOT);
-            gaps.add(new Gap("the replication mode of " + name, mode,
-                    "The replication mode of %s on %s is not specified: assuming %s".formatted(name, Names.listed(open, Prose.MOST),
-                            mode)));
+            gaps.add(new ObjectGap(List.of("mode", mode, open), name, names -> new Gap("the replication mode of " + names.all(), mode,
+                    "The replication mode of %s on %s is not specified: assuming %s".formatted(names.some(), Names.listed(open, Prose.MOST),
+                            mode))));
         }
-        set.agent().value(Verb.REPLICATION, "assumes").ifPresent(text -> gaps.add(new Gap("the replication setup of " + name, text,
-                "The replication setup of %s is unknown: assuming that %s".formatted(name, text))));
+        String setup = set.agent().value(Verb.REPLICATION, "assumes").orElse("");
+        if (!setup.isEmpty()) {
+            gaps.add(new ObjectGap(List.of("setup", setup), name, names -> new Gap("the replication setup of " + names.all(), setup,
+                    "The replication setup of %s is unknown: assuming that %s".formatted(names.some(), setup))));
+        }
         if (set.nodes().stream().anyMatch(set::isWorker)) {
-            gaps.add(new Gap("the standby hosts of " + name, "none",
-                    "The standby hosts of %s are unknown: assuming that a site needs all of its nodes".formatted(name)));
+            gaps.add(new ObjectGap(List.of("standby hosts"), name, names -> new Gap("the standby hosts of " + names.all(), "none",
+                    "The standby hosts of %s are unknown: assuming that a site needs all of its nodes".formatted(names.some()))));
         } else if (set.score("worker").isPresent() && set.count(_ -> true) > 2) {
-            gaps.add(new Gap("the sites of " + name, "one for each node",
-                    "No nodes of %s are known to share a site: assuming that each node holds a whole replica".formatted(name)));
+            gaps.add(new ObjectGap(List.of("sites"), name, names -> new Gap("the sites of " + names.all(), "one for each node",
+                    "No nodes of %s are known to share a site: assuming that each node holds a whole replica".formatted(names.some()))));
         }
         return gaps.stream();
     }

@@ -21,7 +21,6 @@ import org.quorate.analysis.Resources;
 import org.quorate.analysis.SlowOperations;
 import org.quorate.analysis.WatchdogWait;
 import org.quorate.analysis.faults.KnownFaults;
-import org.quorate.model.Host;
 import org.quorate.model.Names;
 import org.quorate.model.Primitive;
 import org.quorate.simulate.StartState;
@@ -297,21 +296,17 @@ public final class WhatIf implements Baseline {
 
     /// What nobody says and some outcomes were predicted with all the same.
     public List<Gap> gaps(List<Outcome> outcomes) {
-        boolean hasHosts = facts.topology().all(Host.class).findAny().isPresent();
-        Stream<Gap> machines = facts.nodes().clusterNodes().stream().filter(node -> hasHosts && node.machine().isEmpty())
-                .map(node -> new Gap("the machine of " + node.name(), "none of the hosts of the design",
-                        "%s is not linked to a host: assuming that no host in the design runs it".formatted(node.name())));
         List<List<FencingOutcome>> fenced = outcomes.stream().map(Outcome::fenced).toList();
         var beforeWatchdog = fenced.stream().flatMap(List::stream)
                 .filter(each -> each.level().isPresent() && WatchdogWait.isWatchdog(each.devices()))
                 .map(each -> Map.entry(each.node(), each.attempts()));
         Set<String> moved = outcomes.stream().flatMap(outcome -> Stream.concat(outcome.fates(Turn.MOVED), outcome.fates(Turn.MIGRATED)))
                 .map(Fate::resource).collect(Collectors.toSet());
-        return Stream.of(startGaps.stream(), facts.gaps().stream(), order.gap(fenced).stream(), new WatchdogWait(facts).gap(beforeWatchdog).stream(), machines,
+        return Stream.of(startGaps.stream(), facts.gaps().stream(), order.gap(fenced).stream(), new WatchdogWait(facts).gap(beforeWatchdog).stream(),
                 PredictionCaveats.ofRemoteSbd(facts, outcomes).stream(),
                 PathCaveats.ofCabling(facts, outcomes.stream().map(Outcome::after).toList()).stream(), PathCaveats.ofDisks(facts, moved).stream(),
                 versions.of(outcomes.stream().filter(outcome -> outcome.engine().equals(Assignment.BUILT_IN)).map(Outcome::decision).toList()),
-                outcomes.stream().flatMap(outcome -> Stream.concat(PredictionCaveats.machineNames(facts, outcome), PredictionCaveats.in(facts, outcome))).distinct())
+                PredictionCaveats.in(facts, outcomes))
                 .flatMap(gaps -> gaps).toList();
     }
 

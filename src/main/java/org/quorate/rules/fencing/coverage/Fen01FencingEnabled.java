@@ -1,8 +1,10 @@
 package org.quorate.rules.fencing.coverage;
 
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
 import org.quorate.finding.Trait;
 import org.quorate.model.ClusterPart;
 import org.quorate.rules.Coverage;
@@ -10,6 +12,8 @@ import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
+import org.quorate.text.Count;
+import org.quorate.text.Names;
 
 final class Fen01FencingEnabled implements Rule {
 
@@ -50,7 +54,16 @@ final class Fen01FencingEnabled implements Rule {
             return Stream.of(problem);
         }
         boolean ready = facts.nodes().clusterNodes().stream().anyMatch(facts.fencing()::isCovered);
-        return Stream.of(ready ? problem.fix(Remedy.setProperty(property, "true"))
-                : problem.because("No node has a fence device yet. Configure one first, or no resource starts once fencing is enabled."));
+        if (ready) {
+            return Stream.of(problem.fix(Remedy.setProperty(property, "true")));
+        }
+        List<String> uncovered = facts.nodes().clusterNodes().stream().map(Node::name).toList();
+        if (!facts.fencing().hasMeans() || uncovered.isEmpty()) {
+            return Stream.of(facts.fencing().hasMeans() ? problem
+                    : problem.because("No node has a fence device yet. Configure one first, or no resource starts once fencing is enabled."));
+        }
+        return Stream.of(problem.because("%s %s no fence device yet. Configure one first, or a failure of %s blocks recovery."
+                .formatted(Names.listed(uncovered, 4), Count.form(uncovered.size(), "has", "have"),
+                        Count.form(uncovered.size(), "that node", "one of these nodes"))));
     }
 }

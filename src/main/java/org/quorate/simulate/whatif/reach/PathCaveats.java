@@ -1,11 +1,11 @@
 package org.quorate.simulate.whatif.reach;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -142,26 +142,30 @@ public final class PathCaveats {
                 .anyMatch(purpose -> purpose != Network.Purpose.CLUSTER && purpose != Network.Purpose.MANAGEMENT);
     }
 
-    /// Returns one assumption for each interface or port that is not known on a node to which resources move.
+    /// Returns one assumption for each interface or port that is not known on the nodes to which resources move.
     ///
     /// @param moved by node, the primitives
     public static Stream<Gap> ofInterfaces(Facts facts, Map<Node, Set<Primitive>> moved) {
-        Map<List<String>, List<String>> users = new LinkedHashMap<>();
+        Map<String, Set<String>> nodes = new LinkedHashMap<>();
+        Map<String, Set<String>> users = new HashMap<>();
         for (Map.Entry<Node, Set<Primitive>> each : moved.entrySet()) {
             for (Primitive resource : each.getValue()) {
                 Presence presence = NodeInterfaces.of(facts).on(resource, each.getKey());
                 if (presence.answer() == Presence.Answer.UNKNOWN && !presence.need().isEmpty()) {
-                    users.computeIfAbsent(List.of(each.getKey().name(), presence.need()), _ -> new ArrayList<>()).add(resource.name());
+                    nodes.computeIfAbsent(presence.need(), _ -> new LinkedHashSet<>()).add(each.getKey().name());
+                    users.computeIfAbsent(presence.need(), _ -> new LinkedHashSet<>()).add(resource.name());
                 }
             }
         }
-        return users.entrySet().stream().map(each -> assumedInterface(each.getKey().getFirst(), each.getKey().getLast(), each.getValue()));
+        return nodes.entrySet().stream().map(each -> assumedInterface(List.copyOf(each.getValue()), each.getKey(),
+                List.copyOf(users.getOrDefault(each.getKey(), Set.of()))));
     }
 
-    private static Gap assumedInterface(String node, String need, List<String> users) {
-        return new Gap("whether %s has the %s of %s".formatted(node, need, Names.listed(users)), "yes",
-                "%s lists no %s: assuming that it has one. Otherwise, %s %s there".formatted(node, need, Names.listed(users, NAMED),
-                        Count.form(users.size(), "fails", "fail")));
+    private static Gap assumedInterface(List<String> nodes, String need, List<String> users) {
+        String has = Count.form(nodes.size(), "has", "have");
+        return new Gap("whether %s %s the %s of %s".formatted(Names.listed(nodes), has, need, Names.listed(users)), "yes",
+                "The design shows no %s for %s: assuming that it exists. Otherwise, %s %s there".formatted(need, Names.listed(nodes, NAMED),
+                        Names.listed(users, NAMED), Count.form(users.size(), "fails", "fail")));
     }
 
     /// Returns an assumption for each member that has lost a port, and lists none on the network of a Corosync link.
