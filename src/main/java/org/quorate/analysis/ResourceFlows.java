@@ -1,11 +1,15 @@
 package org.quorate.analysis;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.quorate.agents.AgentTrait;
 import org.quorate.agents.Asset;
 import org.quorate.agents.Traffic;
 import org.quorate.agents.Verb;
@@ -14,7 +18,9 @@ import org.quorate.model.ElementId;
 import org.quorate.model.Network;
 import org.quorate.model.Port;
 import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
 import org.quorate.model.SharedStorage;
+import org.quorate.model.Switch;
 import org.quorate.model.VirtualMachine;
 
 /// Derives the flows of resources and VMs from their volumes and the agent catalogue.
@@ -27,6 +33,7 @@ final class ResourceFlows {
     private final Endpoints endpoints;
     private final List<SharedVolume> volumes;
     private final Lazy<ServicePorts> servicePorts;
+    private final Lazy<Set<Node>> guestsBehindAddresses = new Lazy<>(this::findGuestsBehindAddresses);
     private final Map<String, Optional<ElementId>> interfaces = new ConcurrentHashMap<>();
 
     ResourceFlows(Facts facts) {
@@ -50,6 +57,7 @@ final class ResourceFlows {
         facts.agent(resource).owned(Asset.ADDRESS).forEach(address -> flows.add(clients(resource, node, address)));
         facts.topology().find(resource.machine(), VirtualMachine.class).filter(vm -> facts.nodes().on(vm.id()).isEmpty())
                 .ifPresent(vm -> flows.addAll(clients(resource, vm, node)));
+        resource.guestNode().flatMap(facts.nodes()::find).ifPresent(guest -> flows.addAll(clientsOfGuest(resource, guest, node)));
         return flows;
     }
 
@@ -130,6 +138,47 @@ final class ResourceFlows {
             flows.add(new Flow(Purpose.CLIENTS, resource.name(), anywhere.on(network), List.of(destination), List.of()));
         }
         return flows;
+    }
+
+    /// Clients reach a guest node like any other VM. Without ports, it is on the network of its address, or else at any port of its host.
+    private List<Flow> clientsOfGuest(Primitive resource, Node guest, Endpoint host) {
+        Optional<VirtualMachine> vm = facts.topology().find(guest.machine(), VirtualMachine.class).filter(each -> !each.ports().isEmpty());
+        Endpoint own = endpoints.at(endpoints.of(guest), Remote.writtenAddressOf(resource).orElse(guest.name()));
+        boolean mayBeCut = !own.attachments().isEmpty() || facts.topology().all(Switch.class).findAny().isPresent();
+        if (!mayBeCut || guestsBehindAddresses.get().contains(guest)) {
+            return List.of();
+        }
+        if (vm.isPresent()) {
+            return clients(resource, vm.get(), host);
+        }
+        Endpoint anywhere = Endpoint.unknown("clients");
+        Endpoint source = own.attachments().isEmpty() ? anywhere : anywhere.on(own.attachments().getFirst().network());
+        return List.of(new Flow(Purpose.CLIENTS, resource.name(), source, List.of(own.hostedOn(host)), List.of()));
+    }
+
+    /// Returns the guest nodes in which every service has a floating IP address, so that clients do not use the guest's own.
+    private Set<Node> findGuestsBehindAddresses() {
+        List<Resource> holders = facts.resources().topLevel()
+                .filter(each -> facts.resources().primitives(each).anyMatch(member -> facts.agent(member).claims(Asset.ADDRESS))).toList();
+        Set<Node> guests = new HashSet<>();
+        holders.forEach(holder -> guests.addAll(facts.colocations().places(holder, facts.locations())));
+        guests.removeIf(node -> node.kind() != Node.Kind.GUEST);
+        for (Resource service : guests.isEmpty() ? List.<Resource>of() : facts.resources().topLevel().toList()) {
+            if (facts.resources().primitives(service).anyMatch(this::servesClients) && !holders.contains(service)
+                    && holders.stream().noneMatch(holder -> runTogether(service, holder))) {
+                facts.colocations().places(service, facts.locations()).forEach(guests::remove);
+            }
+        }
+        return guests;
+    }
+
+    private boolean servesClients(Primitive resource) {
+        return !resource.isFenceDevice() && !resource.isRemoteConnection() && Stream.of(AgentTrait.STORAGE, AgentTrait.CLUSTER_STORAGE,
+                AgentTrait.CONNECTIVITY, AgentTrait.WATCHER, AgentTrait.MACHINE).noneMatch(facts.agent(resource)::is);
+    }
+
+    private boolean runTogether(Resource one, Resource other) {
+        return facts.colocations().follows(one, other) || facts.colocations().follows(other, one);
     }
 
     private boolean isForService(ElementId network) {

@@ -152,7 +152,7 @@ public final class Availability {
 
     private Optional<Unavailable> inherited(String instance, String node, ResourceNeeds needs) {
         String primitive = Assignment.resource(instance);
-        return problem.container(node).map(found::get)
+        return problem.container(node).map(found::get).filter(cause -> cause.kind() != Kind.UNREACHABLE || needs.usesNodeAddress(primitive))
                 .or(() -> needs.needed(primitive).stream().flatMap(needed -> ofAll(nearest(needed, node)).stream()).findFirst())
                 .or(() -> ofAll(needs.addresses(primitive).stream().flatMap(address -> on(address, node).stream()).toList())
                         .filter(cause -> cause.kind() == Kind.UNREACHABLE))

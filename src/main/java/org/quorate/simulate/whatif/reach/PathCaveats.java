@@ -108,6 +108,9 @@ public final class PathCaveats {
     /// Without the network of the destination, a path uses no port of its node, even if the design lists some.
     private static PathAssumption subjectOf(Route route, PathAssumption assumption) {
         Flow flow = route.flow();
+        if (assumption.kind() == Kind.NO_PORT && flow.purpose() == Purpose.CLIENTS && assumption.subject().equals(flow.source().name())) {
+            return new PathAssumption(Kind.NO_PORT, flow.subject());
+        }
         return assumption.kind() != Kind.NO_PORT || route.paths().stream().anyMatch(path -> path.to().network().isPresent()) ? assumption
                 : new PathAssumption(Kind.NO_PORT,
                         flow.purpose() == Purpose.CLIENTS ? flow.subject() : flow.destinations().getFirst().name());

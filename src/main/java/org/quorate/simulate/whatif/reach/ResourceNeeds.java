@@ -53,6 +53,11 @@ final class ResourceNeeds {
         return addresses.getOrDefault(primitive, Set.of());
     }
 
+    /// Whether a primitive serves clients, and has no floating IP address for them.
+    boolean usesNodeAddress(String primitive) {
+        return addresses(primitive).isEmpty() && primitives(primitive).anyMatch(this::servesClients);
+    }
+
     private static boolean startsFirst(OrderConstraint order) {
         return Set.of("start", "promote").containsAll(List.of(order.firstAction().orElse("start"), order.waitingAction()));
     }
