@@ -10,6 +10,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.headroom.Headroom;
+import org.quorate.simulate.lasting.LastingFaults;
 import org.quorate.simulate.sweep.NodeFencing;
 import org.quorate.simulate.sweep.NodeReturn;
 import org.quorate.simulate.sweep.Pinged;
@@ -33,11 +34,13 @@ public final class SweepReport {
     private final FencingReport fencing;
     private final List<Pinged> pinged;
     private final Optional<HeadroomReport> headroom;
+    private final LastingFaultsReport lasting;
 
     /// @param returns empty if they were not tried
     public SweepReport(Facts facts, WhatIf whatIf, Caveats caveats, List<NodeReturn> returns, Optional<Headroom> headroom) {
         this.headroom = headroom.map(HeadroomReport::new);
         this.returns = returns;
+        lasting = new LastingFaultsReport(whatIf.refusal().isEmpty() ? LastingFaults.of(whatIf) : LastingFaults.NONE);
         pinged = Pinged.of(whatIf);
         this.whatIf = whatIf;
         this.caveats = caveats;
@@ -56,7 +59,7 @@ public final class SweepReport {
                 out.line(Style.DIM, "The results above are for a fresh start. Those below begin with the imported status.");
             }
         }
-        new SweepText(facts, whatIf, result, goals, out).print(caveats, sizing, pinged, returns, headroom);
+        new SweepText(facts, whatIf, result, goals, out).print(caveats, sizing, pinged, returns, headroom, lasting);
     }
 
     /// @param restarts has the columns for returns and cold starts, if they were requested
@@ -94,6 +97,7 @@ public final class SweepReport {
                 json.writeEndObject();
             }
             json.writeEndArray();
+            lasting.json(json);
             json.writeArrayFieldStart("pinged");
             for (Pinged each : pinged) {
                 json.writeStartObject();

@@ -58,7 +58,8 @@ final class SweepText {
     }
 
     /// @param returns empty if they were not simulated
-    void print(Caveats caveats, SizingReport sizing, List<Pinged> pinged, List<NodeReturn> returns, Optional<HeadroomReport> headroom) {
+    void print(Caveats caveats, SizingReport sizing, List<Pinged> pinged, List<NodeReturn> returns, Optional<HeadroomReport> headroom,
+            LastingFaultsReport lasting) {
         if (caveats.printRefusal(out)) {
             return;
         }
@@ -93,6 +94,8 @@ final class SweepText {
         TextTable table = new TextTable("RETURNING NODE", "INTERRUPTED RESOURCES");
         interrupting.forEach(each -> table.row(each.node(), some(each.interrupted())));
         table.print(out);
+        out.paragraph();
+        lasting.text(out);
         out.paragraph();
         out.field("Quorum:   ", quorum.summary());
         field("Fencing:  ", fencing.summary(out.isVerbose(), Fenceability.of(facts).exception()));

@@ -13,7 +13,7 @@ public final class TextOutput {
     private static final int LEAST_WIDTH = 24;
 
     private final PrintStream out;
-    private final Display display;
+    private Display display;
     private boolean hasText;
     private boolean needsBlankLine;
 
@@ -24,6 +24,14 @@ public final class TextOutput {
 
     int width() {
         return display.width();
+    }
+
+    /// Prints some text in fewer columns.
+    void within(int width, Runnable printing) {
+        Display usual = display;
+        display = new Display(Math.min(width, usual.width()), usual.hasColour(), usual.isVerbose());
+        printing.run();
+        display = usual;
     }
 
     public boolean isVerbose() {

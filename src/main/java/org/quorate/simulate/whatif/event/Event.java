@@ -55,6 +55,8 @@ public sealed interface Event {
     }
 
     /// A resource cannot be stopped where it runs.
+    ///
+    /// @param resource for a clone, either one instance, or a name that stands for its first
     record StopFails(String resource) implements Event {
     }
 

@@ -168,6 +168,7 @@ public final class FailedOperations {
 
     /// the one instance whose stop fails
     private static List<String> running(Map<String, String> placement, ClusterState running, String resource) {
-        return running.problem().instancesWithin(resource).stream().filter(placement::containsKey).limit(1).toList();
+        return placement.containsKey(resource) ? List.of(resource)
+                : running.problem().instancesWithin(resource).stream().filter(placement::containsKey).limit(1).toList();
     }
 }

@@ -35,6 +35,8 @@ public final class OutageStage {
         Map<String, String> unstoppable = new LinkedHashMap<>(changed.owed());
         unstoppable.putAll(FailedOperations.fenced(facts, before, events, crashed));
         crashed.addAll(upkeep.machinesOf(unstoppable.keySet()));
+        // The replica of a bundle is fenced by a restart of its container.
+        unstoppable.keySet().forEach(node -> before.running().problem().container(node).ifPresent(crashed::add));
         Set<String> left = happenings.left(before, outage, events);
         return new Failures(changed, outage, left, crashed, FailedOperations.stopped(before, events), unstoppable);
     }
