@@ -116,6 +116,11 @@ public record FenceDevice(Primitive primitive, FenceAgent agent, Set<String> tar
         return reach(named);
     }
 
+    /// Whether only the running device can tell if it fences a node. sbd gives each cluster node a slot on its disks, which fence_sbd lists.
+    public boolean isUnknownFor(Node node) {
+        return reach(node.name()) == Reach.UNKNOWN && !(agent == FenceAgent.SBD && node.isClusterNode());
+    }
+
     /// @param named whether the host list or host map has the node
     Reach reach(boolean named) {
         if (agent == FenceAgent.WATCHDOG && !listed) {

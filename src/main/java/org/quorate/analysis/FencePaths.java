@@ -184,7 +184,8 @@ public final class FencePaths {
             case NO -> Verdict.of(Cause.NOT_A_TARGET, device.name() + " does not target " + node.name());
             case TAKEN_FOR -> isBehind(device, node) ? Verdict.WORKS
                     : Verdict.of(Cause.OTHER_MACHINE, device.name() + " always powers off the same host, whichever node must be fenced");
-            case UNKNOWN -> Verdict.of(Cause.TARGETS_UNKNOWN, "the targets of " + device.name());
+            case UNKNOWN ->
+                    device.isUnknownFor(node) ? Verdict.of(Cause.TARGETS_UNKNOWN, "the targets of " + device.name()) : Verdict.WORKS;
         };
     }
 

@@ -66,7 +66,10 @@ record GoalChanges(GoalMatrix before, GoalMatrix after, BiFunction<String, Sever
         Map<String, List<Change>> byService = cells(before, after).stream()
                 .collect(Collectors.groupingBy(change -> change.now.service().name(), LinkedHashMap::new, Collectors.toList()));
         List<Consequence> all = new ArrayList<>();
-        for (List<Change> changes : byService.values()) {
+        // A list shows the first of similar consequences, so that is the worst.
+        Comparator<List<Change>> byWorst = Comparator.comparing(own -> own.stream().filter(each -> each.direction() != 0).map(Change::now)
+                .max(GoalCell.BY_RESULT).orElse(null), Comparator.nullsFirst(GoalCell.BY_RESULT));
+        for (List<Change> changes : byService.values().stream().sorted(byWorst.reversed()).toList()) {
             ofVerdicts(changes.stream().filter(each -> each.direction() < 0).toList(), true).ifPresent(all::add);
             ofVerdicts(changes.stream().filter(each -> each.direction() > 0).toList(), false).ifPresent(all::add);
         }
@@ -75,8 +78,9 @@ record GoalChanges(GoalMatrix before, GoalMatrix after, BiFunction<String, Sever
     }
 
     private Optional<Consequence> ofVerdicts(List<Change> changes, boolean isWorse) {
-        Comparator<Change> worstFirst = Comparator.comparing(Change::severity)
-                .thenComparingLong(each -> -Change.downtime(isWorse ? each.now : each.old.orElseThrow()));
+        Comparator<Change> worstFirst = Comparator.comparing(Change::severity).thenComparing(Change::now, GoalCell.BY_RESULT.reversed());
+        Optional<GoalCell> worstBefore =
+                changes.stream().flatMap(each -> each.old.stream()).filter(cell -> cell.verdict().isPresent()).max(GoalCell.BY_RESULT);
         return changes.stream().min(worstFirst).filter(shown -> severities.apply(GoalMiss.RULE, shown.severity()).isPresent())
                 .map(shown -> {
                     GoalService service = shown.now.service();
@@ -86,7 +90,7 @@ record GoalChanges(GoalMatrix before, GoalMatrix after, BiFunction<String, Sever
                     return new Consequence(KEY + isWorse + " " + shown.now.verdict() + service.name(),
                             "Goal of %s (%s)".formatted(service.name(), kinds),
                             severity,
-                            shown.old.filter(cell -> cell.verdict().isPresent()).map(GoalChanges::text).orElse("no goal"), text(shown.now),
+                            worstBefore.map(GoalChanges::text).orElse("no goal"), text(shown.now),
                             List.of(service.resource().id()), false, Optional.empty(), KEY + severity + shown.now.verdict() + kinds);
                 });
     }
@@ -101,7 +105,8 @@ record GoalChanges(GoalMatrix before, GoalMatrix after, BiFunction<String, Sever
     }
 
     static String condition(GoalTrial trial) {
-        return " if " + trial.failure().phrase() + trial.condition();
+        return trial.failure().events().isEmpty() && trial.preparation().isEmpty() ? " even without a failure"
+                : " if " + trial.failure().phrase() + trial.condition();
     }
 
     private Optional<Consequence> ofScenario(ScenarioVerdict now) {

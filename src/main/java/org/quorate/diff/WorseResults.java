@@ -176,7 +176,7 @@ final class WorseResults {
 
     private static String text(Aspect aspect, GoalCell cell, GoalTrial trial) {
         ServiceEffect effect = trial.effect();
-        String condition = trial.failure().events().isEmpty() ? " even without a failure" : GoalChanges.condition(trial);
+        String condition = GoalChanges.condition(trial);
         if (aspect == Aspect.DATA) {
             return "Committed data may now be lost%s.".formatted(condition);
         }

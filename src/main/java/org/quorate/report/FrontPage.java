@@ -37,6 +37,7 @@ final class FrontPage {
 
     private static final String OTHER = "Other findings";
     private static final int MOST_ASSUMPTIONS = 3;
+    private static final int MOST_RULES = 4;
 
     private final Review review;
     private final int decisions;
@@ -114,7 +115,7 @@ final class FrontPage {
                 StartState.of(review.facts()).replaced().isEmpty() ? "" : "the cluster status is reviewed",
                 review.uncompared().isEmpty() ? "" : "all cluster files are compared",
                 review.facts().origins().corosync() ? "" : "corosync.conf is reviewed",
-                corrections.isEmpty() ? "" : Count.of(corrections.size(), "warning is", "warnings are") + " resolved",
+                corrections.isEmpty() ? "" : openWarnings(),
                 decisions == 0 ? "" : Count.of(decisions, "risk is", "risks are") + " decided").filter(text -> !text.isEmpty()).toList();
         GoalMatrix goals = review.goals();
         if (review.hasOpenGoals()) {
@@ -125,6 +126,18 @@ final class FrontPage {
         boolean hasAcceptedRisk = goals.verdict().filter(GoalVerdict.ACCEPTED::equals).isPresent();
         return withPromises(open.isEmpty() && !hasAcceptedRisk ? Sign.OK : Sign.ONLY,
                 "Ready for acceptance tests" + (open.isEmpty() ? "" : ", once " + Names.listed(open)), goals.headline() + ". " + found);
+    }
+
+    private String openWarnings() {
+        List<Finding> warnings = warnings();
+        return "%s (%s) %s resolved".formatted(Count.of(warnings.size(), "warning"),
+                Names.listed(warnings.stream().map(Finding::rule).distinct().toList(), MOST_RULES),
+                Count.form(warnings.size(), "is", "are"));
+    }
+
+    /// Counts like `check`, although the table of fixes merges the findings that have one cause.
+    private List<Finding> warnings() {
+        return review.result().findings().stream().filter(finding -> finding.severity() == Severity.WARNING).toList();
     }
 
     private Html withPromises(Sign sign, String headline, String summary) {
@@ -185,7 +198,7 @@ final class FrontPage {
         long silent = review.result().unjudged().stream().map(CheckResult.Unjudged::rule).distinct().count();
         long notes = review.notes().size();
         sentences.add((review.hasOpenGoals() ? "Apart from its goals, the design has " : "The design has ")
-                + (corrections.isEmpty() ? "no errors or warnings" : Count.of(corrections.size(), "warning"))
+                + (corrections.isEmpty() ? "no errors or warnings" : Count.of(warnings().size(), "warning"))
                 + (accepted == 0 ? "" : "; " + Count.of(accepted, "finding is", "findings are") + " accepted")
                 + (notes == 0 ? "" : "; " + Count.of(notes, "info finding is", "info findings are") + " listed below")
                 + (silent == 0 ? "" : "; " + Count.of(silent, "rule was", "rules were") + " skipped") + ".");

@@ -109,7 +109,8 @@ record Promises(Review review) {
         return slowest.map(trial -> "Slowest automatic failover: if %s, %s.".formatted(trial.failure().phrase(),
                 new FailureResult(trial.failure(), List.of(trial), List.of()).impact())).orElse("")
                 + (isCertain && !untimed.isEmpty()
-                        ? " Possibly slower: %s, whose recovery time is unknown.".formatted(Wording.services(untimed)) : "");
+                        ? " Possibly slower: %s, whose recovery time is unknown.".formatted(Wording.services(untimed)) : "")
+                + review.goals().timeBasis().map(" "::concat).orElse("");
     }
 
     /// Names the services that are interrupted when another service restarts.

@@ -3,6 +3,7 @@ package org.quorate.rules;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,6 +28,7 @@ import org.quorate.model.Settings;
 import org.quorate.model.Topology;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalMiss;
+import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.Requirements;
 import org.quorate.simulate.goal.search.GoalSearch;
 import org.quorate.simulate.goal.search.Overloads;
@@ -180,10 +182,18 @@ public final class Checker {
         return doubts(design, facts, checked.get()).apply(matrix, goalSearch(design, facts), search);
     }
 
-    /// Returns the verdicts for single simulated failures. Findings change them as they change those of [#goals].
+    /// Returns the verdicts for single simulated failures. Findings and missing facts qualify them as in [#goals].
     public StepGoals stepGoals(Design design, WhatIf whatIf) {
-        Lazy<GoalDoubts> doubts = new Lazy<>(() -> doubts(design, whatIf.facts(), possibleDoubts(design, whatIf.facts())));
-        return new StepGoals(whatIf, design, today.get()).correctedBy((result, steps) -> doubts.get().apply(result, steps));
+        Facts facts = whatIf.facts();
+        Lazy<CheckResult> checked = new Lazy<>(() -> possibleDoubts(design, facts));
+        Lazy<GoalDoubts> doubts = new Lazy<>(() -> doubts(design, facts, checked.get()));
+        Map<FailureKind, GoalMatrix> columns = new EnumMap<>(FailureKind.class);
+        Function<FailureKind, GoalMatrix> column = kind -> withDoubts(each -> results(design, each, List.of(kind)), design, facts, checked::get);
+        return new StepGoals(whatIf, design, today.get()).correctedBy((simulated, steps) -> {
+            StepGoals.Result result = doubts.get().apply(simulated, steps);
+            return result.verdict() != GoalVerdict.MET ? result : columns.computeIfAbsent(result.kind(), column)
+                    .cell(result.service().name(), result.kind()).map(result::qualifiedBy).orElse(result);
+        });
     }
 
     private GoalDoubts doubts(Design design, Facts facts, CheckResult checked) {

@@ -92,7 +92,7 @@ class GoalVerdictsTest {
         Map<String, String> endings = Map.of("met", "met for this failure.", "not-met", "not met.", "accepted", "is accepted.");
         assertThat(CheckAnswer.typing(design).json().path("goals")).isNotEmpty()
                 .allSatisfy(goal -> assertThat(Answer.typing(design, simulate("-", goal)).lines("Goal:")).singleElement().asString()
-                        .endsWith(endings.getOrDefault(goal.path("verdict").asText(), "unknown.")));
+                        .contains(endings.getOrDefault(goal.path("verdict").asText(), "unknown.")));
     }
 
     @ParameterizedTest

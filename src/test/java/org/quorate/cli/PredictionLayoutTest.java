@@ -88,6 +88,7 @@ class PredictionLayoutTest {
                 Met if:  db-3 starts within 9 s.
                 Slowest failover: about 231 s (web-2, if rack-a fails).
                 Possibly slower: about 231 s plus the database's own recovery (db-3, if rack-b fails).
+                Time limits apply to typical times (up to 231 s + ?), not to worst cases (up to 596 s).
 
                 9 of 77 single failures leave services stopped. 1 also causes loss of quorum.
                 18 single failures interrupt services during failover.
@@ -151,7 +152,7 @@ class PredictionLayoutTest {
     void theWarningsOfAllStepsAreDirectlyBelowTheVerdict() {
         assertThat(printed("simulate", "samples/review-me", "--fail", "shop4", "--then", "return:shop4"))
                 .startsWith("After 2 steps, no service stays stopped.\nWarning: Step 1: shop4 cannot be fenced.")
-                .containsSubsequence("QUO-22", "\nStep 1: If ", "NOT FENCED", "\nStep 2: If ", "Times are estimates.");
+                .containsSubsequence("NET-04", "\nStep 1: If ", "NOT FENCED", "\nStep 2: If ", "Times are estimates.");
     }
 
     @Test

@@ -149,7 +149,7 @@ class GoalImpactTest {
     @Test
     void aMonitorForARoleThatTheResourceNeverHasIsHarmless() throws IOException {
         String text = sound().replace("agent: systemd:stock",
-                "agent: ocf:heartbeat:pgsql\n      operations: [{name: monitor, interval: 30s}, {name: monitor, interval: 29s, role: Promoted}]");
+                "agent: ocf:heartbeat:pgsql\n      operations: [{name: monitor, interval: 29s, role: Promoted}]");
 
         assertThat(matrix(text).required()).hasSize(2).allMatch(cell -> cell.finding().isEmpty());
     }

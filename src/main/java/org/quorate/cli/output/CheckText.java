@@ -89,6 +89,7 @@ public final class CheckText {
             design.ifNothingElse().ifPresent(whole -> printConditional(design, whole));
             out.paragraph();
             new SkippedRulesText(design, shortfall, out).printUnknownGoals();
+            design.goals().timeBasis().ifPresent(basis -> out.line(Style.DIM, basis));
             printUnchecked(design);
             if (designs.size() > 1 || design.possible() > 0
                     || Stream.of(Severity.values()).anyMatch(each -> design.countDeciding(each) > 0)) {

@@ -23,6 +23,8 @@ import org.quorate.simulate.goal.GoalService;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.cause.GoalCause;
+import org.quorate.simulate.whatif.fencing.FencingPlan;
+import org.quorate.simulate.whatif.fencing.FencingReason;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -60,7 +62,9 @@ record GoalMatrixText(Facts facts, GoalMatrix matrix, TextOutput out) {
         out.paragraph();
         printMisses();
         printManualSteps();
+        printFencingAfterCrash();
         printSlowest();
+        matrix.timeBasis().ifPresent(basis -> out.line(Style.DIM, basis));
         out.paragraph();
     }
 
@@ -174,6 +178,13 @@ record GoalMatrixText(Facts facts, GoalMatrix matrix, TextOutput out) {
         if (shown < steps.size()) {
             out.line(Style.DIM, "Use --verbose to list %s.".formatted(Count.of(steps.size() - shown, "more manual step")));
         }
+    }
+
+    private void printFencingAfterCrash() {
+        matrix.columns().stream().filter(column -> column.kind() == FailureKind.CRASH).flatMap(column -> column.hardestFencing().stream())
+                .filter(fencing -> fencing.reason().equals(new FencingReason.Due(FencingPlan.Cause.OPERATION)))
+                .forEach(fencing -> out.line(Style.WARNING,
+                        "A crash gets %s fenced, because a stop times out or an operation has on-fail=fence.".formatted(fencing.node())));
     }
 
     /// A recovery whose time is partly unknown may be slower than the slowest.

@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.FenceAvailability;
-import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
@@ -81,7 +80,7 @@ final class Dom02SurvivorsCanFence implements OutageRule {
 
     /// Saves the fencing matrix in the trial of a fix.
     private static boolean hasDeviceWithUnknownTargets(Facts facts, Node node) {
-        return facts.fencing().covering(node.name()).anyMatch(device -> device.reach(node.name()) == FenceDevice.Reach.UNKNOWN);
+        return facts.fencing().covering(node.name()).anyMatch(device -> device.isUnknownFor(node));
     }
 
     @Override

@@ -30,6 +30,11 @@ public record GoalCell(GoalService service, FailureKind kind, Optional<Requireme
             .thenComparingInt(miss -> miss.trial().effect().isDown() ? -miss.trial().preparation().size() : Integer.MIN_VALUE)
             .thenComparing(GoalMiss::trial, GoalTrial.BY_IMPACT).reversed();
 
+    /// Orders cells from the best to the worst, by verdict and then by impact. A row of several cells shows the last.
+    public static final Comparator<GoalCell> BY_RESULT =
+            Comparator.comparing((GoalCell cell) -> cell.verdict.orElse(GoalVerdict.MET), Comparator.reverseOrder())
+                    .thenComparing(cell -> cell.worst.orElse(null), Comparator.nullsFirst(GoalTrial.BY_IMPACT));
+
     public GoalCell(GoalService service, FailureKind kind, Optional<Requirement> requirement, Optional<GoalVerdict> verdict,
             Optional<GoalTrial> worst, List<GoalMiss> misses, List<GoalTrial> trials, Optional<GoalGap> gap, List<Assumption> conditions) {
         this(service, kind, requirement, verdict, worst, misses, trials, gap, conditions, Optional.empty());

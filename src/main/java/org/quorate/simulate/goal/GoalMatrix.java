@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.model.FailureKind;
+import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
 
@@ -62,6 +63,14 @@ public record GoalMatrix(List<GoalColumn> columns, List<GoalCell> cells, List<Sc
     /// Returns the longest automatic recovery, whether or not a goal requires it. Returns and cold starts do not count.
     public Optional<GoalTrial> slowest() {
         return failovers().filter(trial -> trial.effect().downtime().isPresent()).max(GoalTrial.BY_IMPACT);
+    }
+
+    /// Returns a sentence with the typical and the worst time of the slowest recovery that has a time limit.
+    public Optional<String> timeBasis() {
+        return cells.stream().filter(cell -> cell.requirement().flatMap(Requirement::within).isPresent())
+                .flatMap(cell -> cell.trials().stream()).flatMap(trial -> trial.effect().downtime().stream()).reduce(Downtime::max)
+                .map(time -> "Time limits apply to typical times (up to %d s%s), not to worst cases (up to %d s)."
+                        .formatted(time.seconds(), time.isPartial() ? " + ?" : "", time.worstSeconds()));
     }
 
     /// Returns the trials of all cells, without returns and cold starts.

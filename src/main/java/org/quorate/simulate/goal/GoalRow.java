@@ -1,7 +1,7 @@
 package org.quorate.simulate.goal;
 
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import org.quorate.model.FailureKind;
@@ -42,7 +42,6 @@ public record GoalRow(List<GoalService> services, List<GoalCell> cells) {
 
     /// Returns the worst cell in one of the matrix's columns.
     public GoalCell cell(FailureKind kind) {
-        return cells(kind).stream().filter(cell -> cell.worst().isPresent())
-                .max(Comparator.comparing(cell -> cell.worst().orElseThrow(), GoalTrial.BY_IMPACT)).orElse(cells(kind).getFirst());
+        return Collections.max(cells(kind), GoalCell.BY_RESULT);
     }
 }

@@ -125,7 +125,8 @@ public final class PredictionCaveats {
     private static Stream<ObjectGap> ofTargets(Facts facts, Outcome outcome) {
         return outcome.fenced().stream().filter(FencingOutcome::possible)
                 .flatMap(each -> each.devices().stream().flatMap(name -> facts.fencing().device(name).stream())
-                        .filter(device -> device.reach(each.node()) == FenceDevice.Reach.UNKNOWN && !device.asksForNameOf(each.node()))
+                        .filter(device -> facts.nodes().find(each.node()).filter(device::isUnknownFor).isPresent())
+                        .filter(device -> !device.asksForNameOf(each.node()))
                         .map(device -> new ObjectGap(List.of("targets", device.name()), each.node(),
                                 nodes -> targets(device.name(), nodes))));
     }

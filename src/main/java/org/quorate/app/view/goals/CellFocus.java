@@ -13,6 +13,7 @@ import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalRow;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.goal.Requirement;
 import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
@@ -48,10 +49,16 @@ record CellFocus(GoalMatrix matrix, GoalRow row, GoalCell cell, Optional<GoalTri
                 .or(() -> cell.requirement().map(requirement -> requirement.verdict(trial.orElseThrow().effect())).map(this::atBest));
     }
 
-    /// The conditions and accepted findings of a cell apply to each of its failures.
+    /// The conditions and findings of a cell apply to each of its failures. An accepted fault causes outages that are no misses.
     private GoalVerdict atBest(GoalVerdict simulated) {
-        boolean isQualified = cell.isConditional() || (cell.is(GoalVerdict.ACCEPTED) && cell.misses().isEmpty());
-        return simulated == GoalVerdict.MET && isQualified ? cell.verdict().orElseThrow() : simulated;
+        boolean isQualified =
+                cell.isConditional() || cell.finding().isPresent() || (cell.is(GoalVerdict.ACCEPTED) && cell.misses().isEmpty());
+        return simulated != GoalVerdict.UNKNOWN && isQualified ? cell.verdict().orElseThrow() : simulated;
+    }
+
+    Optional<String> timeBasis() {
+        return cell.requirement().flatMap(Requirement::within).flatMap(_ -> trial).flatMap(each -> each.effect().downtime())
+                .map(Downtime::basis);
     }
 
     /// Returns a sentence without a full stop: `If sw-san fails, shop stops`.

@@ -91,6 +91,7 @@ final class GoalDetails extends VBox {
     void show(CellFocus focus) {
         begin(focus.title(), focus.verdict());
         requirement(focus);
+        focus.timeBasis().ifPresent(basis -> add(Labels.wrapped(basis)));
         focus.cell().finding().filter(finding -> !finding.isOpen()).ifPresent(finding -> add(Labels.wrapped(finding.text())));
         focus.cell().gap().filter(_ -> !focus.cell().isConditional()).ifPresent(gap -> add(Labels.wrapped(gap.text())));
         List<GoalCell> cells = focus.row().cells(focus.cell().kind());

@@ -16,6 +16,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
 import org.quorate.analysis.LongWork;
 import org.quorate.analysis.Part;
+import org.quorate.analysis.SlowOperations;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Scenario;
@@ -40,6 +41,7 @@ import org.quorate.simulate.sweep.TwoWriters;
 import org.quorate.simulate.whatif.ColdStartCaveats;
 import org.quorate.simulate.whatif.Predictions;
 import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
 import org.quorate.simulate.whatif.reach.PathCaveats;
@@ -67,6 +69,7 @@ public final class GoalSearch {
     private final Map<Subject, Lazy<KindSearch>> searches = new ConcurrentHashMap<>();
     private final Map<FailureKind, Lazy<WorstCases>> worstCases = new ConcurrentHashMap<>();
     private final Map<Set<FailureKind>, List<Assumption>> assumptions = new ConcurrentHashMap<>();
+    private final Map<GoalFailure, List<FencingOutcome>> fencedByTimeouts = new ConcurrentHashMap<>();
     private final Map<WaivedScenario, ScenarioVerdict> scenarios = new ConcurrentHashMap<>();
 
     private GoalSearch(Facts facts, SearchLimits limits) {
@@ -152,6 +155,12 @@ public final class GoalSearch {
     /// Returns how nodes are fenced after a failure in the start state; none if quorum is lost.
     public List<FencingOutcome> fencing(GoalFailure failure) {
         FencingPlan plan = plan(failure);
+        if (plan.isQuorate() && plan.duties().isEmpty() && failure.events().getFirst() instanceof Event.Crash
+                && SlowOperations.of(facts).anyTimesOut()) {
+            // A stop that times out gets its node fenced, which only the whole prediction shows.
+            return fencedByTimeouts.computeIfAbsent(failure,
+                    _ -> Predictions.of(whatIf()).next(whatIf().running(), failure.events()).fenced());
+        }
         return plan.isQuorate() ? plan.duties().stream().map(whatIf().fencingStage()::result).toList() : List.of();
     }
 

@@ -3,7 +3,6 @@ package org.quorate.simulate.goal.search;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,9 +14,10 @@ import org.quorate.analysis.Part;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Primitive;
-import org.quorate.model.Resource;
 import org.quorate.model.Settings;
+import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalFailure;
+import org.quorate.simulate.goal.GoalGap;
 import org.quorate.simulate.goal.GoalService;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.Requirement;
@@ -34,6 +34,7 @@ import org.quorate.simulate.whatif.placement.Fate;
 import org.quorate.simulate.whatif.placement.Turn;
 import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
+import org.quorate.text.Groups;
 import org.quorate.text.Names;
 import org.quorate.text.Ranges;
 
@@ -53,6 +54,16 @@ public final class StepGoals {
 
         public Result with(GoalVerdict corrected, Optional<String> why) {
             return new Result(service, kind, requirement, effect, corrected, why);
+        }
+
+        /// Applies the conditions and missing data of the cell, which concern each of its failures.
+        public Result qualifiedBy(GoalCell cell) {
+            boolean isUncertainElsewhere = cell.trials().stream().anyMatch(trial -> trial.effect().doubt().isPresent());
+            if (cell.isConditional()
+                    || (cell.is(GoalVerdict.UNKNOWN) && cell.finding().isEmpty() && !cell.isCutShort() && !isUncertainElsewhere)) {
+                return with(GoalVerdict.UNKNOWN, cell.gap().map(GoalGap::text));
+            }
+            return cell.is(GoalVerdict.ACCEPTED) && !cell.conditions().isEmpty() ? with(GoalVerdict.ACCEPTED, Optional.empty()) : this;
         }
 
         /// An intention gets a line only if it is not met. Its time limit has a line of its own.
@@ -112,15 +123,19 @@ public final class StepGoals {
         requirements.anyFailover().filter(_ -> !Event.ColdStart.isAmong(outcome.events()))
                 .flatMap(limit -> failover(limit, impact)).ifPresent(lines::add);
         liveMigration(outcome).ifPresent(lines::add);
-        Map<Line, List<String>> servicesByEnding = new LinkedHashMap<>();
         List<Result> shown = results(past, outcome).stream().filter(Result::isShown).sorted(Comparator.comparing(Result::verdict)).toList();
-        for (Result result : shown) {
-            servicesByEnding.computeIfAbsent(result.ending(), _ -> new ArrayList<>()).add(result.service.name());
-        }
-        servicesByEnding.forEach((ending, names) -> lines.add(new Line(ending.verdict, Ranges.sorted(names) + " must " + ending.text)));
+        Groups.of(shown, Result::ending).forEach(alike -> lines.add(line(alike)));
         shown.stream().flatMap(result -> result.effect().comeback().manualSteps().stream()).distinct()
                 .forEach(step -> lines.add(new Line(GoalVerdict.MET, "Needs an administrator: " + step)));
         return lines;
+    }
+
+    private static Line line(List<Result> alike) {
+        Line ending = alike.getFirst().ending();
+        Optional<Downtime> limited = alike.stream().filter(result -> result.requirement().within().isPresent())
+                .flatMap(result -> result.effect().needing(result.requirement().instances()).downtime().stream()).reduce(Downtime::max);
+        return new Line(ending.verdict, "%s must %s%s".formatted(Ranges.sorted(alike.stream().map(each -> each.service.name()).toList()),
+                ending.text, limited.map(time -> " " + time.basis()).orElse("")));
     }
 
     /// Returns the results for goals and intentions alike.
@@ -128,7 +143,8 @@ public final class StepGoals {
         List<Outcome> steps = Stream.concat(past.stream(), Stream.of(outcome)).toList();
         boolean isReturn = ServiceEffects.endsWithReturn(steps);
         int failing = steps.size() - (isReturn ? 2 : 1);
-        List<Event> earlier = steps.stream().limit(failing).flatMap(step -> step.events().stream()).filter(this::reducesCluster).toList();
+        List<Event> earlier =
+                steps.stream().limit(failing).flatMap(step -> step.events().stream()).filter(StepGoals::reducesCluster).toList();
         boolean isMaintenance = earlier.size() == 1 && Maintenance.of(whatIf.facts()).beginsWith(earlier.getFirst());
         if (!earlier.isEmpty() && !isMaintenance) {
             return List.of();
@@ -170,11 +186,9 @@ public final class StepGoals {
         return results;
     }
 
-    /// A move does not, and neither does the recovery of the former primary after one.
-    private boolean reducesCluster(Event event) {
-        boolean isRecovery =
-                event instanceof Event.Return(Part part) && whatIf.facts().topology().find(part.element(), Resource.class).isPresent();
-        return !isRecovery && !(event instanceof Event.Move);
+    /// A move does not, and neither does the return of a primary or a node that the move has stopped.
+    private static boolean reducesCluster(Event event) {
+        return !(event instanceof Event.Move || event instanceof Event.Return);
     }
 
     /// The failure, return or absence of a cluster node counts as that of its machine.

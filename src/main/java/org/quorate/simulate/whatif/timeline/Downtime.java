@@ -26,6 +26,11 @@ public record Downtime(long typical, long worst, boolean isPartial, long clientW
         return isPartial ? " plus the database's own recovery" : "";
     }
 
+    /// Returns a sentence that tells which time a limit is compared with.
+    public String basis() {
+        return "The limit applies to the typical time (%s), not to the worst case (%d s).".formatted(brief(), worstSeconds());
+    }
+
     /// Rounds a time in ms to the nearest second, so that all output shows the same figure.
     public static long toSeconds(long millis) {
         return Math.round(millis / (double) Timeline.SECOND);
