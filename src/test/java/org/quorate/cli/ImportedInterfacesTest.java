@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.designfile.DesignText;
 import org.quorate.export.change.Differences;
 import org.quorate.model.Design;
@@ -87,9 +88,19 @@ class ImportedInterfacesTest {
     }
 
     @Test
-    void theGoalOfAnAddressThatCannotStartIsNotMet(@TempDir Path folder) throws Exception {
+    void aMissingInterfaceIsFoundWithoutCorosyncConf(@TempDir Path folder) throws Exception {
+        Files.writeString(folder.resolve("crm.txt"), "node 1: alder\nnode 2: birch\nprimitive ip IPaddr2 params ip=192.0.2.9 nic=eno2\n");
+        Files.copy(Path.of(CASES, "interface-missing/birch/ip_address"),
+                Files.createDirectory(folder.resolve("birch")).resolve("ip_address"));
+
+        CheckAnswer.to(folder.toString()).only("NET-16").states("birch", "eno2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"interface-missing", "address-without-network", "loopback-name"})
+    void theGoalOfAnAddressThatCannotStartIsNotMet(String name, @TempDir Path folder) throws Exception {
         Path file = folder.resolve("shop.yaml");
-        Answer.to("import", CASES + "interface-missing", "-o", file.toString());
+        Answer.to("import", CASES + name, "-o", file.toString());
         Files.writeString(file, Files.readString(file) + "goals: [{survive: [host]}]\n");
 
         CheckAnswer.to(file.toString()).only("GOAL-01").states("shop-ip");

@@ -202,7 +202,7 @@ public final class NodeInterfaces {
         }
         boolean isCabled =
                 cabledNetworks.computeIfAbsent(network, _ -> facts.nodes().all().stream().anyMatch(other -> hasPort(other, network)));
-        return new Presence(isCabled ? Reason.NOT_LISTED : Reason.NOT_STATED,
+        return new Presence(isCabled ? Reason.NO_PORT : Reason.NOT_STATED,
                 "port on network " + facts.topology().find(network).map(Element::name).orElse(network.value()));
     }
 

@@ -22,7 +22,9 @@ public record Presence(Reason reason, String need) {
         NO_SUBNET,
         /// The named interface exists, but the subnet of the address is on another one.
         OTHER_INTERFACE,
-        /// The design lists ports or interfaces of the node, and this one should be among them.
+        /// The node lists ports, but none on a network where other nodes have one.
+        NO_PORT,
+        /// The design lists the interfaces of the node, and this one should be among them.
         NOT_LISTED,
         /// The design could show it, but does not.
         NOT_STATED,
@@ -34,12 +36,12 @@ public record Presence(Reason reason, String need) {
         return switch (reason) {
             case PRESENT -> Answer.YES;
             case NO_INTERFACE, NO_SUBNET -> Answer.NO;
-            case OTHER_INTERFACE, NOT_LISTED, NOT_STATED, UNDESCRIBED -> Answer.UNKNOWN;
+            case OTHER_INTERFACE, NO_PORT, NOT_LISTED, NOT_STATED, UNDESCRIBED -> Answer.UNKNOWN;
         };
     }
 
     /// Whether the answer is unknown, although the design suggests a fault.
     public boolean isSuspect() {
-        return reason == Reason.OTHER_INTERFACE || reason == Reason.NOT_LISTED;
+        return reason == Reason.OTHER_INTERFACE || reason == Reason.NO_PORT || reason == Reason.NOT_LISTED;
     }
 }

@@ -10,6 +10,7 @@ import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterNode;
+import org.quorate.model.ClusterPart;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
@@ -19,6 +20,7 @@ import org.quorate.model.Pdu;
 import org.quorate.model.PhysicalElement;
 import org.quorate.model.Port;
 import org.quorate.rules.Problem;
+import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 import org.quorate.text.Names;
 
@@ -33,6 +35,11 @@ final class Net16AddressesInTheirNetwork implements Rule {
     @Override
     public String id() {
         return "NET-16";
+    }
+
+    @Override
+    public RequiredInputs inputs() {
+        return RequiredInputs.ANY_FILE.only(ClusterPart.NODES);
     }
 
     @Override

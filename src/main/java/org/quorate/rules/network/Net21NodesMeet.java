@@ -6,6 +6,8 @@ import java.util.stream.Stream;
 import org.quorate.address.IpAddress;
 import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Votes;
+import org.quorate.analysis.addresses.ResolvedName;
 import org.quorate.finding.Severity;
 import org.quorate.model.ClusterNode;
 import org.quorate.rules.Problem;
@@ -26,7 +28,7 @@ final class Net21NodesMeet implements Rule {
         Stream<Problem> listed = nodes.stream().filter(_ -> nodes.size() > 1).flatMap(node -> node.addresses().stream()
                 .filter(Net21NodesMeet::isLoopback).limit(1)
                 .map(address -> Problem.of("%s uses the loopback address %s for corosync.".formatted(node.name(), address),
-                        node.id()).withCase("loopback").atValue(address)
+                        node.id()).withCase(loopbackCase(facts)).atValue(address)
                         .because("The other nodes cannot reach this address, so the node never joins the cluster.")));
         Stream<Problem> bound = facts.topology().cluster().corosync().links().stream()
                 .filter(_ -> nodes.stream().allMatch(node -> node.addresses().isEmpty()))
@@ -36,6 +38,26 @@ final class Net21NodesMeet implements Rule {
                         .because("The nodes cannot reach each other, so each node forms its own cluster."));
         return Stream.of(listed, bound, ResolvedLinks.in(facts),
                 nodes.stream().skip(1).flatMap(node -> crossed(nodes.getFirst(), node).stream())).flatMap(each -> each);
+    }
+
+    /// No resource runs if every node is alone, and a node alone never has quorum.
+    static String loopbackCase(Facts facts) {
+        Votes votes = facts.votes();
+        boolean needsOthers = votes.device() == 0
+                && (votes.waitForAll() || votes.nodes().values().stream().allMatch(own -> own < votes.quorum()))
+                && facts.topology().cluster().property("no-quorum-policy").filter("ignore"::equalsIgnoreCase).isEmpty();
+        return needsOthers && facts.topology().all(ClusterNode.class).allMatch(node -> isAlone(facts, node)) ? "no-cluster" : "loopback";
+    }
+
+    private static boolean isAlone(Facts facts, ClusterNode node) {
+        for (String address : node.addresses()) {
+            ResolvedName resolved = ResolvedName.of(facts, address);
+            if (!isLoopback(address) && resolved.nodes().entrySet().stream()
+                    .noneMatch(each -> Addresses.isLoopback(each.getKey()) && each.getValue().contains(node.name()))) {
+                return false;
+            }
+        }
+        return !node.addresses().isEmpty();
     }
 
     private static boolean isLoopback(String address) {

@@ -9,7 +9,6 @@ import org.quorate.address.IpAddress;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.addresses.NodeInterfaces;
 import org.quorate.analysis.addresses.ResolvedName;
-import org.quorate.finding.Severity;
 import org.quorate.model.ClusterNode;
 import org.quorate.rules.Problem;
 import org.quorate.text.Count;
@@ -25,26 +24,22 @@ final class ResolvedLinks {
         List<ClusterNode> nodes = facts.topology().all(ClusterNode.class).toList();
         List<Problem> problems = new ArrayList<>();
         for (ClusterNode node : nodes.size() > 1 ? nodes : List.<ClusterNode>of()) {
-            if (!node.addresses().isEmpty()) {
-                node.addresses().stream().filter(name -> !name.equals("localhost")).distinct()
-                        .forEach(name -> problem(facts, node, ResolvedName.of(facts, name)).ifPresent(problems::add));
-            } else if (!facts.origins().corosync()) {
-                loopback(node, ResolvedName.of(facts, node.name())).ifPresent(problem -> problems.add(problem.as(Severity.WARNING)
-                        .because("This applies if corosync.conf, which is not known, uses the node name as an address.")));
+            for (String name : node.addresses().stream().filter(address -> !address.equals("localhost")).distinct().toList()) {
+                problem(facts, node, ResolvedName.of(facts, name)).ifPresent(problems::add);
             }
         }
         return problems.stream();
     }
 
     private static Optional<Problem> problem(Facts facts, ClusterNode node, ResolvedName resolved) {
-        return loopback(node, resolved).or(() -> disagreement(node, resolved)).or(() -> foreignAddress(facts, node, resolved));
+        return loopback(facts, node, resolved).or(() -> disagreement(node, resolved)).or(() -> foreignAddress(facts, node, resolved));
     }
 
-    private static Optional<Problem> loopback(ClusterNode node, ResolvedName resolved) {
+    private static Optional<Problem> loopback(Facts facts, ClusterNode node, ResolvedName resolved) {
         return resolved.loopback()
                 .map(address -> Problem.of("The corosync address %s resolves to the loopback address %s on %s."
                         .formatted(resolved.name(), address, Names.listed(resolved.resolving(address), 3)), node.id())
-                        .withCase("loopback").atValue(resolved.name())
+                        .withCase(Net21NodesMeet.loopbackCase(facts)).atValue(resolved.name())
                         .because("The nodes cannot reach each other at this address. Without another link, they do not form a cluster."));
     }
 

@@ -66,6 +66,17 @@ class NodeInterfacesTest {
         assertThat(reason(interfaces, address(parameters))).isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"'#uname', a, NO_INTERFACE", "'#uname', b, PRESENT", "room, 7, UNDESCRIBED"})
+    void aRuleCanSelectTheInterface(String attribute, String value, Reason expected) throws Exception {
+        String resource = """
+                {primitive: vip, agent: 'ocf:heartbeat:IPaddr2', parameters: [
+                    {rule: {score: INFINITY, expressions: [{attribute: '%s', operation: eq, value: %s}]}, values: {nic: ens5}},
+                    {values: {nic: eno1, ip: 192.0.2.9}}]}""".formatted(attribute, value).replace('\n', ' ');
+
+        assertThat(reason(COMPLETE, resource)).isEqualTo(expected);
+    }
+
     @Test
     void anotherResourceCanCreateTheInterfaceOrTheRoute() throws Exception {
         String vlan = "{primitive: vlan, agent: 'ocf:heartbeat:iface-vlan', parameters: {vlan_interface: eno1, vlan_id: 7}}, ";
