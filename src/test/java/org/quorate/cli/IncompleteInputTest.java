@@ -97,7 +97,7 @@ class IncompleteInputTest {
         String nodes = "node {\nring0_addr: n1\nnodeid: 1\n}\nnode {\nring0_addr: n2\nnodeid: 2\n}\n";
         Files.writeString(folder.resolve("corosync.conf"), "totem {\nversion: 2\n}\nnodelist {\n" + nodes + "}\n");
         Files.writeString(Files.createDirectories(folder.resolve("n1/etc")).resolve("hosts"), "127.0.0.1 localhost\n127.0.1.1 n1\n");
-        assertThat(Answer.typing("", "check", folder.toString()).err()).contains("127.0.1.1");
+        CheckAnswer.to(folder.toString()).only("NET-21").states("127.0.1.1");
     }
 
     @Test

@@ -148,6 +148,18 @@ class SurveyTest {
     }
 
     @Test
+    void aLaterImportReplacesInterfacesAndNames() throws Exception {
+        String links = "1: lo: <LOOPBACK,UP> mtu 65536\n2: eth0: <BROADCAST,UP> mtu 1500\n";
+        Design first = read("false", new NamedText("a/ip", links), new NamedText("hosts", "127.0.1.1 a\n")).design();
+        Imported later = read("false", new NamedText("a/ip", links.replace("eth0", "eno1")), new NamedText("hosts", "192.0.2.1 a\n"));
+        Host host = Importer.surveyed(first, later).topology().named(Host.class, "a").orElseThrow();
+
+        assertThat(first.topology().named(Host.class, "a").orElseThrow().resolves()).containsKey("a");
+        assertThat(host.interfaces()).containsOnlyKeys("lo", "eno1");
+        assertThat(host.resolves()).isEmpty();
+    }
+
+    @Test
     void onlyLastingInterfacesAndAddressesAreKept() throws Exception {
         String listed = """
                 1: lo: <LOOPBACK,UP> mtu 65536

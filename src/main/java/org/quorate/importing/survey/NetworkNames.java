@@ -68,8 +68,13 @@ public final class NetworkNames {
         Map<String, String> resolves = new LinkedHashMap<>(machine.resolves());
         for (String address : node.addresses().isEmpty() ? List.of(node.name()) : node.addresses()) {
             String name = address.toLowerCase(Locale.ROOT);
-            Optional.ofNullable(names.get(name)).filter(found -> IpAddress.parse(found).filter(IpAddress::isLoopback).isPresent())
-                    .ifPresent(found -> resolves.put(name, found));
+            String found = names.get(name);
+            if (found != null && IpAddress.parse(found).filter(IpAddress::isLoopback).isPresent()) {
+                resolves.put(name, found);
+            } else if (found != null && !resolves.containsKey("localhost")) {
+                // The entry came from an earlier version of such a file.
+                resolves.remove(name);
+            }
         }
         return machine.withNetworkNames(machine.interfaces(), resolves);
     }

@@ -72,6 +72,15 @@ class CopyingTest {
         assertThat(elsewhere.topology().all(VirtualMachine.class)).flatExtracting(VirtualMachine::disks).containsExactly("/srv/vm1.raw");
     }
 
+    @Test
+    void aCopyHasNeitherTheInterfacesNorTheHostNamesOfItsOriginal() {
+        Design design = Designs.cluster().nodes(2).opaque("vm1").change(VirtualMachine.class, "vm1",
+                vm -> vm.withNetworkNames(Map.of("eth0", "192.0.2.9/24"), Map.of("vm1", "127.0.1.1"))).design();
+
+        assertThat(duplicated(design, "vm1-machine").topology().all(VirtualMachine.class))
+                .extracting(vm -> vm.interfaces().size() + vm.resolves().size()).containsExactly(2, 0);
+    }
+
     private static Design duplicated(Design design, String... ids) {
         return Copying.duplicate(design, Arrays.stream(ids).map(ElementId::of).toList(), Design.EMPTY).orElseThrow().edit().apply(design);
     }
