@@ -6,7 +6,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the instances that a transition starts. An instance restarts if something that it is ordered after starts, and cannot migrate
-/// live if that stops. A clone that is not interleaved waits for all instances of another, so it restarts when a node returns.
+/// live if that restarts or is demoted. A clone that is not interleaved waits for all instances of another, so it restarts when a
+/// node returns.
 ///
 /// Source: lib/pacemaker/pcmk_sched_actions.c (`update_action_for_ordering_flags`), pcmk_sched_remote.c (`apply_container_ordering`)
 final class Restarts {
@@ -27,7 +28,7 @@ final class Restarts {
                 Orders.implied(work, rsc, followStart);
             }
             work.problem.orderings.stream()
-                    .filter(ordering -> ordering.symmetrical() && ordering.firsts().size() == 1 && ordering.minimum() == 0
+                    .filter(ordering -> ordering.symmetrical() && ordering.firsts().size() == 1
                             && ordering.thenAction() == Ordering.Action.START).forEach(this::apply);
         } while (changed);
     }
@@ -45,7 +46,9 @@ final class Restarts {
     private void apply(Ordering ordering) {
         Rsc first = work.rsc(ordering.firsts().getFirst());
         Rsc then = work.rsc(ordering.then());
-        if (Orders.isInterleaved(first, then)) {
+        if (ordering.minimum() > 0) {
+            followStop(first, then, ordering.firstAction());
+        } else if (Orders.isInterleaved(first, then)) {
             parts(then).forEach(instance -> parts(first).stream().filter(each -> each.location() == instance.location()).limit(1)
                     .forEach(each -> follow(each, instance, ordering.firstAction())));
         } else {
@@ -58,9 +61,48 @@ final class Restarts {
         if (any(first, each -> (!isLocal || each.assigned == then.location()) && does(each, action))) {
             interrupt(then, first.item, Restarts::isHere);
         }
-        if (action == Ordering.Action.START && any(first, this::stops)) {
+        followStop(first, then, action);
+    }
+
+    /// An ordering before a whole group does not reach the migrations of its members.
+    private void followStop(Rsc first, Rsc then, Ordering.Action action) {
+        if (then.item.isPrimitive() && preventsMigration(first, action)) {
             interrupt(then, first.item, each -> !isHere(each) && feasibility.migrates(each));
         }
+    }
+
+    /// An instance of a clone that only stops lets dependents migrate first. One that also starts, here or elsewhere, does not.
+    /// A group stops as a whole even if its members migrate.
+    ///
+    /// Source: lib/pacemaker/pcmk_sched_clone.c (`clone_create_pseudo_actions`)
+    private boolean preventsMigration(Rsc first, Ordering.Action action) {
+        if (action == Ordering.Action.PROMOTE) {
+            return any(first, this::isDemoted);
+        }
+        if (action != Ordering.Action.START) {
+            return false;
+        }
+        return switch (first.item.variant) {
+            case PRIMITIVE -> stops(first);
+            case GROUP -> any(first, member -> stops(member) || isAssignedToStop(member));
+            case CLONE, BUNDLE -> parts(first).stream()
+                    .anyMatch(instance -> any(instance, Restarts::isAssignedToStop) && any(instance, this::isAssignedToStart));
+        };
+    }
+
+    private boolean isDemoted(Rsc rsc) {
+        return rsc.managed && rsc.role == Role.PROMOTED && (rsc.next != Role.PROMOTED || stops(rsc));
+    }
+
+    /// Pacemaker decides this before it applies the orderings, so a restart that only an ordering causes does not count.
+    private static boolean isAssignedToStop(Rsc rsc) {
+        return rsc.managed && rsc.isActive() && (rsc.stop || !isHere(rsc));
+    }
+
+    /// The start of an instance that loses the promoted role also follows only from an ordering.
+    private boolean isAssignedToStart(Rsc rsc) {
+        boolean losesRole = rsc.role == Role.PROMOTED && rsc.next != Role.PROMOTED;
+        return rsc.managed && feasibility.runs(rsc) && (rsc.stop || !isHere(rsc)) && !losesRole;
     }
 
     private void interrupt(Rsc then, Item cause, Predicate<Rsc> isAffected) {

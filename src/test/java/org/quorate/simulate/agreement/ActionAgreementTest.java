@@ -1,6 +1,8 @@
 package org.quorate.simulate.agreement;
 
 import java.io.IOException;
+import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,12 +52,29 @@ class ActionAgreementTest {
         assertAgreement(IntStream.rangeClosed(30_001, 30_327));
     }
 
+    /// In the other clusters only the VMs of guest nodes migrate, and hardly any of those is ordered after a clone.
+    @Test
+    void vmsThatAreOrderedAfterTheirStorage() throws IOException, UnclearEventException {
+        assertAgreement("migrations", IntStream.rangeClosed(1, 8), RandomSituation::withMigrations);
+    }
+
+    @Test
+    @Tag("full")
+    void independentClustersOfVms() throws IOException, UnclearEventException {
+        assertAgreement("migrations", IntStream.rangeClosed(30_001, 30_100), RandomSituation::withMigrations);
+    }
+
     private static void assertAgreement(IntStream seeds) throws IOException, UnclearEventException {
+        assertAgreement("actions", seeds, RandomSituation::of);
+    }
+
+    private static void assertAgreement(String list, IntStream seeds, IntFunction<List<RandomSituation>> situations)
+            throws IOException, UnclearEventException {
         RealTool.require("crm_simulate");
         CrmSimulate tool = CrmSimulate.find(60).orElseThrow();
-        KnownDifferences known = new KnownDifferences("actions");
+        KnownDifferences known = new KnownDifferences(list);
         for (int seed : seeds.toArray()) {
-            for (RandomSituation situation : RandomSituation.of(seed)) {
+            for (RandomSituation situation : situations.apply(seed)) {
                 known.add(seed, situation.steps().toString(), situation.differences(tool));
             }
         }

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.model.Primitive;
@@ -26,6 +27,15 @@ record RandomSituation(String name, Facts facts, List<List<String>> steps) {
         return IntStream.range(0, 4).mapToObj(
                 number -> new RandomSituation(seed + "/" + number, facts, steps(facts, number == 0 ? 0 : 1 + random.nextInt(10), random)))
                 .toList();
+    }
+
+    /// Returns four situations in which VMs that depend on storage leave a node or return to it.
+    static List<RandomSituation> withMigrations(int seed) {
+        Facts facts = Facts.of(RandomHypervisors.design(seed).topology());
+        String node = "node:n" + (1 + seed % 2);
+        return Stream.of(List.of("standby:" + node), List.of("shutdown:" + node), List.of("standby:" + node, "unstandby:" + node),
+                List.of(node, "return:" + node))
+                .map(events -> new RandomSituation(seed + "/" + events, facts, events.stream().map(List::of).toList())).toList();
     }
 
     private static List<List<String>> steps(Facts facts, int kind, SplittableRandom random) {

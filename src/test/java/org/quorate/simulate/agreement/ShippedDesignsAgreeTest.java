@@ -1,0 +1,110 @@
+package org.quorate.simulate.agreement;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.RealTool;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
+import org.quorate.blueprint.Blueprint;
+import org.quorate.blueprint.Blueprints;
+import org.quorate.blueprint.Combination;
+import org.quorate.designfile.DesignText;
+import org.quorate.finding.UnusableFileException;
+import org.quorate.importing.Importer;
+import org.quorate.importing.NamedText;
+import org.quorate.model.Design;
+import org.quorate.simulate.schedule.CrmSimulate;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.UnclearEventException;
+import org.quorate.simulate.whatif.impact.ServiceImpact;
+import org.quorate.simulate.whatif.impact.ServiceResult;
+import org.quorate.simulate.whatif.placement.Engine;
+
+/// After each node's standby and loss, both engines name the same interrupted, migrated and stopped services.
+class ShippedDesignsAgreeTest {
+
+    @Test
+    void aVmThatIsOrderedAfterItsStorageCloneMigratesLive() throws Exception {
+        Path file = Path.of("src/test/resources/cases/scheduler/migrate-after-clone.crm");
+        Design design = Importer.read(List.of(new NamedText(file.toString(), Files.readString(file))), false).design();
+
+        assertThat(states(WhatIf.of(Facts.of(design.topology())), "standby:ash")).containsEntry("vm-wiki", ServiceResult.State.MIGRATED);
+        assertAgreement(design);
+    }
+
+    @Test
+    void theBlueprintOfGuestsOnSharedStorage() throws Exception {
+        Blueprints all = Blueprints.load(List.of());
+        Combination guests = all.combine(all.named(Blueprint.Kind.WORKLOAD, "gfs2-kvm-guests"), Optional.of("bare-metal"));
+        eachBlueprint(guests);
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @MethodSource("org.quorate.blueprint.BundledBlueprintsTest#combinations")
+    void eachBlueprint(Combination combination) throws Exception {
+        assertAgreement(combination.create(Map.of()).design());
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @MethodSource("samples")
+    void eachSample(Design design) throws UnclearEventException {
+        assertAgreement(design);
+    }
+
+    static List<Named<Design>> samples() throws IOException, UnusableFileException {
+        List<Named<Design>> samples = new ArrayList<>();
+        try (var files = Files.newDirectoryStream(Path.of("samples"), "*.yaml")) {
+            for (Path file : files) {
+                samples.add(Named.of(file.toString(), DesignText.parse(file.toString(), Files.readString(file)).design()));
+            }
+        }
+        List<NamedText> review = new ArrayList<>();
+        for (String name : List.of("cib.xml", "corosync.conf")) {
+            review.add(new NamedText(name, Files.readString(Path.of("samples/review-me", name))));
+        }
+        samples.add(Named.of("samples/review-me", Importer.read(review, false).design()));
+        return samples;
+    }
+
+    private static void assertAgreement(Design design) throws UnclearEventException {
+        RealTool.require("crm_simulate");
+        Facts facts = Facts.of(design.topology());
+        WhatIf builtIn = WhatIf.of(facts);
+        WhatIf pacemaker = WhatIf.of(facts, Engine.crmSimulate(CrmSimulate.find(120).orElseThrow()));
+        SoftAssertions softly = new SoftAssertions();
+        for (Node node : facts.nodes().all()) {
+            for (String event : List.of("standby:node:" + node.name(), "node:" + node.name())) {
+                softly.assertThat(states(builtIn, event)).as(event).isEqualTo(states(pacemaker, event));
+            }
+        }
+        softly.assertAll();
+    }
+
+    private static Map<String, ServiceResult.State> states(WhatIf whatIf, String event) throws UnclearEventException {
+        Outcome outcome = whatIf.play(whatIf.words().instants(List.of(List.of(event)))).getLast();
+        Map<String, ServiceResult.State> states = new TreeMap<>();
+        for (ServiceResult result : ServiceImpact.of(whatIf, outcome).results()) {
+            if (result.state() != ServiceResult.State.UNAFFECTED) {
+                states.put(result.name(), result.state());
+            }
+        }
+        return states;
+    }
+}
