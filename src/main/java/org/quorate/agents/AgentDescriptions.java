@@ -88,8 +88,8 @@ public final class AgentDescriptions {
         if (inherited.isEmpty()) {
             throw new IllegalArgumentException("The catalogue does not describe the agent %s.".formatted(type));
         }
-        return inherited.stream().map(each -> new AgentStatement(each.verb(), each.words(),
-                Stream.concat(statement.conditions().stream(), each.conditions().stream()).toList()));
+        return Stream.concat(Stream.of(statement), inherited.stream().map(each -> new AgentStatement(each.verb(), each.words(),
+                Stream.concat(statement.conditions().stream(), each.conditions().stream()).toList())));
     }
 
     public AgentBehaviour of(Primitive primitive) {

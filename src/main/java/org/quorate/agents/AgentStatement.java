@@ -75,6 +75,8 @@ record AgentStatement(Verb verb, List<String> words, List<Condition> conditions)
                 require(words.getFirst(), verb.choices());
                 if (words.getFirst().equals("mode")) {
                     require(String.join(" ", words.subList(1, words.size())), List.of("synchronous", "asynchronous"));
+                } else if (words.getFirst().equals("restart-needs")) {
+                    require(String.join(" ", words.subList(1, words.size())), Verb.words(RestartNeed.values()));
                 }
             }
             case PLUG -> AgentPattern.of(words.getFirst());
@@ -112,7 +114,8 @@ record AgentStatement(Verb verb, List<String> words, List<Condition> conditions)
     /// Returns the words of a statement that applies. `$1` becomes the first group of the last condition's pattern, and so on.
     List<String> wordsWithGroups(ResourceValues values) {
         Condition last = conditions.isEmpty() ? null : conditions.getLast();
-        boolean hasGroups = (verb == Verb.REPLACES || verb == Verb.GRACE) && words.stream().anyMatch(word -> word.contains("$"));
+        boolean hasGroups = (verb == Verb.REPLACES || verb == Verb.GRACE || verb == Verb.LEASE)
+                && words.stream().anyMatch(word -> word.contains("$"));
         if (!hasGroups || last == null || last.pattern().isEmpty()) {
             return words;
         }

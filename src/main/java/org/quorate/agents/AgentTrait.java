@@ -100,6 +100,8 @@ public enum AgentTrait {
     LOCKS_PRIMARY,
     /// confirms no commit while all synchronous replicas are missing
     WAITS_FOR_REPLICA,
+    /// compares the running replicas before a promotion, and hands over to the most advanced one
+    ELECTS_REPLICA,
     /// does not start while fencing is disabled
     NEEDS_FENCING,
     /// fences by SCSI reservations, so the target must unfence itself

@@ -19,7 +19,7 @@ public enum Verb {
     /// a promotion score
     SCORE(2, List.of("promoted", "replica", "failed", "stale", "absent", "asynchronous", "worker", "step")),
     /// a rule of the agent's replication
-    REPLICATION(2, List.of("mode", "lossless-from", "assumes", "worker-sets")),
+    REPLICATION(2, List.of("mode", "lossless-from", "assumes", "worker-sets", "restart-needs")),
     /// the node attribute or cluster property in which the agent records a fact about a replica
     RECORDS(2, List.of("site", "leader", "primary", "asynchronous", "stale")),
     /// the manual step before a former primary starts again
@@ -34,6 +34,12 @@ public enum Verb {
     TAKES(2, List.of("start", "stop", "promote", "demote", "migrate_to", "boot", "start-before-takeover")),
     /// the seconds for which clients wait after a start, where `$1` is a group of the last condition's pattern
     GRACE(1),
+    /// the lease time of an NFS server in seconds, with `$1` as for `grace`; only in the built-in catalogue
+    LEASE(1),
+    /// the seconds of its stop that are the default lease time; only in the built-in catalogue
+    AWAITS_LEASE(1),
+    /// a family of distributions, and the parameters that it ignores on all others; only in the built-in catalogue
+    READS_ON(2),
     /// the program or image that a generic agent starts
     RUNS(1),
     /// search words
@@ -123,7 +129,7 @@ public enum Verb {
     static List<String> ofProfiles() {
         Set<Verb> builtIn =
                 EnumSet.of(TAKES, TARGET_LIST, SNMP, WRITES, ROUTES, DETECTS, UNMOUNTS, REPLACES, CALLS, IMPORTS, PUBLISHES, LOOKS_UP,
-                        PROBED_FROM, MEASURES, USUAL_PORTS, TIMING, OFFERED);
+                        PROBED_FROM, MEASURES, USUAL_PORTS, TIMING, OFFERED, LEASE, AWAITS_LEASE, READS_ON);
         return Stream.of(values()).filter(verb -> !builtIn.contains(verb)).map(Identifiers::of).toList();
     }
 }

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.quorate.address.IpAddress;
 import org.quorate.address.Subnet;
+import org.quorate.model.Numbers;
 
 /// Reads texts that hold an [IpAddress] or a host name. Names are never looked up.
 public final class Addresses {
@@ -55,5 +56,21 @@ public final class Addresses {
 
     private static String withoutPrefix(String text) {
         return text.strip().split("/", 2)[0];
+    }
+
+    /// Returns the address of a bundle's next replica; empty if there is none.
+    ///
+    /// Source: lib/pengine/bundle.c (`next_ip`)
+    public static Optional<String> afterReplica(String address) {
+        String[] parts = address.split("\\.");
+        if (parts.length != 4) {
+            return Optional.empty();
+        }
+        int third = Numbers.integer(parts[2]).orElse(0);
+        int fourth = Numbers.integer(parts[3]).orElse(0);
+        if (fourth <= 253) {
+            return Optional.of("%s.%s.%d.%d".formatted(parts[0], parts[1], third, fourth + 1));
+        }
+        return third > 253 ? Optional.empty() : Optional.of("%s.%s.%d.1".formatted(parts[0], parts[1], third + 1));
     }
 }

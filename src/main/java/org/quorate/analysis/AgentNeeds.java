@@ -121,11 +121,22 @@ public final class AgentNeeds {
                 .toList();
     }
 
+    /// Returns the nodes that an agent lists as its peers; none if it has no such list.
+    public static List<String> peers(Facts facts, Primitive primitive) {
+        List<String> listed =
+                facts.agent(primitive).value(Verb.PEERS).map(address -> List.of(address.split("[\\s,/?:]+"))).orElse(List.of());
+        return facts.nodes().all().stream().map(Node::name)
+                .filter(node -> peerName(primitive::parameter, node).filter(listed::contains).isPresent()).toList();
+    }
+
     /// Source: resource-agents heartbeat/galera (`pcmk_to_galera_name`, `galera_start`)
     private static boolean isNamed(Function<String, Optional<String>> parameters, String address, String node) {
+        return peerName(parameters, node).filter(address::contains).isPresent();
+    }
+
+    private static Optional<String> peerName(Function<String, Optional<String>> parameters, String node) {
         Optional<String> map = parameters.apply("cluster_host_map").filter(text -> !text.isBlank());
-        Optional<String> name = map.isEmpty() ? Optional.of(node) : mapped(map.get(), node);
-        return name.filter(address::contains).isPresent();
+        return map.isEmpty() ? Optional.of(node) : mapped(map.get(), node);
     }
 
     /// Returns the address of a node in a map such as `n1:10.0.0.1;n2:10.0.0.2`.

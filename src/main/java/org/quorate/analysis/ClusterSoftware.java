@@ -1,6 +1,7 @@
 package org.quorate.analysis;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -166,6 +167,16 @@ public final class ClusterSoftware {
     public boolean isSuse() {
         return build.map(text -> SUSE_BUILD.matcher(text).lookingAt())
                 .orElseGet(() -> distribution.filter(each -> each.id().startsWith("sles-")).isPresent());
+    }
+
+    /// Whether the cluster nodes run a family of distributions, such as `rhel`; empty if that is unknown.
+    public Optional<Boolean> isOfFamily(String family) {
+        if (rhelRelease().isPresent() || isSuse()) {
+            return Optional.of(family.equals(isSuse() ? "sles" : "rhel"));
+        }
+        List<Distribution> stated =
+                topology.all(ClusterNode.class).flatMap(node -> node.platform().flatMap(Distribution::find).stream()).toList();
+        return stated.isEmpty() ? Optional.empty() : Optional.of(stated.stream().allMatch(each -> each.belongsTo(family)));
     }
 
     /// Whether this is a Pacemaker 2 that was built with `concurrent-fencing=true`, as in RHEL 8.1 and later.

@@ -10,9 +10,11 @@ import java.util.stream.Stream;
 import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.AgentDescriptions;
 import org.quorate.agents.AgentTrait;
+import org.quorate.agents.FamilyParameters;
 import org.quorate.fencing.ParameterSpelling;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Distribution;
+import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.Topology;
 
@@ -180,13 +182,27 @@ public final class Facts {
     /// The behaviour of a resource or fence device, by its agent's description.
     public AgentBehaviour agent(Primitive primitive) {
         AgentBehaviour known = behaviours.get().get(primitive);
-        return known == null ? agents.of(primitive) : known;
+        return known == null ? describe(primitive) : known;
     }
 
     private Map<Primitive, AgentBehaviour> describeAll() {
         Map<Primitive, AgentBehaviour> all = new IdentityHashMap<>();
-        topology.all(Primitive.class).forEach(primitive -> all.put(primitive, agents.of(primitive)));
+        topology.all(Primitive.class).forEach(primitive -> all.put(primitive, describe(primitive)));
         return all;
+    }
+
+    /// A parameter that only some distributions have counts only if the nodes are known to run one of them.
+    private AgentBehaviour describe(Primitive primitive) {
+        AgentBehaviour behaviour = agents.of(primitive);
+        FamilyParameters limited = FamilyParameters.of(behaviour).orElse(null);
+        if (limited == null || software().isOfFamily(limited.family()).orElse(false)) {
+            return behaviour;
+        }
+        List<NvSet> parameters = primitive.instanceAttributes();
+        for (String name : limited.names()) {
+            parameters = NvSet.with(parameters, name, Optional.empty());
+        }
+        return agents.of(primitive.withInstanceAttributes(parameters));
     }
 
     /// The primitives whose agents have a trait, in document order.

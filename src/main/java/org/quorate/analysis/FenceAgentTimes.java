@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.quorate.agents.AgentBehaviour;
+import org.quorate.agents.AgentCatalogue;
 import org.quorate.agents.AgentDescriptions;
+import org.quorate.agents.Parameter;
 import org.quorate.agents.Verb;
 import org.quorate.model.AgentName;
 import org.quorate.model.Numbers;
@@ -39,24 +41,12 @@ public final class FenceAgentTimes {
         }
     }
 
-    /// The parameter and default of a statement such as `timing after power_wait 2`.
-    private record Setting(String parameter, long preset) {
-
-        static Setting parse(String words) {
-            String[] parts = words.split(" ", 2);
-            return new Setting(parts[0], parts.length == 1 ? 0 : Long.parseLong(parts[1]) * SECOND);
-        }
-
-        Optional<Long> stated(FenceDevice device) {
-            return device.primitive().parameter(parameter).flatMap(FenceAgentTimes::millis);
-        }
-
-        long value(FenceDevice device) {
-            return stated(device).orElse(preset);
-        }
+    /// The parameter of a statement such as `timing after power_wait`, with its value or default.
+    private record Setting(String parameter, long value) {
     }
 
-    FenceAgentTimes(FenceDevice device, FenceTimeouts timeouts, SbdFacts sbd) {
+    /// @param plugs the number of outlets or ports that one call switches; the agent waits after each
+    FenceAgentTimes(FenceDevice device, int plugs, FenceTimeouts timeouts, SbdFacts sbd) {
         this.device = device;
         agent = device.behaviour();
         String kind = Platform.of(agent).isPresent() ? "cloud" : Identifiers.of(device.agent());
@@ -64,12 +54,14 @@ public final class FenceAgentTimes {
         delay = configured("before", 1);
         silence = silence(timeouts);
 
-        int switches = agent.value(Verb.TIMING, "switches").flatMap(Numbers::integer).orElse(2);
-        long pause = setting("after").map(each -> each.value(device)).orElse(0L);
+        AgentBehaviour withDefaults =
+                device.description().of(device.name(), name -> device.primitive().parameter(name).or(() -> preset(name)));
+        int switches = plugs * withDefaults.value(Verb.TIMING, "switches").flatMap(Numbers::integer).orElse(2);
+        long pause = setting("after").map(Setting::value).orElse(0L);
         long work = device.agent() == FenceAgent.SBD ? sbd.messageWait().orElse(SbdFacts.MESSAGE_WAIT) : time("typical");
         typical = work + switches * pause;
 
-        int switchesWithinTimeout = timeouts.action(device).equals("reboot") ? switches : 1;
+        int switchesWithinTimeout = timeouts.action(device).equals("reboot") ? switches : plugs;
         delay.ifPresent(waits::add);
         configured("after", switchesWithinTimeout).ifPresent(waits::add);
         Optional<Wait> message = sbd.messageWait().filter(_ -> device.agent() == FenceAgent.SBD).map(each -> new Wait("msgwait", 1, each));
@@ -77,6 +69,7 @@ public final class FenceAgentTimes {
         step = step(message, estimate, timeouts.first(device));
     }
 
+    /// Returns the times for the target with the most outlets.
     public static FenceAgentTimes of(Facts facts, FenceDevice device) {
         return facts.fenceTimeouts().times(device);
     }
@@ -99,18 +92,31 @@ public final class FenceAgentTimes {
         List<String> own = agent.values(Verb.TIMING, "gives-up").toList();
         List<String> parts = own.isEmpty() ? method.values(Verb.TIMING, "gives-up").toList() : own;
         Optional<Long> ofProgram = parts.stream().flatMap(part -> millis(part).stream()).reduce(Long::sum);
-        Optional<Long> ofAgent = setting("limit").filter(_ -> timeouts.keepsOwnTimeouts(device)).map(each -> each.value(device))
+        Optional<Long> ofAgent = setting("limit").filter(_ -> timeouts.keepsOwnTimeouts(device)).map(Setting::value)
                 .filter(millis -> millis > 0).or(() -> timeouts.ofAgent(device).map(FenceTimeouts.Limit::millis));
         return ofAgent.map(limit -> Math.min(limit, ofProgram.orElse(limit))).or(() -> ofProgram);
     }
 
     private Optional<Wait> configured(String word, int count) {
-        return setting(word)
-                .flatMap(each -> each.stated(device).filter(millis -> millis > 0).map(millis -> new Wait(each.parameter(), count, millis)));
+        return setting(word).filter(each -> each.value() > 0).map(each -> new Wait(each.parameter(), count, each.value()));
     }
 
     private Optional<Setting> setting(String word) {
-        return agent.value(Verb.TIMING, word).map(Setting::parse);
+        return agent.value(Verb.TIMING, word).map(words -> {
+            String[] parts = words.split(" ", 2);
+            return new Setting(parts[0], device.primitive().parameter(parts[0]).flatMap(FenceAgentTimes::millis)
+                    .or(() -> preset(parts[0]).flatMap(FenceAgentTimes::millis))
+                    .or(() -> parts.length == 1 ? Optional.empty() : millis(parts[1])).orElse(0L));
+        });
+    }
+
+    /// Returns the default in the metadata of the agent, or of the agent that a profile says it is like.
+    private Optional<String> preset(String parameter) {
+        AgentName own = device.primitive().agent();
+        AgentCatalogue catalogue = AgentCatalogue.bundled();
+        return catalogue.find(own)
+                .or(() -> agent.value(Verb.LIKE).flatMap(type -> catalogue.find(new AgentName(own.standard(), own.provider(), type))))
+                .flatMap(metadata -> metadata.parameter(parameter)).flatMap(Parameter::preset);
     }
 
     private long time(String word) {

@@ -91,7 +91,7 @@ public final class FencePaths {
 
     private Verdict verdict(FenceDevice device, Node node) {
         return Verdict.all(Stream.of(configuration(device, node), plug(device, node), key(device, node), execution(device, node),
-                slow(device), byKind(device, node), address(device), path(device, node)));
+                slow(device, node), byKind(device, node), address(device), path(device, node)));
     }
 
     private Verdict path(FenceDevice device, Node node) {
@@ -321,8 +321,8 @@ public final class FencePaths {
         return Platform.of(device.behaviour()).filter(cloud -> cloud != Platform.OPENSTACK).isEmpty();
     }
 
-    private Verdict slow(FenceDevice device) {
-        TimedStep step = timeouts.times(device).step();
+    private Verdict slow(FenceDevice device, Node node) {
+        TimedStep step = timeouts.times(device, node.name()).step();
         return step.timesOut() ? Verdict.of(Cause.TIMES_OUT, device.name() + " " + step.comparison()) : Verdict.WORKS;
     }
 

@@ -1,6 +1,7 @@
 package org.quorate.analysis;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,7 +27,10 @@ public final class FenceTimeouts {
     private final PacemakerVersion version;
     private final SbdFacts sbd;
     private final Lazy<Set<String>> neverAlone = new Lazy<>(this::findNeverAlone);
-    private final Map<String, FenceAgentTimes> times = new ConcurrentHashMap<>();
+    private final Map<Call, FenceAgentTimes> times = new ConcurrentHashMap<>();
+
+    private record Call(String device, int plugs) {
+    }
 
     FenceTimeouts(Topology topology, PacemakerVersion version, SbdFacts sbd) {
         this.topology = topology;
@@ -103,11 +107,24 @@ public final class FenceTimeouts {
         return times(device).step().timesOut() ? Optional.of(first(device)) : Optional.empty();
     }
 
+    /// Returns the times for the target with the most outlets.
     FenceAgentTimes times(FenceDevice device) {
-        FenceAgentTimes kept = times.get(device.name());
+        return times(device, device.ports().values().stream().mapToInt(List::size).max().orElse(0));
+    }
+
+    FenceAgentTimes times(FenceDevice device, String node) {
+        return times(device, device.ports(node).size());
+    }
+
+    /// @param mapped the number of ports that the host map gives for the target
+    private FenceAgentTimes times(FenceDevice device, int mapped) {
+        int fixed = device.primitive().parameter("plug").or(() -> device.primitive().parameter("port"))
+                .map(plugs -> plugs.split(",").length).orElse(1);
+        Call call = new Call(device.name(), Math.max(1, mapped > 0 ? mapped : fixed));
+        FenceAgentTimes kept = times.get(call);
         if (kept == null || !kept.device().primitive().equals(device.primitive())) {
-            kept = new FenceAgentTimes(device, this, sbd);
-            times.put(device.name(), kept);
+            kept = new FenceAgentTimes(device, call.plugs(), this, sbd);
+            times.put(call, kept);
         }
         return kept;
     }

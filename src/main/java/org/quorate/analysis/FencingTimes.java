@@ -38,6 +38,12 @@ public final class FencingTimes {
         return isWatchdog(device) ? watchdog() : facts.fencing().device(device).map(found -> of(found).typical()).orElse(5 * SECOND);
     }
 
+    /// The same for one target, which can have fewer outlets than others.
+    public long typically(String device, String node) {
+        return facts.fencing().device(device).filter(_ -> !isWatchdog(device))
+                .map(found -> facts.fenceTimeouts().times(found, node).typical()).orElseGet(() -> typically(device));
+    }
+
     private FenceAgentTimes of(FenceDevice device) {
         return FenceAgentTimes.of(facts, device);
     }

@@ -1,5 +1,6 @@
 package org.quorate.analysis;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.agents.Traffic;
 import org.quorate.analysis.Flow.Purpose;
+import org.quorate.model.Bundle;
 import org.quorate.model.Primitive;
 import org.quorate.model.VirtualMachine;
 
@@ -17,6 +19,8 @@ final class FlowInventory {
 
     /// With more nodes than this, the peers of a resource are listed as one source, because the pairs grow with the square.
     private static final int MOST_PEERS = 32;
+    /// The addresses of a bundle's further replicas are omitted.
+    private static final int MOST_REPLICAS = 254;
 
     record PeerGroup(PeerFlows.Exchange exchange, List<Node> nodes) {}
 
@@ -39,6 +43,7 @@ final class FlowInventory {
         return Stream.of(members.stream().flatMap(this::administration),
                 members.stream().flatMap(node -> flows.ofMember(node).stream()),
                 facts.remotes().stream().flatMap(this::connections),
+                facts.topology().all(Bundle.class).flatMap(bundle -> connections(bundle).stream()),
                 facts.nodes().all().stream().filter(node -> node.kind() != Node.Kind.GUEST).flatMap(this::fencing),
                 facts.topology().all(VirtualMachine.class).flatMap(vm -> flows.disks(vm).stream()),
                 facts.topology().all(Primitive.class).flatMap(this::lockManager),
@@ -77,6 +82,32 @@ final class FlowInventory {
         List<Endpoint> node = List.of(flows.remoteEnd(remote));
         return flows.holders(remote.resource()).map(holder -> flows.remoteConnection(holder, remote))
                 .map(flow -> new Flow(flow.purpose(), flow.subject(), flow.source(), node, flow.ports()));
+    }
+
+    /// Any cluster node can hold the connection to a container with a resource, at the replica's address or the host's name.
+    ///
+    /// Source: lib/pengine/bundle.c (`create_remote_resource`)
+    private List<Flow> connections(Bundle bundle) {
+        Map<String, String> network = bundle.network().map(Bundle.ContainerNetwork::options).orElse(Map.of());
+        Optional<String> range = Optional.ofNullable(network.get("ip-range-start"));
+        if (bundle.child().isEmpty() || (range.isEmpty() && !network.containsKey("control-port"))) {
+            return List.of();
+        }
+        List<String> ports = List.of(network.getOrDefault("control-port", "3121") + "/tcp");
+        List<String> addresses = Stream.iterate(range, Optional::isPresent, last -> last.flatMap(Addresses::afterReplica))
+                .limit(Math.min(bundle.replicas(), MOST_REPLICAS)).flatMap(Optional::stream).toList();
+        List<Flow> connections = new ArrayList<>();
+        for (Node host : facts.colocations().places(bundle, facts.locations())) {
+            List<Endpoint> ends = addresses.isEmpty() ? List.of(peers.at(host, host.name()))
+                    : addresses.stream().map(address -> ResourceFlows.holding(endpoints, endpoints.of(host), address)).toList();
+            for (Node holder : members) {
+                if (!holder.equals(host)) {
+                    ends.forEach(end -> connections
+                            .add(new Flow(Purpose.REMOTE_CONNECTION, bundle.name(), endpoints.of(holder), List.of(end), ports)));
+                }
+            }
+        }
+        return connections;
     }
 
     /// Includes the target itself and devices outside its levels, because monitors connect too.

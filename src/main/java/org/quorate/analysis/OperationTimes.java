@@ -8,6 +8,7 @@ import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.AgentDescriptions;
 import org.quorate.agents.AgentTime;
 import org.quorate.agents.AgentTrait;
+import org.quorate.agents.FamilyParameters;
 import org.quorate.agents.Verb;
 import org.quorate.analysis.TimedStep.Basis;
 import org.quorate.model.AgentName;
@@ -113,11 +114,34 @@ public final class OperationTimes {
         long waits = action.equals("stop") ? Math.max(0, agent.value(Verb.WAITS).flatMap(Numbers::integer).orElse(0)) : 0;
         AgentTime own = AgentTime.of(agent, action).orElse(null);
         if (own != null) {
-            return new Need(Math.max(INSTANT, own.millis()) + waits, own.isEstimate() ? Basis.ESTIMATED : Basis.STATED,
+            Need usual = new Need(Math.max(INSTANT, own.millis()) + waits, own.isEstimate() ? Basis.ESTIMATED : Basis.STATED,
                     own.parameter().orElse(ESTIMATE), waits);
+            return action.equals("stop") ? withLease(facts, agent, usual) : usual;
         }
         Map<String, Long> typical = isMachine(facts, primitive) || action.equals("boot") ? OF_MACHINES : OF_SERVICES;
         return new Need(typical.getOrDefault(action, 0L) + waits, Basis.ESTIMATED, ESTIMATE, waits);
+    }
+
+    /// A node has only one NFS server, so the longest lease time of the design applies.
+    private static Need withLease(Facts facts, AgentBehaviour agent, Need stop) {
+        Integer usual = agent.value(Verb.AWAITS_LEASE).flatMap(Numbers::integer).orElse(null);
+        if (usual == null) {
+            return stop;
+        }
+        List<Primitive> servers = facts.topology().all(Primitive.class).filter(each -> lease(facts.agent(each)).isPresent()).toList();
+        int lease = servers.stream().flatMap(each -> lease(facts.agent(each)).stream()).max(Integer::compare).orElse(usual);
+        boolean isUncertain = servers.stream().anyMatch(each -> leaseDependsOnUnknownPlatform(facts, each));
+        return new Need(stop.millis() + (lease - usual) * 1000L, isUncertain ? Basis.ESTIMATED : stop.basis(), stop.source(), stop.waits());
+    }
+
+    private static Optional<Integer> lease(AgentBehaviour server) {
+        return server.value(Verb.LEASE).flatMap(Numbers::integer);
+    }
+
+    private static boolean leaseDependsOnUnknownPlatform(Facts facts, Primitive server) {
+        AgentBehaviour agent = facts.agent(server);
+        return FamilyParameters.of(agent).filter(each -> facts.software().isOfFamily(each.family()).isEmpty()).isPresent()
+                && !lease(AgentDescriptions.bundled().of(server)).equals(lease(agent));
     }
 
     private static Map<String, Long> typical(String kind) {

@@ -8,7 +8,6 @@ import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.Traffic;
 import org.quorate.analysis.Flow.Purpose;
 import org.quorate.model.Bundle;
-import org.quorate.model.CibBoolean;
 import org.quorate.model.Clone;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Primitive;
@@ -37,7 +36,7 @@ final class PeerFlows {
         Stream<Exchange> replication = agent.traffic(Traffic.Kind.REPLICATION).filter(_ -> isReplicated(resource)).stream()
                 .map(traffic -> new Exchange(Purpose.REPLICATION, traffic));
         Stream<Exchange> migration = Stream.of(Traffic.Kind.MIGRATION_CONTROL, Traffic.Kind.LIVE_MIGRATION)
-                .flatMap(kind -> agent.traffic(kind).stream()).filter(_ -> migrates(resource))
+                .flatMap(kind -> agent.traffic(kind).stream()).filter(_ -> SlowOperations.migrates(facts, resource))
                 .map(traffic -> new Exchange(Purpose.LIVE_MIGRATION, traffic));
         return Stream.concat(replication, migration).toList();
     }
@@ -49,7 +48,7 @@ final class PeerFlows {
     }
 
     /// Returns a node at one of its addresses. An address on an unknown network may use a port that the design omits.
-    private Endpoint at(Node node, String address) {
+    Endpoint at(Node node, String address) {
         Endpoint whole = facts.endpoints().of(node);
         boolean isOnKnownNetwork = whole.attachments().stream().anyMatch(each -> each.hasAddress(address))
                 || facts.endpoints().network(address).isPresent();
@@ -66,11 +65,6 @@ final class PeerFlows {
         Resource outermost = facts.resources().outermost(resource);
         return outermost instanceof Bundle
                 || (outermost instanceof Clone clone && (clone.isPromotable() || !Actions.mayPromote(resource.agent())));
-    }
-
-    private boolean migrates(Primitive resource) {
-        return facts.resources().inherited(resource, "allow-migrate", facts.topology().cluster().resourceDefaults())
-                .filter(CibBoolean::isTrue).isPresent();
     }
 
     private Optional<String> address(String host, Node node) {

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.AgentTrait;
+import org.quorate.agents.RestartNeed;
 import org.quorate.agents.Verb;
 import org.quorate.model.CibBoolean;
 import org.quorate.model.Clone;
@@ -79,6 +80,16 @@ public final class ReplicaSet {
     public boolean hasKnownRules() {
         return score("stale").isPresent() && clone.promotedMax() == 1
                 && clone.meta("globally-unique").filter(CibBoolean::isTrue).isEmpty();
+    }
+
+    /// Empty if the catalogue does not know which replicas the agent promotes after all have stopped.
+    public Optional<RestartNeed> restartNeed() {
+        return RestartNeed.of(agent).or(() -> Optional.of(RestartNeed.ANY).filter(_ -> hasKnownRules()));
+    }
+
+    /// Returns the nodes that the agent lists as its peers.
+    public List<String> peers() {
+        return AgentNeeds.peers(records.facts(), resource);
     }
 
     /// Returns the value of the statement `score KIND`.

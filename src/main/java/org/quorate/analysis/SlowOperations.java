@@ -45,12 +45,17 @@ public final class SlowOperations {
         if (isPromotable(facts, primitive)) {
             actions.addAll(List.of("promote", "demote"));
         }
-        if (facts.resources().inherited(primitive, "allow-migrate", facts.topology().cluster().resourceDefaults())
-                .filter(CibBoolean::isTrue).isPresent()) {
+        if (migrates(facts, primitive)) {
             actions.add("migrate_to");
         }
         primitive.guestNode().ifPresent(_ -> actions.add("boot"));
         return actions;
+    }
+
+    /// Whether a primitive has `allow-migrate=true`, of its own or inherited.
+    public static boolean migrates(Facts facts, Primitive primitive) {
+        return facts.resources().inherited(primitive, "allow-migrate", facts.topology().cluster().resourceDefaults())
+                .filter(CibBoolean::isTrue).isPresent();
     }
 
     /// Whether a primitive is part of a promotable clone or bundle.

@@ -40,6 +40,24 @@ public final class OperationRemedy {
         });
     }
 
+    /// Gives one of several operations with the same name more time. One of a template is added with the new time.
+    public static Edit allow(Primitive primitive, Operation meant, String timeout) {
+        return change("Set the timeouts of " + primitive.name(), primitive, operations -> {
+            List<Operation> changed = new ArrayList<>(operations);
+            int place = changed.stream().map(OperationRemedy::key).toList().indexOf(key(meant));
+            if (place < 0) {
+                changed.add(Operation.of(meant.name(), meant.interval(), meant.options()).withOption("timeout", timeout));
+            } else {
+                changed.set(place, changed.get(place).withOption("timeout", timeout));
+            }
+            return changed;
+        });
+    }
+
+    private static List<String> key(Operation operation) {
+        return List.of(operation.name(), operation.interval(), operation.options().getOrDefault("role", ""));
+    }
+
     private static Operation inherited(Primitive primitive, String action) {
         return primitive.operations().stream().filter(each -> each.name().equals(action)).findFirst()
                 .map(each -> Operation.of(action, each.interval(), each.options())).orElseGet(() -> Operation.of(action, "0s", Map.of()));

@@ -44,6 +44,9 @@ class BundledAgentsMatchInstalledOnesTest {
     /// Its default is socat if that is installed.
     private static final String BY_INSTALLED_PROGRAMS = "ocf:heartbeat:gcp-ilb cat";
 
+    /// Later agents wait 15 s instead of 1 s. Predictions take the longer time.
+    private static final String RAISED_LATER = "stonith:fence_ibm_powervs power_wait";
+
     @TempDir
     private Path folder;
 
@@ -81,6 +84,9 @@ class BundledAgentsMatchInstalledOnesTest {
     private static List<String> difference(String what, Optional<Parameter> bundled, Optional<Parameter> live) {
         if (live.isEmpty() && bundled.flatMap(Parameter::since).isPresent()) {
             return List.of(); // the agents of this machine are older
+        }
+        if (what.equals(RAISED_LATER)) {
+            return List.of();
         }
         if (bundled.isEmpty() || live.isEmpty()) {
             return List.of(what + (bundled.isEmpty() ? " is not bundled" : " is not the agent's"));

@@ -45,7 +45,8 @@ public final class FirewallExporter implements Exporter {
         MissingData.completePhrases(missing).forEach(phrase -> rows.add(remark("Missing", phrase)));
         List<String> bundles = design.topology().all(Bundle.class).map(Bundle::name).toList();
         List<LeftOut> leftOut = bundles.isEmpty() ? List.of()
-                : List.of(LeftOut.of("Traffic to the containers of %s. Add these rules manually.".formatted(Ranges.sorted(bundles))));
+                : List.of(
+                        LeftOut.of("Client traffic to the containers of %s. Add these rules manually.".formatted(Ranges.sorted(bundles))));
         leftOut.forEach(each -> rows.add(remark(NOT_LISTED, each.message())));
         rows.add(remark(NOT_LISTED, "Replies, DNS, NTP, logins, package updates and the cloud API calls of resource agents."));
         List<String> warnings = MissingData.phrases(missing).stream().map("Missing data: "::concat).toList();

@@ -1,12 +1,16 @@
 package org.quorate.rules.resources;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentCatalogue;
+import org.quorate.agents.AgentDescriptions;
 import org.quorate.agents.AgentMetadata;
+import org.quorate.agents.FamilyParameters;
 import org.quorate.agents.OptionCatalogue;
 import org.quorate.agents.Parameter;
 import org.quorate.analysis.Facts;
@@ -15,6 +19,7 @@ import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Nv;
+import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.NearestName;
@@ -26,6 +31,8 @@ import org.quorate.rules.Rule;
 final class Res20KnownParameters implements Rule {
 
     private static final String CATALOGUE = "resource-agents 4.18 and fence-agents 4.17";
+
+    private static final String DISTRIBUTION = "distribution";
 
     /// any action that a fence agent may have can be replaced and timed
     private static final Pattern FENCE_ACTION = Pattern.compile("pcmk_[a-z_-]+_(action|timeout|retries)");
@@ -45,11 +52,31 @@ final class Res20KnownParameters implements Rule {
 
     @Override
     public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.MISSPELLING);
+        return problem.caseId().filter(DISTRIBUTION::equals).isPresent() ? Set.of() : Set.of(Trait.MISSPELLING);
     }
 
     @Override
     public Stream<Problem> check(Facts facts) {
+        return Stream.concat(ofUnknownNames(facts), facts.topology().all(Primitive.class).flatMap(each -> ofOtherFamily(facts, each).stream()));
+    }
+
+    private static List<Problem> ofOtherFamily(Facts facts, Primitive primitive) {
+        FamilyParameters limited = FamilyParameters.of(facts.agent(primitive)).orElse(null);
+        if (limited == null || facts.software().isOfFamily(limited.family()).orElse(true)) {
+            return List.of();
+        }
+        List<Problem> problems = new ArrayList<>();
+        for (String name : limited.names()) {
+            if (NvSet.names(primitive.instanceAttributes(), name)) {
+                problems.add(Problem.of("%s sets %s, which %s reads only on %s and its derivatives.".formatted(primitive.name(), name,
+                        primitive.agent(), limited.family().toUpperCase(Locale.ROOT)), primitive.id()).at(name).withCase(DISTRIBUTION)
+                        .because("The agent ignores the parameter on these nodes."));
+            }
+        }
+        return problems;
+    }
+
+    private static Stream<Problem> ofUnknownNames(Facts facts) {
         return facts.topology().all(Primitive.class).flatMap(primitive -> AgentCatalogue.bundled().find(primitive.agent()).stream()
                 .flatMap(agent -> unknown(primitive, agent)
                         .filter(pair -> Misplaced.in(facts, primitive).noneMatch(each -> each.option().equals(pair.name())))
@@ -58,8 +85,10 @@ final class Res20KnownParameters implements Rule {
     }
 
     private static List<String> known(Primitive primitive, AgentMetadata agent) {
-        return Stream.concat(agent.parameters().stream(), primitive.isFenceDevice() ? OptionCatalogue.FENCE_DEVICE.all().stream()
-                : Stream.of()).map(Parameter::name).toList();
+        Stream<String> everywhere = Stream.concat(agent.parameters().stream(),
+                primitive.isFenceDevice() ? OptionCatalogue.FENCE_DEVICE.all().stream() : Stream.of()).map(Parameter::name);
+        Optional<FamilyParameters> limited = FamilyParameters.of(AgentDescriptions.bundled().of(primitive));
+        return Stream.concat(everywhere, limited.stream().flatMap(each -> each.names().stream())).toList();
     }
 
     /// What a resource sets and the catalogue does not know.

@@ -1,21 +1,28 @@
 package org.quorate.rules.resources;
 
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AdvisedOperations;
 import org.quorate.agents.AgentCatalogue;
+import org.quorate.analysis.AgentNeeds;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.SlowOperations;
 import org.quorate.finding.Severity;
 import org.quorate.model.AgentName;
+import org.quorate.model.Bundle;
+import org.quorate.model.CibBoolean;
 import org.quorate.model.Clone;
 import org.quorate.model.ClusterPart;
+import org.quorate.model.Operation;
 import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.OperationRemedy;
 import org.quorate.rules.Problem;
@@ -26,6 +33,7 @@ import org.quorate.text.Names;
 final class Res23TimeToStartAndStop implements Rule {
 
     private static final String STOP = "stop";
+    private static final String MONITOR = "monitor";
     private static final long AMPLE_MILLIS = 300_000;
 
     @Override
@@ -67,10 +75,40 @@ final class Res23TimeToStartAndStop implements Rule {
     }
 
     private static List<Time> tooShort(Facts facts, Primitive primitive) {
-        // the connection to a remote node is dropped at once
-        boolean isPromotable = facts.resources().cloneOf(primitive.name()).filter(Clone::isPromotable).isPresent();
-        return Stream.concat(Stream.of("start", STOP), isPromotable ? Stream.of("promote", "demote") : Stream.empty())
-                .filter(action -> !(primitive.isRemoteConnection() && action.equals(STOP)))
+        Stream<Time> ofMonitors = shortMonitors(facts, primitive).stream().limit(1)
+                .map(each -> new Time(MONITOR, Durations.seconds(each.given()), Durations.seconds(each.advised()), true));
+        return Stream.concat(ofSingleActions(facts, primitive), ofMonitors).toList();
+    }
+
+    /// RES-50 warns of a monitor timeout that is far too short.
+    private static List<ShortMonitor> shortMonitors(Facts facts, Primitive primitive) {
+        return ShortMonitor.of(facts, primitive, original(primitive).orElse(primitive.agent())).stream()
+                .filter(each -> Res50OperationsDoTheirWork.hurried(facts, primitive, each.monitor()).isEmpty()).toList();
+    }
+
+    /// Returns the actions that do not recur and that the cluster can perform. The connection to a remote node is dropped at once.
+    private static Set<String> possibleActions(Facts facts, Primitive primitive) {
+        Set<String> actions = new LinkedHashSet<>(primitive.isRemoteConnection() ? List.of("start") : List.of("start", STOP));
+        if (SlowOperations.isPromotable(facts, primitive)) {
+            actions.addAll(List.of("promote", "demote"));
+        }
+        if (SlowOperations.migrates(facts, primitive)) {
+            actions.addAll(List.of("migrate_to", "migrate_from"));
+        }
+        Resource outermost = facts.resources().outermost(primitive);
+        if ((outermost instanceof Clone || outermost instanceof Bundle) && facts.resources()
+                .inherited(primitive, AgentNeeds.NOTIFY, facts.topology().cluster().resourceDefaults()).filter(CibBoolean::isTrue)
+                .isPresent()) {
+            actions.add("notify");
+        }
+        // A reload runs only after a change, so only a timeout that was written for it counts.
+        primitive.operations().stream().map(Operation::name).filter(name -> name.equals("reload") || name.equals("reload-agent"))
+                .forEach(actions::add);
+        return actions;
+    }
+
+    private static Stream<Time> ofSingleActions(Facts facts, Primitive primitive) {
+        return possibleActions(facts, primitive).stream()
                 // RES-70 reports an action that always times out
                 .filter(action -> SlowOperations.of(facts).timingOut(primitive.name(), action).isEmpty())
                 // where operations are not known, pcs adds those that are not written, with the agent's advice
@@ -78,7 +116,7 @@ final class Res23TimeToStartAndStop implements Rule {
                         .anyMatch(operation -> operation.name().equals(action) && operation.options().containsKey("timeout")))
                 .flatMap(action -> advice(original(primitive).orElse(primitive.agent()), action)
                         .flatMap(advice -> facts.actions().timeout(primitive, action).filter(given -> given < advice)
-                                .map(given -> Time.of(action, given, advice))).stream()).toList();
+                                .map(given -> Time.of(action, given, advice))).stream());
     }
 
     private static Optional<AgentName> original(Primitive primitive) {
@@ -102,16 +140,32 @@ final class Res23TimeToStartAndStop implements Rule {
         Problem problem = Problem.of("%s %s %s.".formatted(Names.listed(alike.stream().map(each -> each.primitive().name()).toList(), 3),
                 Count.form(alike.size(), "has", "have"), first.text()), alike.stream().map(each -> each.primitive().id()).toList())
                 .atOperation(first.times().getFirst().action());
-        Problem explained = first.times().stream().noneMatch(time -> time.action().equals(STOP))
-                ? problem.because("Pacemaker treats an operation that times out as failed, even on a healthy node.")
-                : problem.because(afterStop(facts));
-        Map<String, String> advised = first.times().stream().collect(Collectors.toMap(Time::action, Time::advised, (one, _) -> one,
-                LinkedHashMap::new));
-        Edit edit = alike.stream().map(each -> OperationRemedy.allow(each.primitive(), advised)).reduce(Edit::then).orElseThrow();
+        Problem explained = problem.because(impact(facts, first.times().stream().map(Time::action).toList()));
+        Edit edit = alike.stream().map(each -> allowing(facts, each)).reduce(Edit::then).orElseThrow();
         Problem rated = first.times().stream().allMatch(Time::isAmple) ? explained.as(Severity.INFO) : explained;
         return withAssumption(rated, first).fix("Set the timeouts of %s: %s"
                 .formatted(Names.listed(alike.stream().map(each -> each.primitive().name()).toList(), 3),
                         Names.listed(first.times().stream().map(time -> time.action() + " " + time.advised()).toList())), edit);
+    }
+
+    private static String impact(Facts facts, List<String> actions) {
+        if (actions.contains(STOP)) {
+            return afterStop(facts);
+        }
+        return actions.getFirst().startsWith("migrate_")
+                ? "If a live migration times out, Pacemaker stops the resource and starts it again."
+                : "Pacemaker treats an operation that times out as failed, even on a healthy node.";
+    }
+
+    private static Edit allowing(Facts facts, Hurried resource) {
+        Map<String, String> advised = new LinkedHashMap<>();
+        resource.times().stream().filter(time -> !time.action().equals(MONITOR))
+                .forEach(time -> advised.put(time.action(), time.advised()));
+        Edit edit = OperationRemedy.allow(resource.primitive(), advised);
+        for (ShortMonitor each : shortMonitors(facts, resource.primitive())) {
+            edit = edit.then(OperationRemedy.allow(resource.primitive(), each.monitor(), Durations.seconds(each.advised())));
+        }
+        return edit;
     }
 
     /// The advice for a copy is a guess, which justifies a warning only for the stop.

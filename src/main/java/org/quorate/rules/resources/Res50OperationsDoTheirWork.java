@@ -67,7 +67,7 @@ final class Res50OperationsDoTheirWork implements Rule {
                 .withCase("lease-time").at(parameter.get()).as(Severity.INFO));
     }
 
-    private static Optional<Problem> hurried(Facts facts, Primitive primitive, Operation monitor) {
+    static Optional<Problem> hurried(Facts facts, Primitive primitive, Operation monitor) {
         return facts.actions().timeout(primitive, monitor).filter(given -> given < SHORTEST)
                 .flatMap(given -> Res23TimeToStartAndStop.advice(primitive.agent(), "monitor").filter(advised -> advised > 2 * given)
                         .map(advised -> Problem.of("The monitor timeout of %s is %s; the agent recommends %s."

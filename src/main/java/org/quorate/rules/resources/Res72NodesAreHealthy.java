@@ -6,9 +6,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
+import org.quorate.finding.Severity;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.NvSet;
+import org.quorate.model.Primitive;
 import org.quorate.model.RemoteNodeEntry;
+import org.quorate.model.Score;
 import org.quorate.model.Value;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Coverage;
@@ -33,15 +36,30 @@ final class Res72NodesAreHealthy implements Rule {
     public Stream<Problem> check(Facts facts) {
         HealthScores health = new HealthScores(facts.topology().cluster()::property);
         return !health.applies() ? Stream.empty() : facts.nodes().all().stream().flatMap(node -> {
-            Map<String, String> causes = health.causesOfExclusion(HealthScores.configured(facts, node.name()));
-            return causes.isEmpty() ? Stream.empty() : Stream.of(problem(facts, node, causes));
+            Map<String, String> attributes = HealthScores.configured(facts, node.name());
+            Map<String, String> causes = health.causesOfExclusion(attributes);
+            return causes.isEmpty() ? Stream.empty() : Stream.of(problem(facts, node, causes, health.total(attributes)));
         });
     }
 
-    private static Problem problem(Facts facts, Node node, Map<String, String> causes) {
+    /// A finite score keeps off only the resources whose preference for the node is smaller.
+    private static Problem withImpact(Facts facts, Node node, Problem problem, int health) {
+        if (health <= Score.MINUS_INFINITY.orZero()) {
+            return problem.because("Pacemaker keeps resources off the node, unless they have allow-unhealthy-nodes=true.");
+        }
+        boolean keepsServiceOff = facts.topology().all(Primitive.class).filter(each -> !each.isFenceDevice())
+                .flatMap(each -> facts.locations().score(facts.resources().outermost(each), node).stream())
+                .anyMatch(score -> score >= 0 && score + health < 0);
+        Problem lowered = problem.withCase("lowered").because(
+                "Pacemaker lowers each resource's score on the node by %d. Only resources with at least that preference start there."
+                        .formatted(-health));
+        return keepsServiceOff ? lowered : lowered.as(Severity.INFO);
+    }
+
+    private static Problem problem(Facts facts, Node node, Map<String, String> causes, int health) {
         List<String> names = List.copyOf(causes.keySet());
-        Problem problem = Problem.of(HealthScores.sentence(node.name(), causes), node.element())
-                .because("Pacemaker keeps resources off the node, unless they have allow-unhealthy-nodes=true.").at(names.getFirst());
+        Problem problem = withImpact(facts, node, Problem.of(HealthScores.sentence(node.name(), causes), node.element()), health)
+                .at(names.getFirst());
         String label = "Mark %s as healthy".formatted(node.name());
         Optional<Edit> ofMember = facts.topology().named(ClusterNode.class, node.name()).map(member -> Remedy.change(label, member.id(),
                 ClusterNode.class, each -> each.withAttributes(healthy(each.attributes(), names))));

@@ -37,6 +37,8 @@ public enum MissingFact {
     CAPACITY("capacity"),
     /// Whether a replica or a mirror has all commits. The object is the replicated resource, or a storage with a copy of the volume.
     REPLICATION("replication mode"),
+    /// Whether the agent of a promotable resource promotes a replica after a power loss, while another one stays down.
+    PROMOTION("promotion rules"),
     /// Something that the design cannot state, or that makes no verdict conditional. The assumption has no object.
     OTHER("data");
 

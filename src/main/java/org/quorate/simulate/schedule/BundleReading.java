@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Node;
 import org.quorate.cib.XmlElement;
 import org.quorate.model.Limits;
@@ -69,7 +70,7 @@ final class BundleReading {
         String address = range.orElse(null);
         for (int number = 0; number < replicas; number++) {
             replica(bundle, engine.get().name(), number, address);
-            address = next(address);
+            address = address == null ? null : Addresses.afterReplica(address).orElse(null);
         }
         if (bundle.inner != null) {
             bundle.children.add(bundle.inner);
@@ -142,20 +143,5 @@ final class BundleReading {
         }
         bundle.children.add(part);
         return part;
-    }
-
-    /// Source: lib/pengine/bundle.c (`next_ip`)
-    private static @Nullable String next(@Nullable String address) {
-        if (address == null) {
-            return null;
-        }
-        String[] parts = address.split("\\.");
-        if (parts.length != 4) {
-            return null;
-        }
-        int third = Numbers.integer(parts[2]).orElse(0);
-        int fourth = Numbers.integer(parts[3]).orElse(0);
-        return fourth > 253 ? third > 253 ? null : "%s.%s.%d.1".formatted(parts[0], parts[1], third + 1)
-                : "%s.%s.%d.%d".formatted(parts[0], parts[1], third, fourth + 1);
     }
 }

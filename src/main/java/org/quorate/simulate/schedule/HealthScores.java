@@ -45,7 +45,7 @@ public final class HealthScores {
     }
 
     /// @param attributes all of one node, sorted by name
-    int total(Map<String, String> attributes) {
+    public int total(Map<String, String> attributes) {
         int health = strategy.equals("progressive") ? property("node-health-base", "0") : 0;
         for (Map.Entry<String, String> attribute : attributes.entrySet()) {
             if (attribute.getKey().startsWith(PREFIX)) {

@@ -12,6 +12,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.ReplicaSet;
 import org.quorate.analysis.Resources;
 import org.quorate.model.Primitive;
+import org.quorate.model.Replica;
 import org.quorate.model.Resource;
 import org.quorate.simulate.schedule.SchedulingProblem;
 import org.quorate.simulate.sweep.ServiceEffect.DataRisk;
@@ -38,7 +39,7 @@ public final class DataRisks {
             ReplicaSet set = replicas.set();
             if (outcome.warnings().stream().anyMatch(warning -> isLoss(warning, replicas.resource()))) {
                 sources.put(set.resource(), DataRisk.POSSIBLE);
-            } else if (successors(replicas, outcome).anyMatch(node -> isUnverified(set, node))) {
+            } else if (successors(replicas, outcome).anyMatch(node -> isUnverified(set, node)) && !electsSynchronous(replicas)) {
                 sources.put(set.resource(), DataRisk.UNKNOWN);
             }
         }
@@ -46,6 +47,13 @@ public final class DataRisks {
 
     private static boolean isLoss(Warning warning, String resource) {
         return warning.danger() == Warning.Danger.DATA_LOSS && warning instanceof Warning.Replicas own && own.resource().equals(resource);
+    }
+
+    /// Whether the agent has compared the new primary with a replica that is specified as synchronous.
+    private boolean electsSynchronous(ReplicaState replicas) {
+        ReplicaSet set = replicas.set();
+        return set.hasKnownRules() && set.agent().is(AgentTrait.ELECTS_REPLICA)
+                && replicas.current().stream().anyMatch(node -> set.specifiedMode(node).equals(Optional.of(Replica.Mode.SYNCHRONOUS)));
     }
 
     /// Returns the nodes that take over from another primary. After a cold start, any absent replica can have been the primary.

@@ -1,11 +1,13 @@
 package org.quorate.simulate.whatif;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentBehaviour;
 import org.quorate.agents.AgentTrait;
+import org.quorate.agents.FamilyParameters;
 import org.quorate.analysis.Durations;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Gap;
@@ -26,7 +28,8 @@ public final class RecoveryCaveats {
     }
 
     static Stream<Gap> in(Facts facts, Outcome outcome) {
-        return Stream.concat(ofDatabases(outcome), ofMigration(facts, outcome).stream());
+        return Stream.of(ofDatabases(outcome), ofMigration(facts, outcome).stream(),
+                recovered(facts, outcome).stream().flatMap(each -> ofPlatform(facts, each).stream())).flatMap(gaps -> gaps);
     }
 
     static Stream<ObjectGap> ofClouds(Facts facts, Outcome outcome) {
@@ -63,6 +66,18 @@ public final class RecoveryCaveats {
     private static Stream<Primitive> primitives(Facts facts, Outcome outcome, Predicate<Fate> which) {
         return outcome.fates().stream().filter(which).flatMap(fate -> facts.resources().find(fate.resource()).stream())
                 .flatMap(facts.resources()::primitives);
+    }
+
+    private static Optional<Gap> ofPlatform(Facts facts, Primitive service) {
+        FamilyParameters limited = FamilyParameters.of(facts.agent(service)).orElse(null);
+        if (limited == null || facts.software().isOfFamily(limited.family()).isPresent()) {
+            return Optional.empty();
+        }
+        String family = limited.family().toUpperCase(Locale.ROOT);
+        return limited.names().stream().filter(name -> service.parameter(name).isPresent()).findFirst()
+                .map(name -> new Gap("whether the agent of %s reads %s".formatted(service.name(), name), "no",
+                        "The platform of the nodes is unknown: assuming that %s ignores %s, which works only on %s and its derivatives"
+                                .formatted(service.name(), name, family)));
     }
 
     /// An agent that moves an address or a disk calls the same API as the fence devices.

@@ -36,8 +36,8 @@ public final class ReplicaCaveats {
     static List<Warning> warnings(ClusterCondition start, Course course, ClusterCondition after) {
         return Stream.concat(
                 course.before().replication().takeovers(course.before(), course.plan().situation(), after.replication())
-                        .flatMap(each -> dataLoss(each, course.decision().promotedIn()).stream()),
-                after.replication().known().flatMap(each -> endState(start, each, after.running()).stream())).toList();
+                        .flatMap(each -> dataLoss(each, course.decision().promotedIn(), after.running()).stream()),
+                after.replication().states().stream().flatMap(each -> endState(start, each, after.running()).stream())).toList();
     }
 
     /// Returns the resources whose primary confirms no commits.
@@ -46,7 +46,7 @@ public final class ReplicaCaveats {
                 .filter(each -> each.risk() == ReplicaRisk.COMMITS_WAIT).map(Warning.Replicas::resource);
     }
 
-    private static Optional<Warning> dataLoss(Replication.Takeover takeover, ClusterState promotedIn) {
+    private static Optional<Warning> dataLoss(Replication.Takeover takeover, ClusterState promotedIn, ClusterState end) {
         ReplicaState before = takeover.before();
         String to = takeover.to();
         if (isStale(takeover, to)) {
@@ -54,7 +54,18 @@ public final class ReplicaCaveats {
         }
         return warning(ReplicaRisk.STALE_REPLICA_TIED, before, tiedStaleNodes(takeover, promotedIn))
                 .or(() -> warning(ReplicaRisk.COMMITS_MAY_BE_LOST, before, List.of(to))
-                        .filter(_ -> !takeover.isClean() && before.set().mayLag(takeover.from(), to)));
+                        .filter(_ -> !takeover.isClean()
+                                && candidates(takeover, end).allMatch(node -> before.set().mayLag(takeover.from(), node))));
+    }
+
+    /// Returns the nodes of which the new primary has at least the data.
+    private static Stream<String> candidates(Replication.Takeover takeover, ClusterState end) {
+        ReplicaState before = takeover.before();
+        if (!before.set().agent().is(AgentTrait.ELECTS_REPLICA)) {
+            return Stream.of(takeover.to());
+        }
+        return new ReplicaScores(before, end).running().stream()
+                .filter(node -> before.current().contains(node) && !node.equals(takeover.from()));
     }
 
     private static boolean isStale(Replication.Takeover takeover, String node) {
@@ -75,8 +86,13 @@ public final class ReplicaCaveats {
 
     private static Optional<Warning> endState(ClusterCondition start, ReplicaState replicas, ClusterState state) {
         ReplicaScores now = new ReplicaScores(replicas, state);
+        Optional<Warning> waiting =
+                now.running().isEmpty() ? Optional.empty() : warning(ReplicaRisk.WAITS_FOR_REPLICAS, replicas, replicas.missing(state));
+        if (!replicas.set().hasKnownRules()) {
+            return waiting;
+        }
         if (now.promoted().isEmpty()) {
-            return now.refusal().flatMap(risk -> warning(risk, replicas, List.copyOf(now.running())));
+            return now.refusal().flatMap(risk -> warning(risk, replicas, List.copyOf(now.running()))).or(() -> waiting);
         }
         if (now.commitsWait()) {
             return warning(ReplicaRisk.COMMITS_WAIT, replicas, now.promoted().stream().toList());
@@ -101,7 +117,13 @@ public final class ReplicaCaveats {
                 outcome.warnings().stream()
                         .flatMap(each -> each instanceof Warning.Replicas own ? Stream.of(own.resource()) : Stream.empty()))
                 .flatMap(names -> names).distinct()
-                .flatMap(name -> replication.known(name).map(each -> assumptions(each.set())).orElseGet(() -> unknownRules(facts, name)));
+                .flatMap(name -> replication.known(name).map(each -> assumptions(each.set()))
+                        .orElseGet(() -> isWaiting(outcome, name) ? Stream.empty() : unknownRules(facts, name)));
+    }
+
+    private static boolean isWaiting(Outcome outcome, String resource) {
+        return outcome.after().replication().states().stream()
+                .anyMatch(each -> each.resource().equals(resource) && !each.awaited().isEmpty());
     }
 
     private static Stream<ObjectGap> unknownRules(Facts facts, String name) {

@@ -90,7 +90,8 @@ class ShippedDesignsAgreeTest {
         WhatIf pacemaker = WhatIf.of(facts, Engine.crmSimulate(CrmSimulate.find(120).orElseThrow()));
         SoftAssertions softly = new SoftAssertions();
         for (Node node : facts.nodes().all()) {
-            for (String event : List.of("standby:node:" + node.name(), "node:" + node.name())) {
+            String name = (node.isClusterNode() ? "node:" : "") + node.name();
+            for (String event : List.of("standby:" + name, name)) {
                 softly.assertThat(states(builtIn, event)).as(event).isEqualTo(states(pacemaker, event));
             }
         }

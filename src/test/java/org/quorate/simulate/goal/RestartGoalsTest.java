@@ -269,7 +269,7 @@ public class RestartGoalsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"drbds, HOST", "web, HOST", "web, COLD_START"})
+    @CsvSource({"drbds, HOST", "web, HOST"})
     void onlyKnownSynchronousReplicationLosesNoData(String service, FailureKind kind) {
         GoalCell unspecified = cell(replicating(""), service, kind);
 

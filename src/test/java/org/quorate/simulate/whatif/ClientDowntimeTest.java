@@ -22,7 +22,7 @@ class ClientDowntimeTest {
                 quorate: %d
                 cluster:
                   name: c
-                  nodes: [{node: n1}, {node: n2}, {node: n3}]
+                  nodes: [{node: n1, platform: RHEL 9}, {node: n2, platform: RHEL 9}, {node: n3, platform: RHEL 9}]
                   properties: {stonith-enabled: 'false'}
                   resources: [%s]
                   constraints: [{location: home, resource: it, node: n1, score: 100}]

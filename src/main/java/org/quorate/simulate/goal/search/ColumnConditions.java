@@ -46,6 +46,7 @@ record ColumnConditions(SearchContext context, FailureKind kind, Lazy<WorstCases
             conditions.addAll(words.onTimes(service.resource(), context.couplings().of(service.name()), left, kind));
         }
         conditions.addAll(new DataConditions(context, kind).of(service, requirement, trials));
+        conditions.addAll(new PromotionConditions(context, kind).of(service, requirement, trials));
         boolean looksMet = conditions.isEmpty() && isRequired && requirement.mustSurvive()
                 && trials.stream().allMatch(trial -> requirement.verdict(trial.effect()) == GoalVerdict.MET);
         return new Found(

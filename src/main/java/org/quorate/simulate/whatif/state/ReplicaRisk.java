@@ -9,13 +9,13 @@ import org.quorate.text.Names;
 public enum ReplicaRisk {
 
     COMMITS_MAY_BE_LOST, STALE_REPLICA_PROMOTED, REPLICA_STALE, NO_FAILOVER, NO_CURRENT_REPLICA, NO_REPLICA_MAJORITY, NO_COMPLETE_SITE,
-    COMMITS_WAIT, STALE_REPLICA_TIED;
+    COMMITS_WAIT, STALE_REPLICA_TIED, WAITS_FOR_REPLICAS;
 
     Warning.Danger danger() {
         return switch (this) {
             case COMMITS_MAY_BE_LOST, STALE_REPLICA_PROMOTED, STALE_REPLICA_TIED -> Warning.Danger.DATA_LOSS;
             case REPLICA_STALE, NO_FAILOVER, COMMITS_WAIT -> Warning.Danger.UNPROTECTED;
-            case NO_CURRENT_REPLICA, NO_REPLICA_MAJORITY, NO_COMPLETE_SITE -> Warning.Danger.NO_PRIMARY;
+            case NO_CURRENT_REPLICA, NO_REPLICA_MAJORITY, NO_COMPLETE_SITE, WAITS_FOR_REPLICAS -> Warning.Danger.NO_PRIMARY;
         };
     }
 
@@ -36,6 +36,7 @@ public enum ReplicaRisk {
                     "%s is not promoted: it runs only on %s, and its agent needs a majority of the synchronous replicas "
                             + "and witnesses.";
             case NO_COMPLETE_SITE -> "%s is not promoted: it runs only on %s, so no site has all of its nodes.";
+            case WAITS_FOR_REPLICAS -> "%s is not promoted: all replicas have stopped, and its agent waits for the data on %s.";
         }).formatted(resource, Names.listed(nodes, Prose.MOST));
     }
 }

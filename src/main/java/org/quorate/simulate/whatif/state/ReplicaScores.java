@@ -65,6 +65,10 @@ public final class ReplicaScores {
     }
 
     private String score(String node) {
+        return running().containsAll(replicas.awaited()) ? ownScore(node) : ReplicaSet.NEVER;
+    }
+
+    private String ownScore(String node) {
         if (!isUp(node)) {
             boolean catchesUp = set.site(node).size() == 1 && !state.node(node).standby()
                     && promoted().filter(primary -> replicas.areLinked(primary, node)).isPresent();
@@ -119,9 +123,9 @@ public final class ReplicaScores {
                 && synchronous.stream().noneMatch(node -> roles.containsKey(node) && replicas.current().contains(node));
     }
 
-    /// Returns the agent's reason for promoting no instance; empty if it would promote one.
+    /// Returns the agent's reason for promoting none of the running instances, apart from the replicas that it waits for.
     public Optional<ReplicaRisk> refusal() {
-        if (running().isEmpty() || running().stream().anyMatch(node -> !refuses(score(node)))) {
+        if (running().isEmpty() || running().stream().anyMatch(node -> !refuses(ownScore(node)))) {
             return Optional.empty();
         }
         return Optional.of(!set.hasMajority(running()) ? ReplicaRisk.NO_REPLICA_MAJORITY

@@ -9,7 +9,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agents.AgentTrait;
+import org.quorate.agents.RestartNeed;
 import org.quorate.analysis.ReplicaSet;
+import org.quorate.model.Replica;
 import org.quorate.model.Score;
 import org.quorate.simulate.schedule.ClusterState;
 import org.quorate.simulate.schedule.Role;
@@ -22,8 +24,9 @@ import org.quorate.simulate.schedule.Role;
 /// @param absent        the other nodes, as far as the primary has not seen them fall behind; the oldest data first
 /// @param members       the nodes that have ever run the resource
 /// @param cut           the nodes whose replication link is cut
+/// @param awaited       the nodes whose replicas must run before the agent promotes one again
 public record ReplicaState(ReplicaSet set, Optional<String> primary, boolean isPrimaryLost, Set<String> current, List<String> absent,
-        Set<String> members, Set<String> cut) {
+        Set<String> members, Set<String> cut, Set<String> awaited) {
 
     /// A running replica that its agent reports as out of sync stays so until its link is restored.
     static ReplicaState at(ReplicaSet set, ClusterState state) {
@@ -34,7 +37,7 @@ public record ReplicaState(ReplicaSet set, Optional<String> primary, boolean isP
                         && isReportedAsStale(set, node, state.promotionScore(resource, node)),
                 Collectors.toSet()));
         return new ReplicaState(set, set.primary(), false, stale.getOrDefault(false, Set.of()), List.of(), roles.keySet(),
-                stale.getOrDefault(true, Set.of())).after(state, Set.of());
+                stale.getOrDefault(true, Set.of()), Set.of()).after(state, Set.of());
     }
 
     /// The score decides, because a record in the design can be older than the cluster status.
@@ -53,7 +56,7 @@ public record ReplicaState(ReplicaSet set, Optional<String> primary, boolean isP
         if (isCut) {
             changed.add(node);
         }
-        return new ReplicaState(set, primary, isPrimaryLost, current, absent, members, changed);
+        return new ReplicaState(set, primary, isPrimaryLost, current, absent, members, changed, awaited);
     }
 
     public boolean areLinked(String one, String other) {
@@ -70,12 +73,42 @@ public record ReplicaState(ReplicaSet set, Optional<String> primary, boolean isP
         if (now.promoted().isEmpty()) {
             Set<String> kept = new HashSet<>(current);
             kept.removeIf(node -> set.agent().is(AgentTrait.STALE_AFTER_STOP) && !now.isUp(node));
-            return new ReplicaState(set, primary, isPrimaryLost || primary.filter(lost::contains).isPresent(), kept, absent, all, cut);
+            return new ReplicaState(set, primary, isPrimaryLost || primary.filter(lost::contains).isPresent(), kept, absent, all, cut,
+                    awaited.isEmpty() && now.running().isEmpty() ? neededAfterStop(lost) : awaited);
         }
         String promoted = now.promoted().get();
         return new ReplicaState(set, now.promoted(), false,
                 all.stream().filter(node -> now.isUp(node) && areLinked(promoted, node)).collect(Collectors.toSet()),
                 Stream.concat(absent.stream(), current.stream().sorted(Comparator.reverseOrder()))
-                        .filter(node -> !stable.node(node).online()).toList(), all, cut);
+                        .filter(node -> !stable.node(node).online()).toList(), all, cut, Set.of());
+    }
+
+    /// Returns the replicas that the agent will wait for, now that the last ones have stopped.
+    private Set<String> neededAfterStop(Set<String> lost) {
+        Set<String> needed = new HashSet<>(current);
+        RestartNeed need = set.restartNeed().orElse(RestartNeed.ANY);
+        if (need == RestartNeed.ANY || current.isEmpty()) {
+            return Set.of();
+        }
+        if (need == RestartNeed.CURRENT) {
+            // A primary that outlives a peer has marked it as outdated.
+            if (!isPrimaryLost && primary.filter(lost::contains).isEmpty()) {
+                needed.removeAll(lost);
+            }
+        } else if (need == RestartNeed.ALL || current.stream().anyMatch(lost::contains)) {
+            needed.addAll(members);
+            needed.addAll(set.peers());
+        }
+        needed.removeIf(node -> set.mode(node) == Replica.Mode.WITNESS);
+        return needed;
+    }
+
+    /// Returns the nodes, sorted, for which the running replicas still wait.
+    public List<String> missing(ClusterState state) {
+        if (awaited.isEmpty()) {
+            return List.of();
+        }
+        Set<String> running = new ReplicaScores(this, state).running();
+        return awaited.stream().filter(node -> !running.contains(node)).sorted().toList();
     }
 }

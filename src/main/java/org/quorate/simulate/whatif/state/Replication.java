@@ -75,8 +75,10 @@ public final class Replication {
     /// Returns the cluster state with the promotion scores that the agents set in it.
     public ClusterState scored(ClusterState state) {
         ClusterState scored = state;
-        for (ReplicaState each : known().toList()) {
-            scored = new ReplicaScores(each, scored).applied();
+        for (ReplicaState each : states) {
+            if (each.set().hasKnownRules() || !each.missing(scored).isEmpty()) {
+                scored = new ReplicaScores(each, scored).applied();
+            }
         }
         return scored;
     }

@@ -120,9 +120,9 @@ public final class FencingSteps {
         if (outlook.possible()) {
             List<String> devices = devices(outlook);
             long membership = duty.isMember() ? times.membershipWait(devices) : 0;
-            When first = attempt(devices, delay.after(begin)).plus(membership, membership);
+            When first = attempt(devices, node, delay.after(begin)).plus(membership, membership);
             boolean isRepeated = duty.isMember() && times.timesOutBeforeMembership(devices);
-            steps.add(step(duty, Ending.DONE, begin, isRepeated ? attempt(devices, delay.after(first)) : first,
+            steps.add(step(duty, Ending.DONE, begin, isRepeated ? attempt(devices, node, delay.after(first)) : first,
                     () -> success(duty, delay.origin() + waitWords(membership, isRepeated) + openOrder(node) + queue)));
         } else {
             steps.add(step(duty, Ending.OPEN, begin, begin, () -> new Words("blocked: needs manual confirmation", "%s cannot be fenced: %s. Recovery is blocked until an administrator confirms that the node is down."
@@ -145,8 +145,9 @@ public final class FencingSteps {
                 + (isRepeated ? "; fencing times out during that wait and is repeated" : "");
     }
 
-    private When attempt(List<String> devices, When start) {
-        return start.plus(devices.stream().mapToLong(times::typically).sum(), devices.stream().mapToLong(times::limit).sum());
+    private When attempt(List<String> devices, String node, When start) {
+        return start.plus(devices.stream().mapToLong(device -> times.typically(device, node)).sum(),
+                devices.stream().mapToLong(times::limit).sum());
     }
 
     private String openOrder(String node) {

@@ -94,7 +94,7 @@ record FactFields(Forms forms, Topology topology, Facts facts) {
                     object instanceof VirtualMachine ? "storage" : object instanceof SharedStorage ? "luns" : "instanceAttributes");
             case TIMES -> FieldPath.of("times");
             case CAPACITY -> FieldPath.of(object instanceof Machine ? "memory" : "utilization");
-            case SITE_LINKS, REPLICATION, OTHER -> null;
+            case SITE_LINKS, REPLICATION, PROMOTION, OTHER -> null;
         });
     }
 
