@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../src/main/resources/schema/quorate-design-6.schema.json
 
-quorate: 4
+quorate: 6
 
 design:
   title: A cluster across two sites
@@ -131,7 +131,7 @@ topology:
     - name: san-n
       place: north
       protocol: iSCSI
-      luns: [{name: lun-web, device: /dev/disk/by-id/lun-web, size: 2048, mirrors: [san-s]}]
+      luns: [{name: lun-web, device: /dev/disk/by-id/lun-web, size: 2048, mirrors: [san-s], witness: east}]
       supplies: [{source: feed-a-n}, {source: feed-b-n}]
       ports: [{network: service, through: sw-1-n, address: 10.0.2.241}, {network: service, through: sw-2-n}]
     - name: san-s

@@ -51,6 +51,12 @@ newCluster:
 
 design:
   goals: [{survive: $(failure-kinds)}]
+  topology:
+    storage:
+      - {name: disks-$(mds.1), luns: [{name: mgs}, {name: mdt0}]}
+      - for: servers in $(oss.pairs)
+        name: disks-$(servers.1)
+        luns: [{name: ost$(#servers+#servers+-2)}, {name: ost$(#servers+#servers+-1)}]
   cluster:
     resources:
       - for: target in $(targets)

@@ -8,12 +8,13 @@ topology:
     - {name: ring1, purpose: cluster, subnet: 172.20.11.0/24}
     - {name: lan, purpose: service, subnet: 172.20.20.0/24, bonded: true}
     - {name: mgmt, purpose: management, subnet: 172.20.90.0/24}
+  storage: [{name: san}]
   hosts:
     - {name: n1, cores: 32, memory: 65536, controller: {address: 172.20.90.11}, ports: [{network: ring0, address: 172.20.10.11}, {network: ring1, address: 172.20.11.11}, {network: lan, address: 172.20.20.11}], hypervisor: KVM}
     - {name: n2, cores: 32, memory: 65536, controller: {address: 172.20.90.12}, ports: [{network: ring0, address: 172.20.10.12}, {network: ring1, address: 172.20.11.12}, {network: lan, address: 172.20.20.12}], hypervisor: KVM}
   virtualMachines:
-    - {name: erp1, cores: 4, memory: 49152}
-    - {name: erp2, cores: 4, memory: 49152}
+    - {name: erp1, cores: 4, memory: 49152, storage: [san]}
+    - {name: erp2, cores: 4, memory: 49152, storage: [san]}
 cluster:
   name: prod
   corosync: {links: [{number: 0, network: ring0}, {number: 1, network: ring1}], totem: {crypto_cipher: aes256, crypto_hash: sha256}}

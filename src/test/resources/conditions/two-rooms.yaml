@@ -13,9 +13,16 @@ topology:
     - {name: ring1, purpose: cluster, subnet: 172.20.11.0/24}
     - {name: lan, purpose: service, subnet: 172.20.20.0/24, bonded: true}
     - {name: mgmt, purpose: management, subnet: 172.20.90.0/24}
+  switches:
+    - {name: east-a, place: east, networks: [ring0, lan]}
+    - {name: east-b, place: east, networks: [ring1, lan]}
+    - {name: east-m, place: east, networks: [mgmt]}
+    - {name: west-a, place: west, networks: [ring0, lan]}
+    - {name: west-b, place: west, networks: [ring1, lan]}
+    - {name: west-m, place: west, networks: [mgmt]}
   hosts:
-    - {name: n1, place: east, watchdog: /dev/watchdog, controller: {address: 172.20.90.11}, ports: [{network: ring0, address: 172.20.10.11}, {network: ring1, address: 172.20.11.11}, {network: lan, address: 172.20.20.11}]}
-    - {name: n2, place: west, watchdog: /dev/watchdog, controller: {address: 172.20.90.12}, ports: [{network: ring0, address: 172.20.10.12}, {network: ring1, address: 172.20.11.12}, {network: lan, address: 172.20.20.12}]}
+    - {name: n1, place: east, watchdog: /dev/watchdog, controller: {address: 172.20.90.11, port: {network: mgmt, through: east-m}}, ports: [{network: ring0, through: east-a, address: 172.20.10.11}, {network: ring1, through: east-b, address: 172.20.11.11}, {network: lan, through: east-a, address: 172.20.20.11}, {network: lan, through: east-b}]}
+    - {name: n2, place: west, watchdog: /dev/watchdog, controller: {address: 172.20.90.12, port: {network: mgmt, through: west-m}}, ports: [{network: ring0, through: west-a, address: 172.20.10.12}, {network: ring1, through: west-b, address: 172.20.11.12}, {network: lan, through: west-a, address: 172.20.20.12}, {network: lan, through: west-b}]}
 cluster:
   name: prod
   corosync: {links: [{number: 0, network: ring0}, {number: 1, network: ring1}], totem: {crypto_cipher: aes256, crypto_hash: sha256}}

@@ -1,5 +1,5 @@
 # Two rooms and a witness. Every fact is stated, and the service survives each single failure.
-quorate: 4
+quorate: 6
 design: {pacemaker: 2.1.7}
 topology:
   sites: [{name: east}, {name: west}, {name: lobby}]
@@ -24,7 +24,7 @@ topology:
   storage:
     - name: array1
       place: rack1
-      luns: [{name: data, device: /dev/mapper/data, mirrors: [array2]}]
+      luns: [{name: data, device: /dev/mapper/data, mirrors: [array2], witness: lobby}]
       supplies: [{source: pdu-a1}, {source: pdu-b1}]
       ports: [{network: san, through: sw-a1}, {network: san, through: sw-b1}]
     - name: array2

@@ -57,6 +57,11 @@ public record Endpoint(String name, Optional<String> address, List<Part> needs, 
         return new Endpoint(name, address, all, attachments, site, host, resource);
     }
 
+    /// Adds a part that is not its own.
+    Endpoint alsoNeeding(Part part) {
+        return new Endpoint(name, address, Stream.concat(needs.stream(), Stream.of(part)).toList(), attachments, site, host, resource);
+    }
+
     /// Keeps the attachments on one network. If there is none, the cabling is missing and one is assumed.
     public Endpoint on(ElementId network) {
         List<Attachment> kept = attachments.stream().filter(each -> each.network().equals(network)).toList();

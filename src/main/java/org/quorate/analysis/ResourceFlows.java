@@ -16,6 +16,7 @@ import org.quorate.agents.Verb;
 import org.quorate.analysis.Flow.Purpose;
 import org.quorate.model.ElementId;
 import org.quorate.model.Network;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.Port;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
@@ -73,7 +74,12 @@ final class ResourceFlows {
         List<String> ports = volume.copies().stream()
                 .flatMap(copy -> facts.topology().find(copy, SharedStorage.class).flatMap(SharedStorage::protocol).stream())
                 .flatMap(protocol -> facts.agents().storagePorts(protocol).stream()).distinct().toList();
-        return new Flow(purpose, volume.lun().name(), source, volume.copies().stream().map(Part::of).map(endpoints::of).toList(), ports);
+        return new Flow(purpose, volume.lun().name(), source, volume.copies().stream().map(copy -> serving(volume, copy)).toList(), ports);
+    }
+
+    private Endpoint serving(SharedVolume volume, ElementId copy) {
+        Endpoint storage = endpoints.of(Part.of(copy));
+        return volume.witnessNeededBy(copy, PlaceTree.of(facts.topology())).map(Part::of).map(storage::alsoNeeding).orElse(storage);
     }
 
     /// Returns a flow to each host or interface that the parameters of a resource name.

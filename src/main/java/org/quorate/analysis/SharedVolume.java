@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.Sbd;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.SharedStorage.Lun;
@@ -26,7 +27,7 @@ public record SharedVolume(Lun lun, List<ElementId> copies) {
             for (SharedVolume earlier : List.copyOf(volumes)) {
                 if (earlier.isSameAs(volume)) {
                     volumes.remove(earlier);
-                    volume = earlier.lun.device().isPresent() ? earlier.withCopies(volume.copies) : volume.withCopies(earlier.copies);
+                    volume = earlier.lun.device().isPresent() ? earlier.joinedWith(volume) : volume.joinedWith(earlier);
                 }
             }
             volumes.add(volume);
@@ -45,9 +46,10 @@ public record SharedVolume(Lun lun, List<ElementId> copies) {
             }
             Lun unknown = new Lun(topology.find(storage).map(Element::name).orElse(storage.value()), Optional.empty(), Optional.empty(),
                     List.of());
-            List<List<ElementId>> copies = volumes.stream().filter(volume -> sbdDisks.stream().noneMatch(volume::holds))
-                    .map(SharedVolume::copies).filter(each -> each.contains(storage)).distinct().toList();
-            (copies.isEmpty() ? List.of(List.of(storage)) : copies).forEach(each -> all.add(new SharedVolume(unknown, each)));
+            List<SharedVolume> possible = volumes.stream().filter(volume -> sbdDisks.stream().noneMatch(volume::holds))
+                    .filter(volume -> volume.copies.contains(storage))
+                    .map(volume -> new SharedVolume(unknown.withWitness(volume.lun.witness()), volume.copies)).distinct().toList();
+            all.addAll(possible.isEmpty() ? List.of(new SharedVolume(unknown, List.of(storage))) : possible);
         }
         return all;
     }
@@ -60,6 +62,16 @@ public record SharedVolume(Lun lun, List<ElementId> copies) {
         boolean haveDevices = lun.device().isPresent() && other.lun.device().isPresent();
         return (haveDevices ? lun.device().equals(other.lun.device()) : lun.name().equals(other.lun.name()))
                 && !Collections.disjoint(copies, other.copies);
+    }
+
+    /// Returns the site of the witness if a copy loses its quorum with that site, because another copy is located there, or may be.
+    Optional<ElementId> witnessNeededBy(ElementId copy, PlaceTree places) {
+        return lun.witness().filter(site -> !places.site(copy).equals(Optional.of(site))).filter(site -> copies.stream()
+                .anyMatch(other -> !other.equals(copy) && places.site(other).map(site::equals).orElse(true)));
+    }
+
+    private SharedVolume joinedWith(SharedVolume other) {
+        return new SharedVolume(lun.withWitness(lun.witness().or(other.lun::witness)), copies).withCopies(other.copies);
     }
 
     private SharedVolume withCopies(List<ElementId> more) {

@@ -120,7 +120,9 @@ final class PhysicalForms {
             Field.optional("size", Forms.size("GiB"), "The size, in GiB."),
             Field.list("users", Forms.reference(Machine.class), "The hosts and virtual machines that can access the volume. Default: all."),
             Field.list("mirrors", another(SharedStorage.class, "The volume is already on %s. List only other storage in mirrors."),
-                    "The other storages that hold a copy of the volume. Any reachable copy serves.").since(4));
+                    "The other storages that hold a copy of the volume. Any reachable copy serves.").since(4),
+            Field.optional("witness", Forms.reference(Site.class), "The site of the mirror's witness (mediator or tiebreaker). Unknown if omitted.")
+                    .since(6));
 
     static final RecordForm<SharedStorage> STORAGE = RecordForm.element(SharedStorage.class, "name", "Storage that several hosts share.",
             Field.optional("place", Forms.reference(Rack.class, Site.class, Machine.class),

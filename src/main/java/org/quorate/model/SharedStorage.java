@@ -22,11 +22,18 @@ public record SharedStorage(ElementId id, String name, Optional<ElementId> place
     /// @param size   in GiB
     /// @param users  the machines that see it; empty: all
     /// @param mirrors the other storages that hold a copy of it
-    public record Lun(String name, Optional<String> device, Optional<Integer> size, List<ElementId> users, List<ElementId> mirrors) {
+    /// @param witness the [Site] of the witness that lets a copy serve without the others
+    public record Lun(String name, Optional<String> device, Optional<Integer> size, List<ElementId> users, List<ElementId> mirrors,
+                      Optional<ElementId> witness) {
 
         public Lun {
             users = List.copyOf(users);
             mirrors = List.copyOf(mirrors);
+        }
+
+        /// A volume whose witness is not known. This constructor is part of the released rule API.
+        public Lun(String name, Optional<String> device, Optional<Integer> size, List<ElementId> users, List<ElementId> mirrors) {
+            this(name, device, size, users, mirrors, Optional.empty());
         }
 
         /// A volume without mirrors. This constructor is part of the released rule API.
@@ -40,11 +47,15 @@ public record SharedStorage(ElementId id, String name, Optional<ElementId> place
         }
 
         public Lun withMirrors(List<ElementId> newMirrors) {
-            return new Lun(name, device, size, users, newMirrors);
+            return new Lun(name, device, size, users, newMirrors, witness);
+        }
+
+        public Lun withWitness(Optional<ElementId> newWitness) {
+            return new Lun(name, device, size, users, mirrors, newWitness);
         }
 
         public Lun withUsers(List<ElementId> newUsers) {
-            return new Lun(name, device, size, newUsers, mirrors);
+            return new Lun(name, device, size, newUsers, mirrors, witness);
         }
     }
 

@@ -61,7 +61,7 @@ final class TwoSites implements Template {
             }
         }
         if (isCurrent) {
-            north.storage("san-n", 1, Hall.lun("lun-web").withMirrors(List.of(ElementId.of("san-s"))));
+            north.storage("san-n", 1, Hall.lun("lun-web").withMirrors(List.of(ElementId.of("san-s"))).withWitness(Optional.of(third.id())));
             south.storage("san-s", 2);
             draft.fenceConcurrently();
             draft.goal(FailureKind.SINGLE, DOWNTIME);

@@ -100,7 +100,8 @@ class ConditionsTest {
     @Test
     void switchesWithoutHostsMayShareTheirUplink() throws IOException {
         String leaves = "    - {name: leaf1..leaf2, place: rack1, networks: [san], supplies: [{source: pdu-a1}, {source: pdu-b1}]}\n";
-        String design = text("complete").replace("topology:", "goals: [{survive: [network]}]\ntopology:").replace(", mirrors: [array2]", "")
+        String design = text("complete").replace("topology:", "goals: [{survive: [network]}]\ntopology:")
+                .replace(", mirrors: [array2], witness: lobby", "")
                 .replace("  switches:\n", "  switches:\n" + leaves)
                 .replace("{network: san, through: sw-a1}, {network: san, through: sw-b1}",
                         "{network: san, through: leaf1}, {network: san, through: leaf2}");

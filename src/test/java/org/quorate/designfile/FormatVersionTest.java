@@ -72,6 +72,7 @@ class FormatVersionTest {
             4 | topology: {hosts: [{name: a}], storage: [{name: b, place: a}]}
             4 | topology: {virtualMachines: [{name: a}], storage: [{name: b, place: a}]}
             4 | topology: {storage: [{name: a}, {name: b, luns: [{name: c, mirrors: [a]}]}]}
+            6 | topology: {sites: [{name: a}], storage: [{name: b, luns: [{name: c, witness: a}]}]}
             5 | goals: [{survive: [host, return]}]
             6 | cluster: {nodes: [{entry: a, platform: Debian 13}]}
             6 | topology: {sites: [{name: a, gateway: false}]}

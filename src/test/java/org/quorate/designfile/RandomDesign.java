@@ -79,6 +79,7 @@ final class RandomDesign {
         map.put("SharedStorage.place", List.of(Site.class, Rack.class, Machine.class));
         map.put("Switch.uplinks", List.of(Switch.class));
         map.put("Lun.mirrors", List.of(SharedStorage.class));
+        map.put("Lun.witness", List.of(Site.class));
         map.put("Pdu.rack", List.of(Rack.class));
         map.put("Pdu.feed", List.of(PowerFeed.class));
         map.put("Port.through", List.of(Switch.class));

@@ -27,6 +27,7 @@ import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.goal.MissingFact;
 import org.quorate.simulate.goal.cause.GoalCause;
 import org.quorate.simulate.prevention.GoalAdvice;
 
@@ -78,7 +79,7 @@ class GoalFixesTest {
         assertThat(found.hardware()).containsExactly("1 site", "1 array", "1 switch", "2 site links", "1 port", "4 power connections");
         GoalCell cell = matrix(changed).cell("shop", FailureKind.SITE).orElseThrow();
         assertIsMetOnStatedConditions(cell, found, design);
-        assertThat(cell.conditions()).extracting(Assumption::name).containsOnly("feed-a", "feed-b");
+        assertThat(cell.conditions()).extracting(Assumption::name).containsOnly("feed-a", "feed-b", "array-a");
         SharedStorage mirror = changed.topology().named(SharedStorage.class, "array-a-2").orElseThrow();
         assertThat(mirror.ports()).isNotEmpty().allMatch(port -> port.address().isEmpty());
         assertThat(mirror.supplies()).hasSize(2).allMatch(supply -> supply.source().isPresent() && supply.outlet().isEmpty());
@@ -200,7 +201,8 @@ class GoalFixesTest {
         assertThat(step.result()).contains("still missed");
         Design closer = step.edit().apply(design);
         GoalMatrix after = matrix(found(closer, "pacs", FailureKind.SITE).edit().apply(closer));
-        assertThat(after.verdict()).contains(GoalVerdict.MET);
+        assertThat(after.isConditional()).isTrue();
+        assertThat(after.assumptions()).filteredOn(Assumption::isCondition).extracting(Assumption::fact).containsOnly(MissingFact.WITNESS);
         assertThat(after.assumptions()).anyMatch(each -> each.text().contains("images is synchronous"));
     }
 

@@ -10,6 +10,7 @@ import org.quorate.rules.Cause;
 import org.quorate.rules.FixForecast;
 import org.quorate.rules.GoalSummary;
 import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.goal.MissingFact;
 import org.quorate.simulate.goal.Requirement;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -48,6 +49,7 @@ public final class CheckText {
         }
         if (designs.size() == 1) {
             printMissingInput(designs.getFirst());
+            printAssumedSizes(designs.getFirst());
         }
     }
 
@@ -60,6 +62,14 @@ public final class CheckText {
             skipped(design).printMissingInput();
         } else if (!out.isVerbose() && design.ifNothingElse().filter(whole -> whole.causes().isEmpty()).isPresent()) {
             out.line("Assumed that the input shows the whole cluster.");
+        }
+    }
+
+    /// With `--verbose`, the list of assumptions has the same sentence.
+    private void printAssumedSizes(Checked design) {
+        if (!out.isVerbose() && design.goals().required().stream().anyMatch(cell -> !cell.is(GoalVerdict.NOT_MET))) {
+            design.goals().assumptions().stream().filter(each -> each.fact() == MissingFact.CAPACITY && !each.isCondition())
+                    .forEach(each -> out.line(each.text()));
         }
     }
 
@@ -84,6 +94,7 @@ public final class CheckText {
                 out.unwrapped("", Style.BOLD, design.name(), "");
                 headline(design).ifPresent(out::line);
                 printMissingInput(design);
+                printAssumedSizes(design);
             }
             new FindingsText(design, out).print();
             design.ifNothingElse().ifPresent(whole -> printConditional(design, whole));

@@ -168,7 +168,8 @@ public final class References {
             case VirtualMachine vm -> vm.withHost(kept(vm.host())).withZone(kept(vm.zone())).withPorts(keptPorts(vm.ports()))
                     .withStorage(kept(vm.storage()));
             case SharedStorage storage -> new SharedStorage(storage.id(), storage.name(), kept(storage.place()), storage.protocol(),
-                    storage.luns().stream().map(lun -> lun.withUsers(kept(lun.users())).withMirrors(kept(lun.mirrors()))).toList(),
+                    storage.luns().stream().map(lun -> lun.withUsers(kept(lun.users())).withMirrors(kept(lun.mirrors()))
+                            .withWitness(kept(lun.witness()))).toList(),
                     keptSupplies(storage.supplies()), keptPorts(storage.ports()));
             case QuorumDevice device -> device.withPlace(kept(device.place()));
             case Primitive primitive -> (primitive.isFenceDevice() && !nodes.isEmpty() ? FenceTargetEditor.INSTANCE.without(primitive, nodes) : primitive).withWiring(primitive.wiring().map(wiring ->

@@ -75,6 +75,13 @@ public final class VolumeUse {
                 luns -> volume.map(lun -> replaced(luns, lun, withDevice(lun, device))).orElseGet(() -> withVolume(luns, device))));
     }
 
+    /// Adds a volume without a path, unless the storage has one of that name.
+    public static Edit withName(SharedStorage storage, String name) {
+        Lun volume = new Lun(name, Optional.empty(), Optional.empty(), List.of());
+        return Edit.of("", design -> volumes(design, storage.id(), luns -> luns.stream().anyMatch(lun -> lun.name().equals(name)) ? luns
+                : Stream.concat(luns.stream(), Stream.of(volume)).toList()));
+    }
+
     /// Replaces a volume of a storage.
     public static Edit change(String label, SharedStorage storage, Lun volume, Lun changed) {
         return Edit.of(label, design -> volumes(design, storage.id(), luns -> replaced(luns, volume, changed)));
@@ -90,6 +97,6 @@ public final class VolumeUse {
     }
 
     private static Lun withDevice(Lun lun, String device) {
-        return new Lun(lun.name(), Optional.of(device), lun.size(), lun.users(), lun.mirrors());
+        return new Lun(lun.name(), Optional.of(device), lun.size(), lun.users(), lun.mirrors(), lun.witness());
     }
 }

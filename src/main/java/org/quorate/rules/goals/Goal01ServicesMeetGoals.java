@@ -28,6 +28,7 @@ import org.quorate.simulate.goal.GoalGap;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalMiss;
 import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.goal.MissingFact;
 import org.quorate.simulate.goal.Requirement;
 import org.quorate.simulate.goal.cause.CauseChain;
 import org.quorate.simulate.goal.cause.GoalCause;
@@ -112,12 +113,13 @@ final class Goal01ServicesMeetGoals implements GoalRule {
 
     /// Cells with the same reason share a line.
     ///
-    /// @param objects those whose facts are missing in a conditional cell
-    private record Reason(boolean isGoal, Optional<String> label, Set<String> objects) {
+    /// @param facts the kinds of fact that are missing in a conditional cell
+    private record Reason(boolean isGoal, Optional<String> label, Set<MissingFact> facts) {
 
         static Reason of(GoalCell cell) {
-            Set<String> objects = cell.conditions().stream().filter(Assumption::isOpen).map(Assumption::name).collect(Collectors.toSet());
-            return new Reason(Goal01ServicesMeetGoals.isGoal(cell), cell.gap().map(GoalGap::label), objects);
+            Set<MissingFact> facts =
+                    cell.conditions().stream().filter(Assumption::isOpen).map(Assumption::fact).collect(Collectors.toSet());
+            return new Reason(Goal01ServicesMeetGoals.isGoal(cell), cell.gap().map(GoalGap::label), facts);
         }
     }
 

@@ -2,6 +2,8 @@ package org.quorate.rules.goals;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.finding.FindingTarget;
@@ -20,6 +22,9 @@ import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.Rule;
 import org.quorate.rules.Rules;
+import org.quorate.simulate.goal.Assumption;
+import org.quorate.simulate.goal.GoalMiss;
+import org.quorate.simulate.goal.MissingFact;
 import org.quorate.simulate.goal.Requirements;
 import org.quorate.simulate.whatif.impact.Services;
 import org.quorate.text.Count;
@@ -69,7 +74,23 @@ final class Goal03GoalsAreValid implements Rule {
                 .filter(rule -> known.check(rule).filter(each -> !(each instanceof GoalRule)).isPresent())
                 .forEach(rule -> problems.add(Problem.of("An accepted finding of %s specifies a failure, which is ignored.".formatted(rule))
                         .withCase("ignored-failure").as(Severity.WARNING).at("rule", rule)));
+        design.settings().waivers().stream().filter(waiver -> waiver.rule().equals(GoalMiss.RULE))
+                .flatMap(waiver -> waiver.failure().stream()).distinct().forEach(failure -> misspelt(failure).ifPresent(problems::add));
         return problems.stream();
+    }
+
+    /// A `failure` is meant for an assumption if it begins like one, or differs from one in a few letters.
+    private static Optional<Problem> misspelt(String failure) {
+        List<String> valid = Stream.of(MissingFact.values()).filter(fact -> fact != MissingFact.OTHER)
+                .map(fact -> Assumption.WAIVER_PREFIX + fact.word()).toList();
+        String lowerCase = failure.toLowerCase(Locale.ROOT);
+        Optional<String> meant = Similar.to(lowerCase, valid);
+        if (valid.contains(failure) || (meant.isEmpty() && !lowerCase.matches("assum\\w*:.*"))) {
+            return Optional.empty();
+        }
+        String advice = meant.map(" Did you mean %s?"::formatted).orElse(" Expected one of %s.".formatted(String.join(", ", valid)));
+        return Optional.of(Problem.of("An accepted assumption specifies %s, which is no known fact, so it accepts nothing.%s"
+                .formatted(failure, advice)).withCase("unknown-fact").as(Severity.WARNING).at("failure", failure));
     }
 
     private static Problem withoutService(Facts facts, int entry) {

@@ -44,8 +44,8 @@ public record AlikeConditions(List<Assumption> all) {
 
     /// Returns a clause that follows "Met if".
     public String clause() {
-        List<String> clauses = all.stream().filter(each -> each.seconds().isEmpty() || all.stream().noneMatch(each::followsFrom))
-                .map(Assumption::condition).distinct().toList();
+        List<String> clauses = Assumption.clauses(
+                all.stream().filter(each -> each.seconds().isEmpty() || all.stream().noneMatch(each::followsFrom)).toList());
         return clauses.size() <= WRITTEN_OUT ? String.join(", and if ", clauses)
                 : "%s (%d conditions of this kind, for %s)".formatted(clauses.getFirst(), clauses.size(), objects());
     }

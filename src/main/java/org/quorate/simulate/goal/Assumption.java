@@ -1,12 +1,16 @@
 package org.quorate.simulate.goal;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Part;
+import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Settings;
+import org.quorate.text.Groups;
+import org.quorate.text.Ranges;
 
 /// A fact that the design does not state, and the best case that the simulations use in its place.
 ///
@@ -17,8 +21,17 @@ import org.quorate.model.Settings;
 /// @param condition a clause that follows "Met if": `qnetd is in neither east nor west`. For [MissingFact#OTHER] it is a sentence
 /// @param waiver    present if the user has accepted the assumption
 /// @param seconds   the time that is left for [MissingFact#TIMES]
+/// @param pattern   the condition with `%s` for the name, if it also reads well with the names of several objects
 public record Assumption(MissingFact fact, Optional<Part> part, String name, List<FailureKind> kinds, List<ElementId> avoided,
-        String condition, Optional<Settings.Waiver> waiver, Optional<Long> seconds) {
+        String condition, Optional<Settings.Waiver> waiver, Optional<Long> seconds, Optional<String> pattern) {
+
+    /// The start of the `failure` of a waiver that accepts an assumption.
+    public static final String WAIVER_PREFIX = "assumed:";
+
+    public Assumption(MissingFact fact, Optional<Part> part, String name, List<FailureKind> kinds, List<ElementId> avoided,
+            String condition, Optional<Settings.Waiver> waiver, Optional<Long> seconds) {
+        this(fact, part, name, kinds, avoided, condition, waiver, seconds, Optional.empty());
+    }
 
     public Assumption(MissingFact fact, Optional<Part> part, String name, List<FailureKind> kinds, List<ElementId> avoided,
             String condition,
@@ -28,7 +41,27 @@ public record Assumption(MissingFact fact, Optional<Part> part, String name, Lis
 
     /// Creates an assumption that makes no verdict conditional.
     public static Assumption note(String sentence) {
-        return new Assumption(MissingFact.OTHER, Optional.empty(), "", List.of(), List.of(), sentence, Optional.empty());
+        return note(MissingFact.OTHER, sentence);
+    }
+
+    public static Assumption note(MissingFact fact, String sentence) {
+        return new Assumption(fact, Optional.empty(), "", List.of(), List.of(), sentence, Optional.empty());
+    }
+
+    /// Creates a condition that shares one clause with those of the same pattern.
+    public static Assumption condition(MissingFact fact, Element object, FailureKind kind, String pattern) {
+        return new Assumption(fact, Optional.of(Part.of(object.id())), object.name(), List.of(kind), List.of(),
+                pattern.formatted(object.name()), Optional.empty(), Optional.empty(), Optional.of(pattern));
+    }
+
+    /// Returns the different clauses of some conditions. Those of one pattern become one.
+    public static List<String> clauses(List<Assumption> conditions) {
+        List<String> clauses = new ArrayList<>();
+        for (List<Assumption> alike : Groups.of(conditions, each -> each.pattern.orElse(each.condition))) {
+            String names = Ranges.of(alike.stream().map(Assumption::name).distinct().toList());
+            clauses.add(alike.getFirst().pattern.map(shared -> shared.formatted(names)).orElse(alike.getFirst().condition));
+        }
+        return clauses;
     }
 
     public Optional<ElementId> object() {
@@ -50,7 +83,7 @@ public record Assumption(MissingFact fact, Optional<Part> part, String name, Lis
 
     /// Returns a sentence for a list of assumptions.
     public String text() {
-        return fact == MissingFact.OTHER ? condition : "%s: %s.".formatted(isOpen() ? "Assumed" : "Accepted", condition);
+        return fact == MissingFact.OTHER || !isCondition() ? condition : "%s: %s.".formatted(isOpen() ? "Assumed" : "Accepted", condition);
     }
 
     /// Returns the waiver that accepts this fact of this object as assumed.
@@ -66,10 +99,14 @@ public record Assumption(MissingFact fact, Optional<Part> part, String name, Lis
     }
 
     public Assumption with(Optional<Settings.Waiver> acceptance) {
-        return new Assumption(fact, part, name, kinds, avoided, condition, acceptance, seconds);
+        return new Assumption(fact, part, name, kinds, avoided, condition, acceptance, seconds, pattern);
+    }
+
+    public Assumption withKinds(List<FailureKind> others) {
+        return new Assumption(fact, part, name, others, avoided, condition, waiver, seconds, pattern);
     }
 
     private String waiverName() {
-        return "assumed:" + fact.word();
+        return WAIVER_PREFIX + fact.word();
     }
 }

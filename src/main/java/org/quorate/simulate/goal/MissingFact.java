@@ -17,6 +17,8 @@ public enum MissingFact {
     FEED("feed"),
     /// The switch of one port, also that of a BMC, PDU or storage.
     SWITCH("switch"),
+    /// The switches of a design that has none. The objects are the cluster nodes.
+    SWITCHES("switches"),
     /// The uplinks of a switch.
     UPLINKS("uplinks"),
     /// The links of a site that has none, while other sites have some.
@@ -33,12 +35,14 @@ public enum MissingFact {
     VOLUME("volume"),
     /// The typical start and promote times of a database.
     TIMES("typical time"),
-    /// The memory of a machine, or the utilization of a node or VM resource. It makes no verdict conditional.
+    /// The memory of a machine, or the utilization of a node or VM resource.
     CAPACITY("capacity"),
     /// Whether a replica or a mirror has all commits. The object is the replicated resource, or a storage with a copy of the volume.
     REPLICATION("replication mode"),
     /// Whether the agent of a promotable resource promotes a replica after a power loss, while another one stays down.
     PROMOTION("promotion rules"),
+    /// The site of the witness of a mirrored volume. The object is the storage that lists the volume.
+    WITNESS("storage witness"),
     /// Something that the design cannot state, or that makes no verdict conditional. The assumption has no object.
     OTHER("data");
 

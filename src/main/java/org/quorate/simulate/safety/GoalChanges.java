@@ -118,7 +118,7 @@ public final class GoalChanges {
 
     /// Returns a clause such as `only if qnetd is not in east, and if db starts within 90 s`.
     public static String onlyIf(List<Assumption> conditions) {
-        List<String> clauses = conditions.stream().map(Assumption::condition).distinct().toList();
+        List<String> clauses = Assumption.clauses(conditions);
         String named = String.join(", and if ", clauses.subList(0, Math.min(NAMED, clauses.size())));
         return "only if " + named + (clauses.size() > NAMED ? ", and under " + Count.of(clauses.size() - NAMED, "more condition") : "");
     }

@@ -54,7 +54,7 @@ final class CheckedSteps {
 
     private static StepState conditional(GoalMatrix matrix) {
         List<AlikeConditions> groups = AlikeConditions.openIn(matrix.cells());
-        List<String> conditions = groups.stream().flatMap(alike -> alike.all().stream()).map(Assumption::condition).distinct().toList();
+        List<String> conditions = Assumption.clauses(groups.stream().flatMap(alike -> alike.all().stream()).toList());
         String counted = "met under " + Count.of(conditions.size(), "condition");
         return new StepState(Mark.OPEN, conditions.size() == 1 ? "met if " + conditions.getFirst() : counted, counted,
                 groups.stream().map(alike -> "Met if " + alike.clause() + ".").toList(), GOALS);

@@ -38,6 +38,8 @@ record ColumnConditions(SearchContext context, FailureKind kind, Lazy<WorstCases
             WorstCases.Result worst = worstCases.get().of(service.name(), requirement, isAccepted, isRequired ? limits : START_STATE);
             conditions.addAll(words.against(worst.threats(), kind));
             extent = isRequired ? worst.extent() : extent;
+            List<GoalTrial> binding = trials.stream().filter(trial -> isRequired && !isAccepted.test(trial.failure())).toList();
+            conditions.addAll(new RecoveryConditions(context, kind).of(service, binding));
         }
         List<Downtime> partial = trials.stream().filter(trial -> requirement.verdict(trial.effect()) == GoalVerdict.UNKNOWN)
                 .flatMap(trial -> trial.effect().downtime().stream()).filter(Downtime::isPartial).toList();
@@ -50,13 +52,19 @@ record ColumnConditions(SearchContext context, FailureKind kind, Lazy<WorstCases
         boolean looksMet = conditions.isEmpty() && isRequired && requirement.mustSurvive()
                 && trials.stream().allMatch(trial -> requirement.verdict(trial.effect()) == GoalVerdict.MET);
         return new Found(
-                looksMet ? coveredByRisks(service, requirement) : conditions.stream().map(each -> each.acceptedBy(waivers)).toList(),
+                looksMet ? coveredByRisks(service, requirement, trials)
+                        : conditions.stream().map(each -> each.acceptedBy(waivers)).toList(),
                 extent);
     }
 
     /// Returns the conditions that matter only after failures whose risk is accepted. They make the verdict Accepted instead of Met.
-    private List<Assumption> coveredByRisks(GoalService service, Requirement requirement) {
+    private List<Assumption> coveredByRisks(GoalService service, Requirement requirement, List<GoalTrial> trials) {
         for (Settings.Waiver waiver : waivers) {
+            List<Assumption> ofRecoveries = new RecoveryConditions(context, kind).of(service,
+                    trials.stream().filter(trial -> trial.failure().isAccepted(service, waiver)).toList());
+            if (!ofRecoveries.isEmpty()) {
+                return ofRecoveries.stream().map(each -> each.with(Optional.of(waiver))).toList();
+            }
             if (worstCases.get().failures().anyMatch(failure -> failure.isAccepted(service, waiver))) {
                 List<WorstCases.Threat> threats = worstCases.get().of(service.name(), requirement, _ -> false, limits).threats();
                 return new Conditions(context.whatIf().facts()).against(threats, kind).stream()

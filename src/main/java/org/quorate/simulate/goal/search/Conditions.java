@@ -111,7 +111,7 @@ public record Conditions(Facts facts) {
         if (subjects.size() > 1) {
             return "%s do not fail together with %s".formatted(Names.listed(subjects, NAMED), either(failed));
         }
-        if (first.fact() == MissingFact.PLACE
+        if ((first.fact() == MissingFact.PLACE || first.fact() == MissingFact.WITNESS)
                 && avoided.stream().allMatch(id -> areAll(List.of(id), Site.class) || areAll(List.of(id), Rack.class))) {
             return first.subject() + switch (names.size()) {
                 case 1 -> " is not in " + names.getFirst();
@@ -126,6 +126,7 @@ public record Conditions(Facts facts) {
         String form = switch (first.fact()) {
             case SUPPLY -> "%s keeps its power when %s fails";
             case SWITCH, PORTS, UPLINKS, SITE_LINKS, SUBNET -> "%s stays connected when %s fails";
+            case SWITCHES -> "%s keep working when %s fails";
             case VOLUME, ADDRESS -> "%s stays available when %s fails";
             default -> "%s keeps running when %s fails";
         };
@@ -202,7 +203,7 @@ public record Conditions(Facts facts) {
         if (open.isEmpty()) {
             return Optional.empty();
         }
-        List<String> clauses = open.stream().map(Assumption::condition).distinct().toList();
+        List<String> clauses = Assumption.clauses(open);
         String more = clauses.size() > NAMED ? ", and %s".formatted(Count.of(clauses.size() - NAMED, "more condition")) : "";
         String text = "%s if %s%s.".formatted(start, String.join(", and if ", clauses.subList(0, Math.min(NAMED, clauses.size()))), more);
         return Optional.of(new GoalGap("no " + open.getFirst().fact().label(), text));
@@ -221,7 +222,6 @@ public record Conditions(Facts facts) {
 
     private static Assumption withKindsOf(Assumption first, Assumption second) {
         List<FailureKind> kinds = Stream.concat(first.kinds().stream(), second.kinds().stream()).distinct().sorted().toList();
-        return new Assumption(first.fact(), first.part(), first.name(), kinds, first.avoided(), first.condition(), first.waiver(),
-                first.seconds());
+        return first.withKinds(kinds);
     }
 }

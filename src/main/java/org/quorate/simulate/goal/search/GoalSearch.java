@@ -214,10 +214,12 @@ public final class GoalSearch {
 
     private List<Assumption> assumptions(List<GoalColumn> columns) {
         SweepAssumptions outside = SweepAssumptions.of(facts);
-        return Stream.of(facts.gaps().stream().map(gap -> gap.text() + "."), outside.quorum().stream(), outside.fencing().stream(),
-                outside.storage().stream(), new Premises(facts).all(), cabling(columns),
-                columns.stream().flatMap(GoalSearch::restarts))
-                .flatMap(each -> each).distinct().map(Assumption::note).toList();
+        Stream<String> sentences =
+                Stream.of(facts.gaps().stream().map(gap -> gap.text() + "."), outside.quorum().stream(), outside.fencing().stream(),
+                        outside.storage().stream(), cabling(columns),
+                        columns.stream().flatMap(GoalSearch::restarts))
+                        .flatMap(each -> each).distinct();
+        return Stream.concat(new Premises(facts).all(), sentences.map(Assumption::note)).toList();
     }
 
     private static Stream<String> restarts(GoalColumn column) {

@@ -49,13 +49,14 @@ public final class Overloads {
 
     private Overloads(Facts facts) {
         this.facts = facts;
-        isPossible = !(facts.capacity().isHeeded() && facts.capacity().isByUtilization()) && facts.capacity().isKnown();
+        isPossible = !(facts.capacity().isHeeded() && facts.capacity().isByUtilization())
+                && (facts.capacity().isKnown() || MissingSizes.of(facts).canProveShortage());
         mayChooseFullNode = isPossible && facts.nodes().clusterNodes().stream().anyMatch(this::isEligibleForTooMuch);
     }
 
     private boolean isEligibleForTooMuch(Node node) {
         List<Primitive> allowed = facts.capacity().vms().filter(vm -> facts.locations().allows(vm, node)).toList();
-        return MissingCapacity.fill(facts.capacity(), allowed, node);
+        return !facts.capacity().offer(node).isEmpty() && MissingCapacity.fill(facts.capacity(), allowed, node);
     }
 
     public static Overloads of(Facts facts) {

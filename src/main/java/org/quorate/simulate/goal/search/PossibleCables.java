@@ -25,6 +25,7 @@ import org.quorate.analysis.UncabledQnetd;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Host;
+import org.quorate.model.Machine;
 import org.quorate.model.ManagementController;
 import org.quorate.model.Network;
 import org.quorate.model.Pdu;
@@ -159,14 +160,21 @@ final class PossibleCables {
 
     private void addStorage(SharedStorage storage) {
         Part whole = Part.of(storage.id());
-        if (storage.ports().isEmpty()) {
-            List<ElementId> candidates = carrying(networks(topology, Network.Purpose.STORAGE::equals));
-            all.add(new PossibleDependency(MissingFact.PORTS, whole, storage.name(), candidates, List.of(whole)));
+        List<ElementId> storageNetworks = networks(topology, Network.Purpose.STORAGE::equals);
+        // Storage that a host or VM serves has the ports of that machine.
+        boolean isInMachine = topology.find(storage.place(), Machine.class).isPresent();
+        if (storage.ports().isEmpty() && !isInMachine && (!storageNetworks.isEmpty() || mayUseEthernet(storage))) {
+            all.add(new PossibleDependency(MissingFact.PORTS, whole, storage.name(), carrying(storageNetworks), List.of(whole)));
         }
         List<ElementId> known = storage.ports().stream().flatMap(port -> port.through().stream()).toList();
         List<ElementId> candidates = storage.ports().stream().filter(port -> port.through().isEmpty())
                 .flatMap(port -> candidates(storage.id(), port).stream()).distinct().toList();
         all.add(new PossibleDependency(MissingFact.SWITCH, whole, storage.name(), candidates, List.of(whole), known));
+    }
+
+    /// Fibre Channel and SAS do not pass the switches of other networks.
+    private boolean mayUseEthernet(SharedStorage storage) {
+        return storage.protocol().filter(protocol -> protocol.strip().matches("(?i)fc|fibre ?channel|nvme.?fc|sas")).isEmpty();
     }
 
     private boolean hasPorts(Node node) {

@@ -15,6 +15,7 @@ import org.quorate.analysis.FenceDevice;
 import org.quorate.analysis.Flow;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
+import org.quorate.analysis.SharedVolume;
 import org.quorate.analysis.StorageUse;
 import org.quorate.analysis.UncabledQnetd;
 import org.quorate.model.Element;
@@ -23,6 +24,7 @@ import org.quorate.model.Equipment;
 import org.quorate.model.Host;
 import org.quorate.model.Machine;
 import org.quorate.model.Pdu;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.PowerFeed;
 import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
@@ -38,7 +40,7 @@ import org.quorate.simulate.goal.MissingFact;
 import org.quorate.simulate.whatif.impact.Services;
 
 /// Lists the facts that a design leaves out, each with the objects of the design that could be its answer. Hardware of a type that
-/// the design does not have at all is no candidate.
+/// the design does not have at all is no candidate, but missing switches and storage can still fail with a place or power source.
 final class PossibleDependencies {
 
     private final Facts facts;
@@ -66,7 +68,10 @@ final class PossibleDependencies {
         found.addMachines();
         found.addPower();
         found.all.addAll(PossibleCables.of(facts));
+        found.addSwitches();
         found.addData();
+        found.addUnmanagedDisks();
+        found.addWitnesses();
         found.addFenceDevices(joined(found.places, found.sources, found.switches));
         return found.all.stream().filter(each -> !each.candidates().isEmpty() && !each.losses().isEmpty()).toList();
     }
@@ -150,7 +155,7 @@ final class PossibleDependencies {
 
     private void addPower() {
         for (Equipment equipment : topology.all(Equipment.class).toList()) {
-            if (equipment.supplies().isEmpty()) {
+            if (equipment.supplies().isEmpty() && !isInMachine(equipment)) {
                 add(MissingFact.SUPPLY, equipment, sources, whole(equipment));
             }
             for (int number = 1; number <= equipment.supplies().size(); number++) {
@@ -166,10 +171,58 @@ final class PossibleDependencies {
         UncabledQnetd.in(facts).ifPresent(qnetd -> add(MissingFact.SUPPLY, qnetd.device(), qnetd.sources(), whole(qnetd.device())));
     }
 
+    /// Storage that a host or VM serves has the power of that machine.
+    private boolean isInMachine(Equipment equipment) {
+        return topology.find(equipment.place(), Machine.class).isPresent();
+    }
+
+    /// In a design without switches, one switch in any place and on any power source can connect all nodes. A cloud has its own network.
+    private void addSwitches() {
+        List<Node> nodes = facts.nodes().clusterNodes();
+        boolean isInCloud = nodes.stream()
+                .allMatch(node -> topology.find(node.machine(), VirtualMachine.class).filter(VirtualMachine::isInZone).isPresent());
+        if (!switches.isEmpty() || isInCloud) {
+            return;
+        }
+        List<Part> parts = nodes.stream().map(node -> Part.of(node.element())).toList();
+        List<ElementId> candidates = joined(sites, ids(Rack.class), sources);
+        parts.forEach(part -> all.add(new PossibleDependency(MissingFact.SWITCHES, part, "the switches", candidates, parts)));
+    }
+
     /// Data on no known storage can be on any. If the design has none, it still has a place and a power source.
+    private List<ElementId> possibleHolders() {
+        List<ElementId> storages = ids(SharedStorage.class);
+        return joined(storages.isEmpty() ? joined(places, sources) : storages, PossibleCables.storageSwitches(facts));
+    }
+
+    /// A VM that the cluster does not manage fails with its disks. Without a host, it can fail with anything already.
+    private void addUnmanagedDisks() {
+        List<ElementId> holders = possibleHolders();
+        for (VirtualMachine vm : topology.all(VirtualMachine.class).toList()) {
+            if (vm.host().isPresent() && !facts.endpoints().isManagedVm(Part.of(vm.id())) && facts.flows().disks(vm).isEmpty()) {
+                all.add(new PossibleDependency(MissingFact.VOLUME, Part.of(vm.id()), "the disk of " + vm.name(), holders, whole(vm)));
+            }
+        }
+    }
+
+    /// A mirror stops if one site holds both a copy and the witness. With all copies in one site, the witness changes nothing.
+    private void addWitnesses() {
+        PlaceTree tree = PlaceTree.of(topology);
+        for (SharedVolume volume : SharedVolume.in(topology)) {
+            List<Optional<ElementId>> located = volume.copies().stream().map(tree::site).distinct().toList();
+            boolean isUnplaced = located.contains(Optional.<ElementId>empty());
+            if (volume.copies().size() > 1 && volume.lun().witness().isEmpty() && (located.size() > 1 || isUnplaced)) {
+                all.add(new PossibleDependency(MissingFact.WITNESS, Part.of(volume.copies().getFirst()),
+                        "the storage witness of " + volume.lun().name(),
+                        isUnplaced ? sites : located.stream().flatMap(Optional::stream).toList(),
+                        volume.copies().stream().map(Part::of).toList()));
+            }
+        }
+    }
+
     private void addData() {
         List<ElementId> storages = ids(SharedStorage.class);
-        List<ElementId> holders = joined(storages.isEmpty() ? joined(places, sources) : storages, PossibleCables.storageSwitches(facts));
+        List<ElementId> holders = possibleHolders();
         StorageUse use = StorageUse.of(facts);
         for (Primitive resource : use.unlinked()) {
             Part part = Part.of(resource.id());

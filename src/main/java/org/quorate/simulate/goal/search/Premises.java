@@ -6,19 +6,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.quorate.analysis.Capacity;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
-import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
 import org.quorate.model.SharedStorage;
+import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalVerdict;
-import org.quorate.simulate.whatif.reach.PathCaveats;
+import org.quorate.simulate.goal.MissingFact;
 
 /// The assumptions that make no verdict conditional, but may require a purchase. They are shown beside a goal that is met.
 public record Premises(Facts facts) {
@@ -32,7 +30,6 @@ public record Premises(Facts facts) {
         List<String> sentences = new ArrayList<>();
         mirroring().filter(_ -> takesMirror(failures)).ifPresent(sentences::add);
         capacity().filter(_ -> !failures.isEmpty()).ifPresent(sentences::add);
-        disks().filter(_ -> !failures.isEmpty()).ifPresent(sentences::add);
         return sentences;
     }
 
@@ -40,8 +37,9 @@ public record Premises(Facts facts) {
         return cell.is(GoalVerdict.MET) || cell.is(GoalVerdict.ACCEPTED) || cell.isConditional();
     }
 
-    Stream<String> all() {
-        return Stream.of(mirroring(), capacity(), disks()).flatMap(Optional::stream);
+    Stream<Assumption> all() {
+        return Stream.concat(mirroring().map(Assumption::note).stream(),
+                capacity().map(sentence -> Assumption.note(MissingFact.CAPACITY, sentence)).stream());
     }
 
     private Optional<String> mirroring() {
@@ -49,7 +47,7 @@ public record Premises(Facts facts) {
                 .filter(lun -> !lun.mirrors().isEmpty()).map(SharedStorage.Lun::name).distinct().toList();
         return volumes.isEmpty() ? Optional.empty()
                 : Optional.of("Assuming that the mirroring of " + Conditions.listed(volumes)
-                        + " is synchronous and fails over automatically, which needs a storage witness.");
+                        + " is synchronous and fails over automatically.");
     }
 
     private boolean takesMirror(List<GoalFailure> failures) {
@@ -70,24 +68,7 @@ public record Premises(Facts facts) {
     }
 
     private Optional<String> capacity() {
-        Capacity capacity = facts.capacity();
-        List<String> names =
-                Stream.concat(nodesWithoutCapacity().stream().map(Node::name), capacity.allUnsized().stream().map(Element::name)).toList();
-        return names.isEmpty() ? Optional.empty()
-                : Optional.of("Assuming that the VMs fit on the remaining nodes: the %s of %s is unknown."
-                        .formatted(capacity.isByUtilization() ? "utilization" : "memory", Conditions.listed(names)));
-    }
-
-    private Optional<String> disks() {
-        List<String> names = PathCaveats.vmsWithoutStorage(facts).toList();
-        return names.isEmpty() ? Optional.empty()
-                : Optional.of("Assuming that every host can reach the disks of %s.".formatted(Conditions.listed(names)));
-    }
-
-    /// Returns the cluster nodes that are assumed to have room for any VM. Where Pacemaker uses utilization, such a node has none.
-    public List<Node> nodesWithoutCapacity() {
-        Capacity capacity = facts.capacity();
-        boolean isAssumed = capacity.vms().findAny().isPresent() && !(capacity.isHeeded() && capacity.isByUtilization());
-        return facts.nodes().clusterNodes().stream().filter(node -> isAssumed && capacity.offer(node).isEmpty()).toList();
+        return Optional.of("Assuming that the VMs fit on the remaining nodes: the design specifies no memory sizes.")
+                .filter(_ -> MissingSizes.of(facts).isAssumed());
     }
 }

@@ -19,7 +19,8 @@ class MissingTimeTest {
 
     @Test
     void aMetGoalIsExplainedBeforeItsOnlyMissingTime(TestWindow window) throws Exception {
-        window.open(WeakDesigns.read("two-buildings", "place: site1", "place: qnetd-site", " +memory: 65536\n", ""));
+        window.open(WeakDesigns.read("two-buildings", "place: site1", "place: qnetd-site", " +memory: 65536\n", "", "memory: 32768, ", "",
+                "quorate: 4", "quorate: 6", "mirrors: ", "witness: qnetd-site, mirrors: "));
         window.run(Command.VIEW_GOALS);
         window.settle();
         window.clickOn("#goal-0-site");

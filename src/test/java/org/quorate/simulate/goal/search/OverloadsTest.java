@@ -33,6 +33,7 @@ class OverloadsTest {
                 design: {title: overloads, pacemaker: 2.1.7}
                 goals: [{survive: [host]}]
                 topology:
+                  storage: [{name: san}]
                   hosts:
                 """);
         for (int i = 1; i <= hosts.size(); i++) {
@@ -40,7 +41,7 @@ class OverloadsTest {
         }
         text.append("  virtualMachines:\n");
         for (int i = 1; i <= vms.size(); i++) {
-            text.append("    - {name: g%d, memory: %d}\n".formatted(i, vms.get(i - 1) * 1024));
+            text.append("    - {name: g%d, memory: %d, storage: [san]}\n".formatted(i, vms.get(i - 1) * 1024));
         }
         text.append("cluster:\n  name: prod\n  resourceDefaults: {resource-stickiness: 100}\n  nodes:\n");
         for (int i = 1; i <= hosts.size(); i++) {
@@ -132,11 +133,10 @@ class OverloadsTest {
     }
 
     @Test
-    void aVmOutsideTheClusterWithoutASizeIsAStatedAssumption() {
+    void aVmOutsideTheClusterWithoutASizeIsACondition() {
         String text = text(alike(3, 96), List.of(90)).replace("\ncluster:", "\n    - {name: other, host: n2}\ncluster:");
 
-        assertThat(new Premises(Facts.of(read(text).topology())).all())
-                .contains("Assuming that the VMs fit on the remaining nodes: the memory of other is unknown.");
+        assertThat(cells(text).getFirst().gap().orElseThrow().text()).isEqualTo("Met if the VMs fit (the memory of other is unknown).");
     }
 
     @ParameterizedTest

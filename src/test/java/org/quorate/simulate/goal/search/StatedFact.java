@@ -1,118 +1,144 @@
 package org.quorate.simulate.goal.search;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.quorate.designfile.DesignSchema;
 import org.quorate.model.Components;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
-import org.quorate.model.Equipment;
-import org.quorate.model.Host;
-import org.quorate.model.ManagementController;
-import org.quorate.model.Network;
-import org.quorate.model.Pdu;
+import org.quorate.model.Machine;
+import org.quorate.model.PhysicalElement;
+import org.quorate.model.PlaceTree;
 import org.quorate.model.Port;
-import org.quorate.model.PowerFeed;
-import org.quorate.model.PowerSupply;
-import org.quorate.model.Primitive;
-import org.quorate.model.QuorumDevice;
-import org.quorate.model.Rack;
-import org.quorate.model.SharedStorage;
-import org.quorate.model.Site;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
+import org.quorate.model.TypicalTimes;
 
-/// One fact of a design, with the object as it would be without that fact and with each other answer.
-record StatedFact(String name, Element forgotten, List<Answer> answers) {
+/// One optional key that a design states, with the object as it would be without that key and with each other answer. The schema
+/// decides which keys are optional, so a new key needs no change here.
+///
+/// @param key the schema's name of the record, and the key: `Port.through`
+record StatedFact(String key, Element forgotten, List<Answer> answers) {
 
-    /// @param value empty for the answer that the design has, if the fact is no reference
+    private static final JsonNode DEFINITIONS = definitions();
+
+    /// @param value empty if the fact is no reference
     record Answer(Optional<ElementId> value, Element object) {
     }
 
-    static List<StatedFact> in(Topology topology) {
-        List<ElementId> sites = ids(topology, Site.class);
-        List<ElementId> racks = ids(topology, Rack.class);
-        List<ElementId> feeds = ids(topology, PowerFeed.class);
-        List<ElementId> sources = Stream.concat(feeds.stream(), ids(topology, Pdu.class).stream()).toList();
-        List<StatedFact> facts = new ArrayList<>();
-        for (Equipment each : topology.all(Equipment.class).toList()) {
-            facts.add(reference(each, "place", racks.isEmpty() ? sites : racks));
-            facts.add(whole(each, "supplies", List.of()));
-            for (int i = 0; i < each.supplies().size(); i++) {
-                int index = i;
-                facts.add(choice(each.name() + " supply " + i, sources, source -> with(each, "supplies",
-                        replaced(each.supplies(), index, new PowerSupply(source, Optional.empty())))));
-            }
+    private static JsonNode definitions() {
+        try {
+            return new ObjectMapper().readTree(DesignSchema.text()).path("$defs");
+        } catch (JsonProcessingException unreadable) {
+            throw new IllegalStateException(unreadable);
         }
-        topology.all(Rack.class).forEach(rack -> facts.add(reference(rack, "site", sites)));
-        topology.all(PowerFeed.class).filter(feed -> feed.site().isPresent()).forEach(feed -> facts.add(reference(feed, "site", sites)));
-        topology.all(QuorumDevice.class).forEach(device -> facts.add(reference(device, "place", sites)));
-        topology.all(Network.class).forEach(network -> facts.add(whole(network, "subnet", Optional.empty())));
-        topology.all(Switch.class)
-                .forEach(each -> facts.addAll(List.of(whole(each, "networks", List.of()), whole(each, "uplinks", List.of()))));
-        topology.all(Primitive.class).forEach(each -> facts.add(whole(each, "times", Primitive.of(each.id(), "", each.agent()).times())));
-        for (Pdu pdu : topology.all(Pdu.class).toList()) {
-            facts.addAll(List.of(reference(pdu, "rack", racks), reference(pdu, "feed", feeds), whole(pdu, "address", Optional.empty()),
-                    whole(pdu, "port", Optional.empty())));
-        }
-        topology.all(SharedStorage.class).forEach(storage -> facts.addAll(ports(topology, storage, storage.ports())));
-        for (Host host : topology.all(Host.class).toList()) {
-            facts.addAll(ports(topology, host, host.ports()));
-            for (ManagementController bmc : host.controller().stream().toList()) {
-                facts.add(whole(host, "controller", Optional.of(Components.with(bmc, "port", Optional.empty()))));
-            }
-        }
-        return facts.stream().filter(fact -> !topology.find(fact.forgotten().id()).orElseThrow().equals(fact.forgotten())).toList();
     }
 
-    private static List<StatedFact> ports(Topology topology, Element owner, List<Port> ports) {
-        List<StatedFact> facts = new ArrayList<>(List.of(whole(owner, "ports", List.of())));
-        for (int i = 0; i < ports.size(); i++) {
-            int index = i;
-            Port port = ports.get(i);
-            List<ElementId> switches = topology.all(Switch.class).filter(each -> each.carries(port.network())).map(Element::id)
-                    .filter(each -> site(topology, each).equals(site(topology, owner.id())) || port.through().equals(Optional.of(each)))
-                    .toList();
-            facts.add(choice(owner.name() + " cable " + i, switches,
-                    through -> with(owner, "ports", replaced(ports, index, new Port(port.network(), through, port.address())))));
-            facts.add(whole(owner, "ports", replaced(ports, index, new Port(port.network(), port.through(), Optional.empty()))));
-            facts.add(whole(owner, "ports", ports.stream().filter(each -> !each.network().equals(port.network())).toList()));
+    /// Returns the keys of the hardware, and those of the cluster that refer to hardware or give typical times.
+    static List<StatedFact> in(Topology topology) {
+        List<StatedFact> facts = new ArrayList<>();
+        for (Element object : topology.elements()) {
+            new Collector(topology, object, facts).add((Record) object, changed -> (Element) changed);
         }
         return facts;
     }
 
-    private static Optional<ElementId> site(Topology topology, ElementId equipment) {
-        Optional<ElementId> place = topology.find(equipment, Equipment.class).flatMap(Equipment::place);
-        return topology.find(place, Rack.class).map(Rack::site).orElse(place);
+    static boolean isOptional(String record, String key) {
+        JsonNode definition = DEFINITIONS.path(record);
+        return definition.path("properties").has(key) && !key.equals("id")
+                && definition.path("required").valueStream().map(JsonNode::asText).noneMatch(key::equals);
     }
 
-    private static StatedFact reference(Element object, String key, List<ElementId> values) {
-        return choice(object.name() + " " + key, values, value -> with(object, key, value));
+    String name() {
+        return key + " of " + forgotten.name();
     }
 
-    private static StatedFact choice(String name, List<ElementId> values, Function<Optional<ElementId>, Element> stated) {
-        return new StatedFact(name, stated.apply(Optional.empty()),
-                values.stream().map(value -> new Answer(Optional.of(value), stated.apply(Optional.of(value)))).toList());
-    }
+    private record Collector(Topology topology, Element object, List<StatedFact> facts) {
 
-    private static StatedFact whole(Element object, String key, Object unknown) {
-        return new StatedFact("%s %s=%s".formatted(object.name(), key, unknown), with(object, key, unknown),
-                List.of(new Answer(Optional.empty(), object)));
-    }
+        /// @param rebuilt returns the whole object with another value of the record
+        void add(Record record, Function<Object, Element> rebuilt) {
+            String type = record.getClass().getSimpleName();
+            for (RecordComponent component : record.getClass().getRecordComponents()) {
+                String key = component.getName();
+                Object value = Components.get(record, key);
+                if (!isOptional(type, key) || !(object instanceof PhysicalElement || isAboutHardware(value))) {
+                    continue;
+                }
+                Function<Object, Element> with = other -> rebuilt.apply(Components.with(record, key, other));
+                Object absent = absent(value);
+                if (!absent.equals(value)) {
+                    facts.add(new StatedFact(type + "." + key, with.apply(absent), answers(record, value, with)));
+                    addParts(value, with);
+                }
+            }
+        }
 
-    private static Element with(Element object, String key, Object value) {
-        return (Element) Components.with((Record) object, key, value);
-    }
+        private boolean isAboutHardware(Object value) {
+            return value instanceof TypicalTimes
+                    || Components.contains(value,
+                            each -> each instanceof ElementId id && topology.find(id, PhysicalElement.class).isPresent());
+        }
 
-    private static <T> List<T> replaced(List<T> items, int index, T item) {
-        List<T> copy = new ArrayList<>(items);
-        copy.set(index, item);
-        return copy;
-    }
+        private static Object absent(Object value) {
+            return switch (value) {
+                case Optional<?> _ -> Optional.empty();
+                case List<?> _ -> List.of();
+                case Boolean _ -> false;
+                case String _ -> "";
+                case TypicalTimes _ -> new TypicalTimes(Optional.empty(), Optional.empty(), Optional.empty());
+                default -> throw new IllegalArgumentException("The law cannot delete " + value);
+            };
+        }
 
-    private static List<ElementId> ids(Topology topology, Class<? extends Element> type) {
-        return topology.all(type).map(Element::id).toList();
+        private void addParts(Object value, Function<Object, Element> with) {
+            if (value instanceof Optional<?> optional && optional.orElseThrow() instanceof Record part) {
+                add(part, changed -> with.apply(Optional.of(changed)));
+            }
+            List<?> items = value instanceof List<?> list ? list : List.of();
+            for (int i = 0; i < items.size(); i++) {
+                int index = i;
+                if (items.get(i) instanceof Record part) {
+                    add(part, changed -> with.apply(replaced(items, index, changed)));
+                }
+                if (items.get(i) instanceof Port port) {
+                    List<?> others = items.stream().filter(each -> !((Port) each).network().equals(port.network())).toList();
+                    facts.add(new StatedFact("Port", with.apply(others), List.of(new Answer(Optional.empty(), object))));
+                }
+            }
+        }
+
+        /// A reference can name any object of the same type, and a number can be much smaller or larger.
+        private List<Answer> answers(Record record, Object value, Function<Object, Element> with) {
+            return switch (value instanceof Optional<?> optional ? optional.orElseThrow() : value) {
+                case ElementId id -> topology.all(topology.find(id).orElseThrow().getClass())
+                        .filter(other -> other.id().equals(id) || isPossible(record, other))
+                        .map(other -> new Answer(Optional.of(other.id()), with.apply(Optional.of(other.id())))).toList();
+                case Integer number -> Stream.of(number, number / 8, number * 8)
+                        .map(other -> new Answer(Optional.empty(), with.apply(Optional.of(other)))).toList();
+                default -> List.of(new Answer(Optional.empty(), object));
+            };
+        }
+
+        /// A cable ends at a switch of its own network and site. Two nodes cannot have one machine.
+        private boolean isPossible(Record record, Element answer) {
+            PlaceTree places = PlaceTree.of(topology);
+            if (record instanceof Port port && answer instanceof Switch device) {
+                return device.carries(port.network()) && places.site(device).equals(places.site(object));
+            }
+            return object instanceof PhysicalElement || !(answer instanceof Machine);
+        }
+
+        private static List<Object> replaced(List<?> items, int index, Object item) {
+            List<Object> copy = new ArrayList<>(items);
+            copy.set(index, item);
+            return copy;
+        }
     }
 }

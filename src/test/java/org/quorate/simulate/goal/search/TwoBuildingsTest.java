@@ -156,16 +156,16 @@ class TwoBuildingsTest {
         GoalAdvice advice = new GoalFixes(CHECKER, design, Facts.of(design.topology())).meeting("lis-db", SITE).orElseThrow();
 
         assertThat(advice).isInstanceOfSatisfying(GoalAdvice.Found.class,
-                found -> assertThat(found.summary()).contains("needs a storage witness").doesNotContain("qnetd host"));
+                found -> assertThat(found.summary()).contains("only if the storage witness").doesNotContain("qnetd host"));
     }
 
     @Test
     void aMetGoalStatesItsPremises() {
         Design sized = withThirdSite();
-        Design unsized = withThirdSite(" +memory: 65536\n", "");
+        Design unsized = withThirdSite(" +memory: 65536\n", "", "memory: 32768, ", "");
 
-        assertThat(causes(sized)).contains("needs a storage witness").doesNotContain("memory");
-        assertThat(causes(unsized)).contains("the memory of kelp1, kelp3, kelp2 and kelp4 is unknown");
+        assertThat(causes(sized)).contains("is synchronous and fails over automatically").doesNotContain("memory");
+        assertThat(causes(unsized)).contains("Assuming that the VMs fit");
         assertThat(causes(withThirdSite(GOAL, "survive: [host]"))).isEmpty();
     }
 

@@ -179,7 +179,9 @@ final class PhysicalForms {
                 Field.inRow("device", "Device path", Editors.optionalText("unknown")),
                 Field.of("users", "Visible to (empty: all nodes)", Editors.references("host or VM", Machine.class)),
                 Field.of("mirrors", "Mirrored on", Editors.references("mirror", SharedStorage.class))
-                        .help("Other storage that has a copy of this volume. Any reachable copy is enough."));
+                        .help("Other storage that has a copy of this volume. Any reachable copy is enough."),
+                Field.of("witness", "Witness site", Controls.reference("unknown", Site.class))
+                        .help("Site of the mediator that lets one copy of a mirrored volume continue alone"));
     }
 
     private static Form<PowerSupply> supply() {

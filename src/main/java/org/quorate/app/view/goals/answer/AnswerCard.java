@@ -21,6 +21,7 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 import org.quorate.agents.AgentCatalogue;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Part;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.panel.inspector.editor.Editor;
 import org.quorate.app.panel.inspector.editor.EditorType;
@@ -32,22 +33,28 @@ import org.quorate.app.widget.control.Labels;
 import org.quorate.app.widget.control.Typing;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
+import org.quorate.model.Host;
+import org.quorate.model.SharedStorage;
+import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.goal.AlikeConditions;
 import org.quorate.simulate.goal.Assumption;
 import org.quorate.text.Ranges;
 import org.quorate.text.Sentence;
 
-/// Asks for one fact, of one object or of several alike. Apply, Enter or leaving applies all cards, as one undo step.
+/// Asks for one fact of all alike objects at once, with a row for each of a few. Apply, Enter or leaving applies all cards, as one undo step.
 final class AnswerCard extends VBox {
 
     private static final PseudoClass REFUSED = PseudoClass.getPseudoClass("refused");
+
+    private static final int MOST_ROWS = 8;
+    private static final int MOST_LINKS = 4;
 
     private final List<FactField> all;
     private final DesignSession session;
     private final Answers.Requests requests;
     private final Label title = Labels.wrapped("", "strong");
-    private final VBox form = new VBox();
+    private final VBox form = new VBox(6);
     private final Label warning = Labels.wrapped("This value does not satisfy the condition.", "goal-problem");
     private final FlowPane creations = new FlowPane(10, 2);
     private final Button apply = Buttons.of("Apply", this::apply);
@@ -62,6 +69,8 @@ final class AnswerCard extends VBox {
     private boolean isChanged;
     private Design draft;
     private Optional<Editor<Object>> editor = Optional.empty();
+    /// One for each chosen field, or none.
+    private final List<Editor<Object>> rows = new ArrayList<>();
 
     AnswerCard(List<FactField> all, DesignSession session, Answers.Requests requests) {
         super(6);
@@ -88,7 +97,7 @@ final class AnswerCard extends VBox {
         if (!all.getFirst().question().assumptions().isEmpty()) {
             getChildren().add(link("answer-accept", "Accept this assumption…", () -> requests.accept().accept(assumptions())));
         }
-        choose(List.of(all.getFirst()));
+        choose(all);
     }
 
     private Node objectChoice() {
@@ -98,7 +107,7 @@ final class AnswerCard extends VBox {
         box.setMaxWidth(Double.MAX_VALUE);
         box.getItems().add("All %d: %s".formatted(all.size(), names(all)));
         all.forEach(field -> box.getItems().add("%s (1 of %d)".formatted(field.name(), all.size())));
-        box.getSelectionModel().select(1);
+        box.getSelectionModel().select(0);
         box.getSelectionModel().selectedIndexProperty()
                 .subscribe((_, index) -> choose(index.intValue() <= 0 ? all : List.of(all.get(index.intValue() - 1))));
         return box;
@@ -128,13 +137,72 @@ final class AnswerCard extends VBox {
         caption.setLabelFor(created.node());
         form.getChildren().setAll(new VBox(3, caption, created.node()));
         editor = Optional.of(created);
+        addRows(context, (EditorType<Object>) field.editor());
         creations.getChildren().clear();
+        if (isAboutDisks()) {
+            addStorageLinks();
+        }
         List<Creation> offers = offers(session.facts());
         for (int i = 0; i < offers.size(); i++) {
             int position = i;
             creations.getChildren().add(link("answer-new-" + (i + 1), offers.get(i).label(), () -> create(position)));
         }
+        if (fields.size() > 1 && field.component().equals("place") && fields.getFirst().object() instanceof Host) {
+            creations.getChildren().add(link("answer-new-each", "New rack for each", this::createRacks));
+        }
         showValues();
+    }
+
+    /// Places, cables and power sources usually differ between the objects.
+    private void addRows(FormContext context, EditorType<Object> type) {
+        rows.clear();
+        boolean mayDiffer = switch (all.getFirst().question().fact()) {
+            case PLACE, HYPERVISOR, SUPPLY, FEED, SWITCH -> values.getFirst() instanceof Optional<?>;
+            default -> false;
+        };
+        for (int i = 0; mayDiffer && chosen.size() > 1 && chosen.size() <= MOST_ROWS && i < chosen.size(); i++) {
+            int index = i;
+            Editor<Object> row = type.create(context, change -> changeOne(index, change));
+            row.node().setId("answer-row-" + (i + 1));
+            Label name = Labels.wrapped(chosen.get(i).name(), "field-label");
+            name.setLabelFor(row.node());
+            form.getChildren().add(new VBox(3, name, row.node()));
+            rows.add(row);
+        }
+    }
+
+    private boolean isAboutDisks() {
+        return all.getFirst().field().component().equals("storage");
+    }
+
+    /// Adds links that answer with one click.
+    private void addStorageLinks() {
+        List<SharedStorage> storages = session.design().topology().all(SharedStorage.class).limit(MOST_LINKS).toList();
+        for (SharedStorage storage : storages) {
+            creations.getChildren().add(link("answer-on-" + storage.name(), "On " + storage.name(), () -> {
+                change(_ -> Optional.of(storage.id()));
+                apply();
+            }));
+        }
+        List<VirtualMachine> hosted = chosen.stream().map(FactField::object).filter(VirtualMachine.class::isInstance)
+                .map(VirtualMachine.class::cast).filter(vm -> vm.host().isPresent())
+                .filter(vm -> !session.facts().endpoints().isManagedVm(Part.of(vm.id()))).toList();
+        if (hosted.size() == chosen.size()) {
+            creations.getChildren().add(link("answer-local", "On local disks", () -> {
+                hosted.forEach(vm -> earlier.add(Edit.of("Set storage of " + vm.name(), design -> DiskAnswers.local(design, vm))));
+                apply();
+            }));
+        }
+    }
+
+    private void createRacks() {
+        dropAdditions();
+        for (int i = 0; i < chosen.size(); i++) {
+            Creation rack = new NewAnswers(draft, Facts.of(draft.topology())).rack(chosen.get(i));
+            additions = additions.then(rack.edit());
+            draft = rack.edit().apply(draft);
+            changeOne(i, _ -> Optional.of(rack.id()));
+        }
     }
 
     private List<Creation> offers(Facts facts) {
@@ -156,6 +224,9 @@ final class AnswerCard extends VBox {
             draft = creation.edit().apply(draft);
             change(value -> creation.usedIn(chosen.getFirst().field().component(), value));
         });
+        if (isAboutDisks()) {
+            apply();
+        }
     }
 
     private void dropAdditions() {
@@ -169,7 +240,17 @@ final class AnswerCard extends VBox {
         showValues();
     }
 
+    private void changeOne(int index, UnaryOperator<Object> change) {
+        isChanged = true;
+        values.set(index, change.apply(values.get(index)));
+        showValues();
+    }
+
     private void showValues() {
+        for (int i = 0; i < rows.size(); i++) {
+            rows.get(i).about(List.of((Record) chosen.get(i).object()));
+            rows.get(i).showAll(List.of(values.get(i)));
+        }
         editor.ifPresent(shown -> {
             shown.about(chosen.stream().map(field -> (Record) field.object()).toList());
             shown.showAll(values);

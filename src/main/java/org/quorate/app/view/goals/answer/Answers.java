@@ -2,6 +2,7 @@ package org.quorate.app.view.goals.answer;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import javafx.scene.Node;
@@ -14,6 +15,7 @@ import org.quorate.app.widget.control.Labels;
 import org.quorate.model.ElementId;
 import org.quorate.model.Settings;
 import org.quorate.model.Site;
+import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
 import org.quorate.simulate.goal.AlikeConditions;
 import org.quorate.simulate.goal.Assumption;
@@ -66,17 +68,17 @@ public final class Answers {
         List<Assumption> conditions = cells.stream().flatMap(cell -> cell.conditions().stream()).distinct().toList();
         FactFields finder = new FactFields(forms.get(), session.design().topology(), session.facts());
         List<FactField> fields = new ArrayList<>();
-        List<Node> withoutField = new ArrayList<>();
+        List<Assumption> withoutField = new ArrayList<>();
         List<Assumption> open = conditions.stream().filter(Assumption::isOpen).toList();
         for (List<Assumption> sameFact : Groups.of(open, each -> List.of(each.fact(), each.part()))) {
             Assumption first = sameFact.getFirst();
             List<FactField> own = first.part().map(part -> finder.of(new Question(first.fact(), part, sameFact))).orElse(List.of());
             fields.addAll(own);
             if (own.isEmpty()) {
-                withoutField.add(plainCard(first));
+                withoutField.addAll(sameFact);
             }
         }
-        general.forEach(question -> fields.addAll(finder.of(question)));
+        general.stream().filter(question -> !isAsked(question, conditions)).forEach(question -> fields.addAll(finder.of(question)));
         new UnstatedFacts(session.facts()).of(cells).stream().filter(question -> !isAsked(question, conditions))
                 .forEach(question -> fields.addAll(finder.of(question)));
         List<List<FactField>> groups = Groups.of(fields, field -> List.of(field.likeness(), field.question().assumptions().isEmpty()));
@@ -85,7 +87,7 @@ public final class Answers {
         if (groups.size() > MOST_CARDS) {
             cards.add(Labels.wrapped("%d more follow when these are answered.".formatted(groups.size() - MOST_CARDS), "muted"));
         }
-        cards.addAll(withoutField);
+        AlikeConditions.of(withoutField).forEach(alike -> cards.add(plainCard(alike)));
         AlikeConditions.of(conditions.stream().filter(each -> !each.isOpen()).toList()).forEach(alike -> cards.add(acceptedCard(alike)));
         return cards;
     }
@@ -95,21 +97,28 @@ public final class Answers {
                 .anyMatch(each -> each.fact() == question.fact() && each.part().filter(question.part()::equals).isPresent());
     }
 
-    private Node plainCard(Assumption condition) {
-        VBox card = card(Labels.wrapped(condition.text(), "strong"));
-        if (condition.fact() == MissingFact.SITE_LINKS) {
-            ElementId site = condition.object().orElseThrow();
-            for (Site other : session.design().topology().all(Site.class).filter(each -> !each.id().equals(site)).toList()) {
-                String label = "Link %s to %s".formatted(condition.name(), other.name());
-                Edit edit = Edit.of(label, design -> NewAnswers.link(design, site, other.id()));
-                card.getChildren().add(AnswerCard.link("answer-link-" + other.name(), label, () -> session.commit(edit)));
-            }
+    private Node plainCard(AlikeConditions alike) {
+        VBox card = card(Labels.wrapped("Met if %s.".formatted(alike.clause()), "strong"));
+        if (alike.fact() == MissingFact.SITE_LINKS) {
+            alike.all().stream().flatMap(each -> each.object().stream()).distinct().forEach(site -> addSiteLinks(card, site));
         }
-        if (condition.object().isPresent()) {
-            card.getChildren()
-                    .add(AnswerCard.link("answer-accept", "Accept this assumption…", () -> requests.accept().accept(List.of(condition))));
+        if (alike.fact() == MissingFact.SWITCHES) {
+            SwitchAnswers switches = new SwitchAnswers(session.design(), session.facts());
+            switches.patterns().forEach((label, pattern) -> card.getChildren()
+                    .add(AnswerCard.link("answer-" + pattern.name().toLowerCase(Locale.ROOT).replace('_', '-'), label,
+                            () -> session.commit(switches.edit(pattern)))));
         }
+        card.getChildren().add(AnswerCard.link("answer-accept", "Accept this assumption…", () -> requests.accept().accept(alike.all())));
         return card;
+    }
+
+    private void addSiteLinks(VBox card, ElementId site) {
+        Topology topology = session.design().topology();
+        for (Site other : topology.all(Site.class).filter(each -> !each.id().equals(site)).toList()) {
+            String label = "Link %s to %s".formatted(topology.find(site).orElseThrow().name(), other.name());
+            Edit edit = Edit.of(label, design -> NewAnswers.link(design, site, other.id()));
+            card.getChildren().add(AnswerCard.link("answer-link-" + other.name(), label, () -> session.commit(edit)));
+        }
     }
 
     private Node acceptedCard(AlikeConditions alike) {

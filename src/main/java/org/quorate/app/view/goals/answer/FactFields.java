@@ -3,6 +3,7 @@ package org.quorate.app.view.goals.answer;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
@@ -15,6 +16,7 @@ import org.quorate.app.panel.inspector.editor.Form;
 import org.quorate.app.panel.inspector.editor.RecordEditor;
 import org.quorate.app.panel.inspector.form.Forms;
 import org.quorate.model.ClusterNode;
+import org.quorate.model.Design;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Equipment;
@@ -27,6 +29,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.QuorumDevice;
 import org.quorate.model.Rack;
 import org.quorate.model.SharedStorage;
+import org.quorate.model.Site;
 import org.quorate.model.Topology;
 import org.quorate.model.TypicalTimes;
 import org.quorate.model.VirtualMachine;
@@ -46,10 +49,17 @@ record FactFields(Forms forms, Topology topology, Facts facts) {
     /// Returns nothing if the design has no field for the fact.
     List<FactField> of(Question question) {
         Optional<Element> found = topology.find(question.part().element()).map(each -> holder(question.fact(), each));
-        if (found.isEmpty()) {
+        if (found.isEmpty() || question.fact() == MissingFact.SWITCHES) {
             return List.of();
         }
         Element object = found.get();
+        if (question.fact() == MissingFact.WITNESS && object instanceof SharedStorage storage) {
+            return List.of(witness(question, storage));
+        }
+        DiskAnswers disks = new DiskAnswers(facts);
+        if (question.fact() == MissingFact.VOLUME && disks.canLink(object)) {
+            return List.of(storage(question, object.name(), object, (design, storage) -> disks.onStorage(design, object, storage)));
+        }
         if (question.fact() == MissingFact.VOLUME && object instanceof Primitive resource) {
             List<FactField> volumes = devices(resource).map(device -> volume(question, resource, device)).toList();
             if (!volumes.isEmpty()) {
@@ -90,11 +100,10 @@ record FactFields(Forms forms, Topology topology, Facts facts) {
             case UPLINKS -> FieldPath.of("uplinks");
             case PORTS, ADDRESS -> ports(question.part(), object);
             case SUBNET -> FieldPath.of("subnet");
-            case VOLUME -> FieldPath.of(
-                    object instanceof VirtualMachine ? "storage" : object instanceof SharedStorage ? "luns" : "instanceAttributes");
+            case VOLUME -> FieldPath.of(object instanceof SharedStorage ? "luns" : "instanceAttributes");
             case TIMES -> FieldPath.of("times");
             case CAPACITY -> FieldPath.of(object instanceof Machine ? "memory" : "utilization");
-            case SITE_LINKS, REPLICATION, PROMOTION, OTHER -> null;
+            case SITE_LINKS, SWITCHES, WITNESS, REPLICATION, PROMOTION, OTHER -> null;
         });
     }
 
@@ -188,12 +197,29 @@ record FactFields(Forms forms, Topology topology, Facts facts) {
 
     /// A resource is linked to a storage by a volume that has its device path.
     private static FactField volume(Question question, Primitive resource, String device) {
+        return storage(question, "%s (%s)".formatted(resource.name(), device), resource,
+                (design, storage) -> VolumeUse.withPath(storage, Optional.empty(), device).apply(design));
+    }
+
+    /// The disks of all resources are one question. SBD disks, and the disks of VMs that the cluster does not manage, are two more.
+    private static FactField storage(Question question, String name, Element object, BiFunction<Design, SharedStorage, Design> link) {
         Field field = Field.of("storage", "Storage", Controls.reference("unknown", SharedStorage.class));
         Function<Object, Edit> edit = value -> Edit.of("",
                 design -> design.topology().find(((Optional<?>) value).map(ElementId.class::cast), SharedStorage.class)
-                        .map(storage -> VolumeUse.withPath(storage, Optional.empty(), device).apply(design)).orElse(design));
-        return new FactField(question, "%s (%s)".formatted(resource.name(), device), resource,
-                resource.isFenceDevice() ? "instanceAttributes" : "storage-volume", field, Optional.empty(), edit,
-                List.of(MissingFact.VOLUME, resource.isFenceDevice()));
+                        .map(storage -> link.apply(design, storage)).orElse(design));
+        boolean isSbd = object instanceof Primitive resource && resource.isFenceDevice();
+        boolean isUnmanaged = object instanceof VirtualMachine && question.part().element().equals(object.id());
+        String component = object instanceof VirtualMachine ? "storage" : isSbd ? "instanceAttributes" : "storage-volume";
+        return new FactField(question, name, object, component, field, Optional.empty(), edit,
+                List.of(MissingFact.VOLUME, isSbd, isUnmanaged));
+    }
+
+    /// One witness serves all mirrored volumes of a storage that have none.
+    private static FactField witness(Question question, SharedStorage storage) {
+        Field field = Field.of("witness", "Witness site", Controls.reference("unknown", Site.class));
+        Function<Object, Edit> edit = value -> storage.luns().stream().filter(lun -> !lun.mirrors().isEmpty() && lun.witness().isEmpty())
+                .map(lun -> VolumeUse.change("", storage, lun, lun.withWitness(((Optional<?>) value).map(ElementId.class::cast))))
+                .reduce(Edit.of("", design -> design), Edit::then);
+        return new FactField(question, storage.name(), storage, "luns", field, Optional.empty(), edit, List.of(MissingFact.WITNESS));
     }
 }

@@ -43,7 +43,7 @@ record NewAnswers(Design design, Facts facts) {
         boolean hasNetwork = design.topology().all(Network.class).findAny().isPresent();
         return switch (field.field().component()) {
             case "place" -> List.of(site(), rack(field));
-            case "site" -> List.of(site());
+            case "site", "witness" -> List.of(site());
             case "rack" -> List.of(dropped("New rack", PaletteItem.RACK));
             case "machine", "host" -> List.of(dropped("New host", PaletteItem.HOST));
             case "feed", "source", "supplies" -> List.of(new Creation("New feed", NewFeed.unused(design, facts)));
@@ -59,7 +59,7 @@ record NewAnswers(Design design, Facts facts) {
     }
 
     /// An object whose site is known stays in it.
-    private Creation rack(FactField field) {
+    Creation rack(FactField field) {
         Optional<ElementId> site = ((Optional<?>) field.value()).map(ElementId.class::cast)
                 .filter(place -> design.topology().find(place, Site.class).isPresent());
         return new Creation("New rack", PaletteDrop.of(design, facts, PaletteItem.RACK, site).choices().getFirst());

@@ -1,6 +1,5 @@
 package org.quorate.app.view.goals.answer;
 
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -11,18 +10,15 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
 import org.quorate.analysis.StorageUse;
-import org.quorate.model.Element;
-import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Host;
-import org.quorate.model.Primitive;
 import org.quorate.model.Rack;
 import org.quorate.model.VirtualMachine;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.MissingFact;
 import org.quorate.simulate.goal.Requirement;
-import org.quorate.simulate.goal.search.Premises;
+import org.quorate.simulate.goal.search.MissingSizes;
 import org.quorate.simulate.whatif.timeline.Downtime;
 
 /// Finds the first facts to ask for when a cell has no result, and therefore no conditions: for example, in a design without racks.
@@ -34,21 +30,13 @@ record UnstatedFacts(Facts facts) {
                 cells.stream().filter(cell -> cell.gap().isPresent() && !cell.isCutShort() && !cell.isConditional()).toList();
         Set<Question> questions = new LinkedHashSet<>();
         unknown.stream().map(GoalCell::kind).distinct().flatMap(this::ofKind).forEach(questions::add);
-        cells.stream().filter(cell -> cell.conditions().isEmpty()).flatMap(this::times).forEach(questions::add);
+        cells.stream().flatMap(this::times).forEach(questions::add);
         return List.copyOf(questions);
     }
 
     /// Asks for the sizes without which the VMs are assumed to fit.
     List<Question> capacities() {
-        boolean isByUtilization = facts.capacity().isByUtilization();
-        List<ElementId> objects = new ArrayList<>();
-        for (Node node : new Premises(facts).nodesWithoutCapacity()) {
-            (isByUtilization ? Optional.of(node.element()) : node.machine()).ifPresent(objects::add);
-        }
-        for (Element vm : facts.capacity().allUnsized()) {
-            (vm instanceof Primitive resource && !isByUtilization ? resource.machine() : Optional.of(vm.id())).ifPresent(objects::add);
-        }
-        return objects.stream().map(id -> question(MissingFact.CAPACITY, Part.of(id))).toList();
+        return MissingSizes.of(facts).objects().stream().map(each -> question(MissingFact.CAPACITY, Part.of(each.id()))).toList();
     }
 
     private Stream<Question> times(GoalCell cell) {

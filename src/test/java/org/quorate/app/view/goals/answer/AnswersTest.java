@@ -24,7 +24,9 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Rack;
 import org.quorate.model.Site;
 import org.quorate.model.SiteLink;
+import org.quorate.model.Switch;
 import org.quorate.model.TypicalTimes;
+import org.quorate.model.VirtualMachine;
 
 @ExtendWith(WindowExtension.class)
 class AnswersTest {
@@ -109,14 +111,49 @@ class AnswersTest {
     @Test
     void aDesignWithoutRacksGetsOneForAllHosts() throws Exception {
         show("[host, site]", "[rack]", "place: east, ", "", "place: west, ", "");
-        ComboBox<?> objects = window.lookup("#answer-object").queryAs(ComboBox.class);
-        Frames.after(() -> objects.getSelectionModel().selectFirst());
         fire("#answer-new-2");
         fire("#answer-apply");
 
         Rack rack = window.design().topology().all(Rack.class).findFirst().orElseThrow();
         assertThat(window.design().topology().all(Host.class).map(Host::place)).hasSize(2).containsOnly(Optional.of(rack.id()));
         assertThat(window.session().steps()).hasSize(1);
+    }
+
+    @Test
+    void eachHostGetsItsOwnRackInOneStep() throws Exception {
+        show("[host, site]", "[rack]", "place: east, ", "", "place: west, ", "");
+        assertThat(window.lookup("#answer-row-2").tryQuery()).isPresent();
+        fire("#answer-new-each");
+        fire("#answer-apply");
+
+        assertThat(window.design().topology().all(Host.class).flatMap(host -> host.place().stream()).distinct()).hasSize(2);
+        assertThat(window.session().steps()).hasSize(1);
+    }
+
+    private void showCase(String name, String... edits) throws Exception {
+        window.open(design("../cases/" + name, edits));
+        window.run(Command.VIEW_GOALS);
+        window.settle();
+        fire("#goals-add-data");
+    }
+
+    @Test
+    void oneClickPutsTheDisksOfAllVmsOnAStorage() throws Exception {
+        showCase("verdicts/guests-disks-unknown");
+        fire("#answer-on-shelf");
+
+        assertThat(window.design().topology().all(VirtualMachine.class)).hasSize(3).allMatch(vm -> vm.storage().size() == 1);
+        assertThat(window.session().steps()).hasSize(1);
+        assertThat(window.lookup("#answer-storage").tryQuery()).isEmpty();
+    }
+
+    @Test
+    void aDesignWithoutSwitchesIsCabledAndThenAskedForTheirPlaces() throws Exception {
+        showCase("window-ship/shop-met");
+        fire("#answer-two-switches");
+
+        assertThat(window.design().topology().all(Switch.class)).isNotEmpty();
+        assertThat(window.lookup("#answer-place").tryQuery()).isPresent();
     }
 
     @Test

@@ -10,7 +10,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Part;
+import org.quorate.analysis.SharedVolume;
 import org.quorate.analysis.StorageUse;
+import org.quorate.analysis.storage.UnknownDisks;
 import org.quorate.app.panel.inspector.form.Forms;
 import org.quorate.app.view.goals.answer.NewAnswers.Creation;
 import org.quorate.model.Design;
@@ -80,6 +82,29 @@ class FactFieldsTest {
 
         assertThat(new UnstatedFacts(Facts.of(design.topology())).capacities()).hasSize(5)
                 .allSatisfy(question -> assertThat(field(design, question.fact(), question.part()).component()).isEqualTo("memory"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ocf:heartbeat:ZFS", parameters: {pool: tank}
+            ocf:heartbeat:LVM-activate", parameters: {vgname: vg0}
+            ocf:heartbeat:VirtualDomain", parameters: {config: /etc/libvirt/qemu/a.xml}
+            """)
+    void aStorageAnswersForAPoolOrAVmWithoutAMachine(String agent) throws Exception {
+        Design design =
+                AnswersTest.design("two-rooms", "  resources:\n", "  resources:\n    - {primitive: data, agent: \"" + agent + "}\n");
+        Design answered = withNewObject(design, field(design, MissingFact.VOLUME, Part.of(id(design, "data"))));
+
+        assertThat(UnknownDisks.of(Facts.of(design.topology())).resources()).hasSize(1);
+        assertThat(UnknownDisks.of(Facts.of(answered.topology())).resources()).isEmpty();
+    }
+
+    @Test
+    void aNewSiteHoldsTheWitness() throws Exception {
+        Design design = AnswersTest.design("../cases/conditions/complete", ", witness: lobby", "");
+        Design answered = withNewObject(design, field(design, MissingFact.WITNESS, Part.of(id(design, "array1"))));
+
+        assertThat(SharedVolume.in(answered.topology()).getFirst().lun().witness()).isPresent();
     }
 
     @Test

@@ -1,0 +1,128 @@
+package org.quorate.simulate.goal.search;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.analysis.Attachment;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Flow;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.storage.UnknownDisks;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.FailureKind;
+import org.quorate.model.Network;
+import org.quorate.model.Numbers;
+import org.quorate.model.Primitive;
+import org.quorate.simulate.goal.Assumption;
+import org.quorate.simulate.goal.GoalService;
+import org.quorate.simulate.goal.GoalTrial;
+import org.quorate.simulate.goal.MissingFact;
+import org.quorate.simulate.sweep.DataRisks;
+
+/// Finds what a recovery needs from its new node, and the design does not state: the disks, a path to them, and memory. These facts
+/// depend on no failed object, so [WorstCases] does not cover them.
+record RecoveryConditions(SearchContext context, FailureKind kind) {
+
+    /// @param trials those of the service
+    List<Assumption> of(GoalService service, List<GoalTrial> trials) {
+        List<GoalTrial> recoveries = trials.stream().filter(trial -> trial.effect().downtime().isPresent()).toList();
+        if (recoveries.isEmpty()) {
+            return List.of();
+        }
+        List<Assumption> conditions = new ArrayList<>();
+        for (Primitive resource : UnknownDisks.of(facts()).resources()) {
+            if (needs(service, resource) && mustMove(resource, recoveries)) {
+                conditions.add(Assumption.condition(MissingFact.VOLUME, resource, kind, "the disks of %s are on shared storage"));
+            }
+        }
+        for (MissingPort port : facts().keep(MissingPorts.class, this::findMissingPorts).all()) {
+            if (needs(service, port.user()) && mustMove(port.user(), recoveries)) {
+                String clause = "the storage network " + port.network().name().replace("%", "%%") + " is reachable from %s";
+                conditions.add(Assumption.condition(MissingFact.PORTS, port.machine(), kind, clause));
+            }
+        }
+        conditions.addAll(sizes(service));
+        return conditions.stream().distinct().toList();
+    }
+
+    /// A clone has its instances already. After a crash, a resource restarts on its node unless that node is banned or fenced.
+    private boolean mustMove(Primitive resource, List<GoalTrial> recoveries) {
+        if (facts().resources().cloneOf(resource.name()).isPresent() || facts().flows().places(resource).size() < 2) {
+            return false;
+        }
+        return kind != FailureKind.CRASH
+                || facts().resources().primitives(facts().resources().outermost(resource)).anyMatch(this::leavesAtOnce)
+                || recoveries.stream().anyMatch(this::fencesNode);
+    }
+
+    private boolean leavesAtOnce(Primitive resource) {
+        return facts().resources().inherited(resource, "migration-threshold", facts().topology().cluster().resourceDefaults())
+                .flatMap(Numbers::integer).equals(Optional.of(1));
+    }
+
+    private boolean fencesNode(GoalTrial trial) {
+        return trial.preparation().isEmpty()
+                && context.runner().plan(trial.failure()).duties().stream().anyMatch(duty -> duty.target().kind() != Node.Kind.GUEST);
+    }
+
+    /// The machine of an eligible node, which has no port on a storage network although another eligible node has one.
+    private record MissingPort(Primitive user, Element machine, Network network) {
+    }
+
+    private record MissingPorts(List<MissingPort> all) {
+    }
+
+    private MissingPorts findMissingPorts() {
+        List<Network> networks = facts().topology().all(Network.class).filter(each -> each.purpose() == Network.Purpose.STORAGE).toList();
+        List<MissingPort> missing = new ArrayList<>();
+        for (Primitive user : networks.isEmpty() ? List.<Primitive>of() : facts().topology().all(Primitive.class).toList()) {
+            for (List<ElementId> ways : storageNetworks(user)) {
+                networks.stream().filter(network -> ways.contains(network.id())).findFirst()
+                        .ifPresent(network -> withoutPort(user, ways).forEach(each -> missing.add(new MissingPort(user, each, network))));
+            }
+        }
+        return new MissingPorts(missing);
+    }
+
+    /// Returns for each volume of a resource the networks on which it is served.
+    private List<List<ElementId>> storageNetworks(Primitive user) {
+        return facts().nodes().clusterNodes().stream().limit(1).flatMap(node -> facts().flows().of(user, node).stream())
+                .filter(flow -> flow.purpose() == Flow.Purpose.STORAGE)
+                .map(flow -> flow.destinations().stream().flatMap(copy -> copy.attachments().stream()).map(Attachment::network).toList())
+                .toList();
+    }
+
+    private Stream<Element> withoutPort(Primitive user, List<ElementId> networks) {
+        List<Node> eligible = facts().flows().places(user).stream().filter(node -> node.kind() != Node.Kind.GUEST).toList();
+        List<Node> uncabled = eligible.stream().filter(node -> !hasPort(node, networks)).toList();
+        return uncabled.size() == eligible.size() ? Stream.empty()
+                : uncabled.stream().flatMap(node -> facts().topology().find(node.machine().orElse(node.element())).stream());
+    }
+
+    private boolean hasPort(Node node, List<ElementId> networks) {
+        return facts().endpoints().of(node).attachments().stream().map(Attachment::network).anyMatch(networks::contains);
+    }
+
+    /// A service whose own VM has no size is asked only for that size, so that many services do not each list all VMs.
+    private List<Assumption> sizes(GoalService service) {
+        MissingSizes missing = MissingSizes.of(facts());
+        List<Primitive> vms = missing.isCondition() ? missing.vms().stream().filter(vm -> needs(service, vm)).toList() : List.of();
+        if (vms.isEmpty()) {
+            return List.of();
+        }
+        List<Element> own = vms.stream().filter(vm -> facts().capacity().demand(vm).isEmpty()).map(missing::holder).toList();
+        String clause = "the VMs fit (the " + missing.measure() + " of %s is unknown)";
+        return (own.isEmpty() ? missing.objects() : own).stream()
+                .map(object -> Assumption.condition(MissingFact.CAPACITY, object, kind, clause)).toList();
+    }
+
+    private boolean needs(GoalService service, Primitive resource) {
+        return DataRisks.needs(facts(), context.whatIf().running(), service.resource(), resource);
+    }
+
+    private Facts facts() {
+        return context.whatIf().facts();
+    }
+}
