@@ -60,5 +60,11 @@ public record AcceptanceTest(String title, List<Stage> stages, String notes, Opt
     ///
     /// @param typical when it is expected; 0: it is so all the time
     /// @param bound   when it has happened at the latest
-    public record Line(String text, long typical, long bound) {}
+    /// @param isPartial whether the typical time lacks the recovery of a database
+    public record Line(String text, long typical, long bound, boolean isPartial) {
+
+        public Line(String text, long typical, long bound) {
+            this(text, typical, bound, false);
+        }
+    }
 }

@@ -365,7 +365,7 @@ public final class AcceptanceTests {
             return chance.get();
         }
         if (steps.size() <= MOST_LINES) {
-            return steps.stream().map(step -> new Line(step.text(), step.typical(), step.bound()))
+            return steps.stream().map(step -> new Line(step.text(), step.typical(), step.bound(), step.isPartial()))
                     .sorted(Comparator.comparingLong(Line::typical)).toList();
         }
         Map<List<Object>, List<TimelineStep>> alike =
@@ -396,7 +396,8 @@ public final class AcceptanceTests {
                     last(shots, TimelineStep::typical), last(shots, TimelineStep::bound));
             // where the prediction lets the side with the services win, it has no time for the other outcome
             return review.services().isEmpty() ? List.of(shot) : List.of(shot, new Line("The services run in the surviving partition.",
-                    last(later, TimelineStep::typical), last(later, TimelineStep::bound)));
+                    last(later, TimelineStep::typical), last(later, TimelineStep::bound),
+                    later.stream().anyMatch(TimelineStep::isPartial)));
         });
     }
 
@@ -422,7 +423,7 @@ public final class AcceptanceTests {
         }
         if (steps.size() == 1 || first.ending() == Ending.OPEN && first.kind() == Kind.FENCING) {
             return new Line(steps.stream().map(TimelineStep::text).collect(Collectors.joining(" ")), last(steps, TimelineStep::typical),
-                    last(steps, TimelineStep::bound));
+                    last(steps, TimelineStep::bound), first.isPartial());
         }
         List<String> names = steps.stream().flatMap(step -> step.elements().stream()).distinct()
                 .map(id -> review.design().topology().find(id).map(Element::name).orElse(id.value())).toList();
@@ -431,7 +432,8 @@ public final class AcceptanceTests {
             case STOP, LOSS -> Count.form(names.size(), "stops", "stop");
             default -> Count.form(names.size(), "runs again", "run again");
         };
-        return new Line("%s %s.".formatted(Ranges.of(names), what), last(steps, TimelineStep::typical), last(steps, TimelineStep::bound));
+        return new Line("%s %s.".formatted(Ranges.of(names), what), last(steps, TimelineStep::typical), last(steps, TimelineStep::bound),
+                steps.stream().anyMatch(TimelineStep::isPartial));
     }
 
     private static long last(List<TimelineStep> steps, ToLongFunction<TimelineStep> time) {

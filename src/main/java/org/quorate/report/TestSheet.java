@@ -102,7 +102,7 @@ final class TestSheet {
         return Html.of("tr",
                 Html.of("td", Table.box()).styled("tick"),
                 Html.of("td", line.text()),
-                Table.number(isTimed ? seconds(line.typical()) : "–"),
+                Table.number(isTimed ? (line.isPartial() ? "> " : "") + seconds(line.typical()) : "–"),
                 Table.number(isTimed && line.bound() > 0 ? seconds(line.bound()) : "–"),
                 isTimed ? Html.of("td", "s").styled("fill") : Html.of("td"));
     }

@@ -37,7 +37,8 @@ class RecoveryConditionsTest {
 
     private static List<String> conditions(JsonNode goal) {
         return goal.path("conditions").isEmpty() ? List.of(goal.path("verdict").asText())
-                : goal.path("conditions").valueStream().map(each -> each.path("object").asText() + " " + each.path("fact").asText()).toList();
+                : goal.path("conditions").valueStream().map(each -> each.path("object").asText() + " " + each.path("fact").asText())
+                        .toList();
     }
 
     @ParameterizedTest
@@ -109,6 +110,24 @@ class RecoveryConditionsTest {
         assertThat(result(design)).containsExactly(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"'object: stock'", "'failure: \"assumed:volume\"'"})
+    void anAcceptedRiskOrAssumptionIsNotMet(String scope) throws IOException {
+        String design = text("verdicts/pair-local-disk") + "settings: {waivers: [{rule: GOAL-01, %s, reason: r}]}\n".formatted(scope);
+
+        assertThat(GoalCases.verdicts(CheckAnswer.typing(design))).containsExactly("stock host accepted");
+    }
+
+    @Test
+    void aStepThatWaitsForAnUnknownTimeIsMarked(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("design.yaml"), text("verdicts/pair-local-disk", "    - {group: stock",
+                "    - {primitive: db, agent: 'ocf:heartbeat:pgsql'}\n    - {group: stock", "stock-fs, stock-app",
+                "stock-fs, db, stock-app"));
+
+        assertThat(Answer.to("simulate", file.toString(), "--fail", "host:fern1").out()).containsPattern("> \\d+ s +stock-app is running")
+                .containsPattern("\n +\\d+ s +stock-fs is running");
+    }
+
     @Test
     void aShareHasNoLocalDisk() throws IOException {
         assertThat(result(text("verdicts/pair-local-disk", "/dev/sdb1", "'10.71.0.200:/stock'", "xfs", "nfs"))).containsExactly("met");
@@ -138,7 +157,8 @@ class RecoveryConditionsTest {
     @ParameterizedTest
     @CsvSource({"assumed:volume, false", "assumed:volumes, true", "asumed:volume, true", "assumed:disks, true", "host:fern1, false"})
     void aMisspeltAssumptionIsReported(String failure, boolean isReported) throws IOException {
-        String design = text("verdicts/pair-local-disk") + "settings: {waivers: [{rule: GOAL-01, failure: '%s', reason: r}]}\n".formatted(failure);
+        String design =
+                text("verdicts/pair-local-disk") + "settings: {waivers: [{rule: GOAL-01, failure: '%s', reason: r}]}\n".formatted(failure);
 
         assertThat(CheckAnswer.typing(design).json().toString().contains("which is no known fact")).isEqualTo(isReported);
     }

@@ -155,7 +155,7 @@ record OutcomeTables(WhatIf whatIf, Outcome outcome, ServiceImpact impact, TextO
         List<TimelineStep> steps = outcome.timeline().stream().filter(step -> out.isVerbose() || step.milestone().isPresent()).toList();
         for (List<TimelineStep> similar : out.folded(steps, step -> List.of(step.kind(), step.ending()))) {
             TimelineStep step = similar.getFirst();
-            String time = Downtime.toSeconds(step.typical()) + " s";
+            String time = step.brief();
             if (out.isVerbose()) {
                 table.row(time, step.text() + (step.origin().isEmpty() ? "" : " [" + step.origin() + "]"));
             } else {
@@ -163,7 +163,7 @@ record OutcomeTables(WhatIf whatIf, Outcome outcome, ServiceImpact impact, TextO
             }
             if (similar.size() > 1) {
                 table.row("",
-                        "and %d similar events until %d s".formatted(similar.size() - 1, Downtime.toSeconds(similar.getLast().typical())));
+                        "and %d similar events until %s".formatted(similar.size() - 1, similar.getLast().brief()));
             }
         }
         table.print(out);

@@ -169,7 +169,7 @@ public final class StepCells {
                 || now.unavailable(run).isPresent())) {
             return now.isObserved() && !now.isSettled() ? NONE : Cell.readOnly("Indefinite", State.PLAIN);
         }
-        return runs.stream().flatMap(run -> now.outcome().downtime(run.fate()).stream()).map(Downtime::seconds)
-                .max(Long::compare).map(seconds -> Cell.readOnly(seconds + " s", State.PLAIN)).orElse(NONE);
+        return runs.stream().flatMap(run -> now.outcome().downtime(run.fate()).stream())
+                .reduce(Downtime::max).map(time -> Cell.readOnly(time.brief(), State.PLAIN)).orElse(NONE);
     }
 }

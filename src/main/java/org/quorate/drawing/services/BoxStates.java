@@ -22,6 +22,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.simulate.explain.RootCauses;
 import org.quorate.simulate.schedule.Assignment;
+import org.quorate.simulate.whatif.timeline.Downtime;
 import org.quorate.text.Count;
 
 /// Summarises the instances of each box as chips.
@@ -62,7 +63,7 @@ final class BoxStates {
         String outage = Stream
                 .concat(all.stream(),
                         box.resources().stream().flatMap(facts.resources()::primitives).flatMap(each -> ofPrimitive(each.name()).stream()))
-                .flatMap(each -> each.outage().stream()).max(Long::compare).map(seconds -> seconds + " s").orElse("");
+                .flatMap(each -> each.outage().stream()).reduce(Downtime::max).map(Downtime::brief).orElse("");
         return new BoxState(Condition.RUNNING, chips, outage, box.isFold() ? Set.of() : stopped);
     }
 

@@ -15,8 +15,8 @@ import org.quorate.simulate.whatif.timeline.Downtime;
 ///
 /// @param before its node before the first event
 /// @param node   the node on which it runs or is starting
-/// @param outage in seconds, once it is starting or runs again
-record Instance(Optional<String> before, Optional<String> node, Phase phase, boolean promoted, Optional<Long> outage) {
+/// @param outage once it is starting or runs again
+record Instance(Optional<String> before, Optional<String> node, Phase phase, boolean promoted, Optional<Downtime> outage) {
 
     /// Describes the progress of an instance, in the words of a fold's chips.
     enum Phase {
@@ -61,7 +61,7 @@ record Instance(Optional<String> before, Optional<String> node, Phase phase, boo
             Optional<String> node = run.node();
             Phase phase = snapshot.unavailable(run).isPresent() ? Phase.UNAVAILABLE : phase(run, before, node);
             instances.put(fate.instance(), new Instance(before, node, phase, run.isPromoted(),
-                    now.downtime(fate).filter(_ -> (settled || starting) && phase != Phase.UNAVAILABLE).map(Downtime::seconds)));
+                    now.downtime(fate).filter(_ -> (settled || starting) && phase != Phase.UNAVAILABLE)));
         }
         return instances;
     }

@@ -31,7 +31,8 @@ final class ClientSteps {
                 alike.computeIfAbsent(wait, _ -> new ArrayList<>()).add(action);
             }
         }
-        return alike.entrySet().stream().map(each -> step(each.getKey(), each.getValue())).toList();
+        return alike.entrySet().stream().map(each -> step(each.getKey(), each.getValue())
+                .withPartial(each.getValue().stream().anyMatch(order::awaitsUnmeasuredDatabase))).toList();
     }
 
     private static TimelineStep step(Wait wait, List<RecoveryAction> starts) {

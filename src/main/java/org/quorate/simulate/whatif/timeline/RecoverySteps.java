@@ -177,7 +177,8 @@ final class RecoverySteps {
         };
         long delay = order.startDelay(one);
         return new TimelineStep(one.primitive().isRemoteConnection() ? Kind.CONNECTION : kind, lane, Ending.DONE, begin.typical(), end.typical(),
-                end.bound(), all.stream().map(each -> each.primitive().id()).distinct().toList(), () -> words(lane, all, delay));
+                end.bound(), all.stream().map(each -> each.primitive().id()).distinct().toList(), () -> words(lane, all, delay),
+                all.stream().anyMatch(order::awaitsUnmeasuredDatabase));
     }
 
     private Words words(Lane lane, List<RecoveryAction> all, long delay) {

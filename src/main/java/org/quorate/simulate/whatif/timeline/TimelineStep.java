@@ -15,8 +15,9 @@ import org.quorate.model.ElementId;
 /// @param bound    ms after the events at worst: the limits of the design's own timeouts
 /// @param elements whom it is about
 /// @param words    written when they are first read. A search reads only the times
+/// @param isPartial whether the typical time lacks the recovery of a database that this step waits for; see [Downtime]
 public record TimelineStep(Kind kind, Lane lane, Ending ending, long begin, long typical, long bound, List<ElementId> elements,
-        Supplier<Words> words) {
+        Supplier<Words> words, boolean isPartial) {
 
     /// @param label     what it is, in a few words
     /// @param text      what has happened by then, as a sentence
@@ -40,6 +41,20 @@ public record TimelineStep(Kind kind, Lane lane, Ending ending, long begin, long
 
     public TimelineStep(Kind kind, Lane lane, Ending ending, long begin, long typical, long bound, String label, String text, List<ElementId> elements, String origin) {
         this(kind, lane, ending, begin, typical, bound, elements, () -> new Words(label, text, origin));
+    }
+
+    public TimelineStep(Kind kind, Lane lane, Ending ending, long begin, long typical, long bound, List<ElementId> elements,
+            Supplier<Words> words) {
+        this(kind, lane, ending, begin, typical, bound, elements, words, false);
+    }
+
+    TimelineStep withPartial(boolean lacksTime) {
+        return new TimelineStep(kind, lane, ending, begin, typical, bound, elements, words, lacksTime);
+    }
+
+    /// Returns the typical time for a table, as [Downtime#brief] does.
+    public String brief() {
+        return new Downtime(typical, bound, isPartial).brief();
     }
 
     public String label() {
@@ -74,7 +89,7 @@ public record TimelineStep(Kind kind, Lane lane, Ending ending, long begin, long
     }
 
     private List<Object> values() {
-        return List.of(kind, lane, ending, begin, typical, bound, elements);
+        return List.of(kind, lane, ending, begin, typical, bound, elements, isPartial);
     }
 
     When end() {
@@ -82,7 +97,7 @@ public record TimelineStep(Kind kind, Lane lane, Ending ending, long begin, long
     }
 
     TimelineStep asMilestone(String line) {
-        return new TimelineStep(kind, lane, ending, begin, typical, bound, elements, () -> words.get().withMilestone(line));
+        return new TimelineStep(kind, lane, ending, begin, typical, bound, elements, () -> words.get().withMilestone(line), isPartial);
     }
 
     /// What kind of step it is. Only clients notice a step of the kind `CLIENTS`; the cluster can be stable before it ends.
