@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -90,6 +91,7 @@ record StatedFact(String key, Element forgotten, List<Answer> answers) {
             return switch (value) {
                 case Optional<?> _ -> Optional.empty();
                 case List<?> _ -> List.of();
+                case Map<?, ?> _ -> Map.of();
                 case Boolean _ -> false;
                 case String _ -> "";
                 case TypicalTimes _ -> new TypicalTimes(Optional.empty(), Optional.empty(), Optional.empty());
