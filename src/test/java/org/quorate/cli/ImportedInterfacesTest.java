@@ -107,6 +107,23 @@ class ImportedInterfacesTest {
     }
 
     @Test
+    void aPortThatOnlyOneNodeLacksIsAWarningAndACondition() {
+        CheckAnswer answer = CheckAnswer.to("src/test/resources/cases/scheduler/address-without-port.yaml");
+
+        assertThat(answer.only("NET-16").states("portal-ip", "k1", "front").severity()).isEqualTo("warning");
+        assertThat(answer.json().findValuesAsText("fact")).contains("ports");
+    }
+
+    @Test
+    void theInterfacesOfANodeThatWasNotImportedAreACondition(@TempDir Path folder) throws Exception {
+        Path file = folder.resolve("shop.yaml");
+        Answer.to("import", CASES + "interface-missing", "-o", file.toString());
+        Files.writeString(file, Files.readString(file).replaceFirst(" *interfaces: .*ens5.*\n", "") + "goals: [{survive: [host]}]\n");
+
+        assertThat(CheckAnswer.to(file.toString()).json().findValuesAsText("fact")).contains("interfaces");
+    }
+
+    @Test
     void anAddressOnANamedInterfaceUsesItsPort() {
         String folder = CASES + "address-on-named-interface";
         SimulateAnswer answer = SimulateAnswer.to(folder, "--fail", "alder/port2");

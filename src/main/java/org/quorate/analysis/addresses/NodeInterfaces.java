@@ -16,6 +16,7 @@ import org.quorate.agents.AgentTrait;
 import org.quorate.analysis.Attachment;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Flow;
+import org.quorate.analysis.Lazy;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.addresses.Presence.Reason;
 import org.quorate.model.Element;
@@ -37,6 +38,8 @@ public final class NodeInterfaces {
     private final List<Primitive> users = new ArrayList<>();
     private final boolean createsInterfaces;
     private final Map<Node, InterfaceTable> tables = new ConcurrentHashMap<>();
+    private final Map<String, Map<Node, Presence>> doubtful = new ConcurrentHashMap<>();
+    private final Lazy<List<Primitive>> withDoubts = new Lazy<>(() -> users.stream().filter(each -> !doubtful(each).isEmpty()).toList());
     private final Map<ElementId, Boolean> cabledNetworks = new ConcurrentHashMap<>();
     private final Map<IpAddress, Boolean> otherRoutes = new ConcurrentHashMap<>();
 
@@ -91,6 +94,22 @@ public final class NodeInterfaces {
         return lacking;
     }
 
+    /// Returns the unknown answers that the design should give, because it suggests a fault or lists the interfaces of other nodes.
+    public Map<Node, Presence> doubtful(Primitive resource) {
+        return doubtful.computeIfAbsent(resource.name(), _ -> {
+            boolean listsInterfaces = hasCompleteLists();
+            Map<Node, Presence> open = lacking(resource);
+            open.entrySet().removeIf(each -> !each.getValue().isSuspect()
+                    && !(listsInterfaces && each.getValue().reason() == Reason.NO_LIST));
+            return open;
+        });
+    }
+
+    /// Returns the resources that have [#doubtful] answers.
+    public List<Primitive> withDoubts() {
+        return withDoubts.get();
+    }
+
     /// Whether a start that fails for this reason stops the resource on all nodes.
     public boolean isFatal(Primitive resource, Presence presence) {
         return presence.reason() == Reason.NO_INTERFACE && facts.agent(resource).is(AgentTrait.STRICT_INTERFACE);
@@ -114,7 +133,7 @@ public final class NodeInterfaces {
             return new Presence(table.has(InterfaceTable.OTHERS) ? Reason.NOT_LISTED : Reason.NO_INTERFACE, missing);
         }
         return need.address().map(address -> ofPorts(address, node)).filter(Presence::isSuspect)
-                .orElse(new Presence(Reason.NOT_STATED, missing));
+                .orElse(new Presence(Reason.NO_LIST, missing));
     }
 
     private Presence onInterface(InterfaceNeed need, String name, IpAddress address, Node node) {

@@ -26,7 +26,9 @@ public record Presence(Reason reason, String need) {
         NO_PORT,
         /// The design lists the interfaces of the node, and this one should be among them.
         NOT_LISTED,
-        /// The design could show it, but does not.
+        /// The design does not list all interfaces of the node.
+        NO_LIST,
+        /// The design does not show it, but a program or a cable that the design omits can provide it.
         NOT_STATED,
         /// The design has no data that could decide it.
         UNDESCRIBED
@@ -36,7 +38,7 @@ public record Presence(Reason reason, String need) {
         return switch (reason) {
             case PRESENT -> Answer.YES;
             case NO_INTERFACE, NO_SUBNET -> Answer.NO;
-            case OTHER_INTERFACE, NO_PORT, NOT_LISTED, NOT_STATED, UNDESCRIBED -> Answer.UNKNOWN;
+            case OTHER_INTERFACE, NO_PORT, NOT_LISTED, NO_LIST, NOT_STATED, UNDESCRIBED -> Answer.UNKNOWN;
         };
     }
 

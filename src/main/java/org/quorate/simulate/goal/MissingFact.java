@@ -27,6 +27,8 @@ public enum MissingFact {
     GATEWAY("gateway"),
     /// The ports of a machine or storage.
     PORTS("ports"),
+    /// The network interfaces of a machine, by name.
+    INTERFACES("interfaces"),
     /// The subnet of a network, without which no address is known to be on it.
     SUBNET("subnet"),
     /// The address that a resource, fence device, node or quorum device uses, which no port or subnet of the design has.

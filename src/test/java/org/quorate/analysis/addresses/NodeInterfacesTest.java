@@ -55,7 +55,7 @@ class NodeInterfacesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            NOT_STATED  | eno1: 192.0.2.1/24                           | ip: 192.0.2.9, nic: eno2
+            NO_LIST     | eno1: 192.0.2.1/24                           | ip: 192.0.2.9, nic: eno2
             UNDESCRIBED | eno1: 192.0.2.1/24                           | ip: 203.0.113.9
             UNDESCRIBED | lo: '', eno1: ''                             | ip: 203.0.113.9
             UNDESCRIBED | lo: 127.0.0.1/8, eno1: 192.0.2.1/32          | ip: 192.0.2.9

@@ -2,12 +2,15 @@ package org.quorate.simulate.goal.search;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.analysis.Attachment;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Flow;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.addresses.NodeInterfaces;
+import org.quorate.analysis.addresses.Presence;
 import org.quorate.analysis.storage.UnknownDisks;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -20,18 +23,19 @@ import org.quorate.simulate.goal.GoalService;
 import org.quorate.simulate.goal.GoalTrial;
 import org.quorate.simulate.goal.MissingFact;
 import org.quorate.simulate.sweep.DataRisks;
+import org.quorate.simulate.whatif.state.ClusterCondition;
 
-/// Finds what a recovery needs from its new node, and the design does not state: the disks, a path to them, and memory. These facts
-/// depend on no failed object, so [WorstCases] does not cover them.
+/// Finds what a recovery needs from its new node, and the design does not state: the disks, a path to them, interfaces and memory. These
+/// facts depend on no failed object, so [WorstCases] does not cover them.
 record RecoveryConditions(SearchContext context, FailureKind kind) {
 
     /// @param trials those of the service
     List<Assumption> of(GoalService service, List<GoalTrial> trials) {
         List<GoalTrial> recoveries = trials.stream().filter(trial -> trial.effect().downtime().isPresent()).toList();
+        List<Assumption> conditions = interfaces(service, recoveries);
         if (recoveries.isEmpty()) {
-            return List.of();
+            return conditions.stream().distinct().toList();
         }
-        List<Assumption> conditions = new ArrayList<>();
         for (Primitive resource : UnknownDisks.of(facts()).resources()) {
             if (needs(service, resource) && mustMove(resource, recoveries)) {
                 conditions.add(Assumption.condition(MissingFact.VOLUME, resource, kind, "the disks of %s are on shared storage"));
@@ -45,6 +49,28 @@ record RecoveryConditions(SearchContext context, FailureKind kind) {
         }
         conditions.addAll(sizes(service));
         return conditions.stream().distinct().toList();
+    }
+
+    /// An address also needs its interface on the node where it runs before the failure.
+    private List<Assumption> interfaces(GoalService service, List<GoalTrial> recoveries) {
+        NodeInterfaces interfaces = NodeInterfaces.of(facts());
+        ClusterCondition start = context.whatIf().running();
+        List<Assumption> conditions = new ArrayList<>();
+        for (Primitive user : interfaces.withDoubts()) {
+            if (!needs(service, user)) {
+                continue;
+            }
+            boolean moves = !recoveries.isEmpty() && mustMove(user, recoveries);
+            List<String> present = start.running().problem().instances(user.name()).stream().map(start.placement()::get).toList();
+            for (Map.Entry<Node, Presence> each : interfaces.doubtful(user).entrySet()) {
+                Node node = each.getKey();
+                MissingFact fact = each.getValue().reason() == Presence.Reason.NO_PORT ? MissingFact.PORTS : MissingFact.INTERFACES;
+                String clause = "the " + each.getValue().need().replace("%", "%%") + " exists on %s";
+                facts().topology().find(node.machine().orElse(node.element())).filter(_ -> moves || present.contains(node.name()))
+                        .ifPresent(machine -> conditions.add(Assumption.condition(fact, machine, kind, clause)));
+            }
+        }
+        return conditions;
     }
 
     /// A clone has its instances already. After a crash, a resource restarts on its node unless that node is banned or fenced.

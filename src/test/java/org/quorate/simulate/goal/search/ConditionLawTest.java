@@ -51,6 +51,10 @@ class ConditionLawTest {
             new Exemption("SiteLink.networks", KINDS, "Without the key, the design states that the link carries all networks."),
             new Exemption("ManagementController.power", KINDS, "Without the key, the design states that the BMC has the host's power."),
             new Exemption("VirtualMachine.drifting", KINDS, "Without the flag, the design states that the VM stays on its host."),
+            new Exemption("Host.interfaces", KINDS, "A design that lists no interfaces at all assumes them, and predictions say so."),
+            new Exemption("VirtualMachine.interfaces", KINDS, "The same applies."),
+            new Exemption("Host.resolves", KINDS, "Without the key, names are assumed to resolve correctly, as they do with DNS."),
+            new Exemption("VirtualMachine.resolves", KINDS, "The same applies."),
             new Exemption("all Switch", NODE_LOSSES, "A design without switches needs none for the loss of a host."),
             new Exemption("all SharedStorage", NODE_LOSSES,
                     "A design without storage has none inside a host. Disks that must move are a condition even then."));

@@ -99,6 +99,7 @@ record FactFields(Forms forms, Topology topology, Facts facts) {
             case GATEWAY -> FieldPath.of("gateway");
             case UPLINKS -> FieldPath.of("uplinks");
             case PORTS, ADDRESS -> ports(question.part(), object);
+            case INTERFACES -> FieldPath.of("interfaces");
             case SUBNET -> FieldPath.of("subnet");
             case VOLUME -> FieldPath.of(object instanceof SharedStorage ? "luns" : "instanceAttributes");
             case TIMES -> FieldPath.of("times");
