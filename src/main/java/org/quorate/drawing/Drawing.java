@@ -118,7 +118,7 @@ public final class Drawing {
         containers = new ContainerLook(scene, directory, names);
         pdus = new PduLook(scene, directory);
         networks = new NetworkLook(scene, directory.colours(), names);
-        CableStates states = new CableStates(prospect.now().down(), traces.cables());
+        CableStates states = CableStates.of(scene.topology(), prospect.now().down(), traces.cables());
         ports = new CardPorts(directory.colours(), states);
         equipment = new EquipmentLook(scene, names);
         strips = new StripLook(scene);

@@ -53,6 +53,10 @@ public record SiteCables(Topology topology, List<SiteCable> all) {
         return all.stream().anyMatch(each -> each.joins(oneSwitch, otherSwitch));
     }
 
+    public boolean endAt(Switch device) {
+        return all.stream().anyMatch(each -> each.first().equals(device) || each.second().equals(device));
+    }
+
     /// Returns the cables on which a network relies. One whose other end lacks the network counts too, if the network's only switch
     /// in a site has no other way to that of the other site.
     public SiteCables of(ElementId network) {

@@ -79,7 +79,7 @@ class GoalVerdictsTest {
             assertThat(matrix).containsSubsequence("CRASH", "HOST", "SITE", "NODES");
             assertThat(matrix.lines()).allMatch(line -> line.length() <= width);
         }
-        assertThat(Answer.to("sweep", sample).out()).contains("Slowest failover: about 231 s", "9 of 77 single", "(guest1 to guest4)");
+        assertThat(Answer.to("sweep", sample).out()).contains("Slowest failover: about 231 s", "12 of 77 single", "(guest1 to guest4)");
         assertThat(Answer.to("simulate", sample, "--fail", "rack-a").out()).contains("about 231 s").doesNotContain("destroyed");
         assertThat(Answer.to("simulate", sample, "--fail", "guest1").out()).contains("guest1 is destroyed", "--do crash:guest1");
     }

@@ -52,22 +52,22 @@ class PredictionLayoutTest {
         assertThat(printed("sweep", SAMPLE)).isEqualTo("""
                 1 of 6 services meets its goals only under conditions.
 
-                SERVICE          CRASH      HOST      NETWORK   POWER      STORAGE    RACK
-                db-3             48 s + ?   63 s + ?  Unknown   No outage  Stops      231 s + ?
-                  failure        vm-guest3  node2     no ports             san-1      rack-b
-                  goal           met if…    met if…                                   met if…
-                web-1 and web-2  48 s       63 s      Unknown   No outage  Stops      231 s
-                  failure        vm-guest1  node3     no ports             san-1      rack-a
-                  goal           met        met                                       met, 9 s to spare
-                mail-4           48 s       63 s      Unknown   No outage  Stops      231 s
-                  failure        vm-guest4  node3     no ports             san-1      rack-a
-                  only after                                                          move:vm-guest4@node1
-                  goal           met        met                                       met, 9 s to spare
-                backup-1…2       35 s       Stops     Stops     No outage  No outage  Stops
-                  failure        backup-1   remote1   sw-1                            rack-a
+                SERVICE          CRASH      HOST      NETWORK      POWER      STORAGE    RACK
+                db-3             48 s + ?   63 s + ?  Unreachable  No outage  Stops      231 s + ?
+                  failure        vm-guest3  node2     sw-1                    san-1      rack-b
+                  goal           met if…    met if…                                      met if…
+                web-1 and web-2  48 s       63 s      Unreachable  No outage  Stops      231 s
+                  failure        vm-guest1  node3     sw-1                    san-1      rack-a
+                  goal           met        met                                          met, 9 s to spare
+                mail-4           48 s       63 s      Unreachable  No outage  Stops      231 s
+                  failure        vm-guest4  node3     sw-1                    san-1      rack-a
+                  only after                                                             move:vm-guest4@node1
+                  goal           met        met                                          met, 9 s to spare
+                backup-1…2       35 s       Stops     Stops        No outage  No outage  Stops
+                  failure        backup-1   remote1   sw-1                               rack-a
                   goal           met
-                Quorum           Kept       Kept      Kept      Kept       Kept       Kept
-                Fencing          VM stop    Level 1   Level 1   –          –          Level 3
+                Quorum           Kept       Kept      Kept         Kept       Kept       Kept
+                Fencing          VM stop    Level 1   Level 1      –          –          Level 3
 
                 SERVICE          SITE          NODES
                 db-3             Stops         63 s + ?
@@ -90,21 +90,35 @@ class PredictionLayoutTest {
                 Possibly slower: about 231 s plus the database's own recovery (db-3, if rack-b fails).
                 Time limits apply to typical times (up to 231 s + ?), not to worst cases (up to 596 s).
 
-                9 of 77 single failures leave services stopped. 1 also causes loss of quorum.
+                12 of 77 single failures leave services stopped or unavailable. 1 also causes loss of quorum.
                 18 single failures interrupt services during failover.
                 Assumption: Pacemaker cannot verify sbd and the watchdog on remote1 and remote2: assuming that both
                             work. Otherwise, resources can run twice, and pacemaker-remoted can exit with "SBD not
                             active".
 
-                FAILURE  QUORUM  STOPPED RESOURCES
-                hall-1   LOST    all 4 VMs, all 6 services
-                san-1    kept    all 4 VMs, web-1, web-2, db-3, mail-4
-                sw-1     kept    backup-1, backup-2
+                FAILURE           QUORUM  RESOURCES DOWN
+                hall-1            LOST    all 4 VMs, all 6 services
+                sw-1              kept    backup-1, backup-2; all 4 VMs, web-1, web-2, db-3, mail-4 (running, but
+                                          unavailable)
+                san-1             kept    all 4 VMs, web-1, web-2, db-3, mail-4
+                host:node3/port1  kept    vm-guest1, vm-guest4, web-1, mail-4 (running, but unavailable)
+                host:node1/port1  kept    vm-guest2, web-2 (running, but unavailable)
+                host:node2/port1  kept    vm-guest3, db-3 (running, but unavailable)
                 rack-a or host:remote1 or host:remote1/port1
-                         kept    backup-1
+                                  kept    backup-1
                 rack-b or host:remote2 or host:remote2/port1
-                         kept    backup-2
+                                  kept    backup-2
                 Not counted: a destroyed VM cannot restart (guest1 to guest4).
+
+                Faults that last (not counted above, and not part of any goal):
+                CANNOT START AGAIN  OTHER SERVICES
+                vm-guest1           web-1 stays down
+                vm-guest2           web-2 stays down
+                vm-guest3           db-3 stays down
+                vm-guest4           mail-4 stays down
+                A failed stop on a cluster node fences it; up to 2 other services restart.
+                A failed stop on a remote node fences it; no other service stops.
+                A failed stop on a guest node fences it; no other service stops.
 
                 Quorum:   3 votes, 2 required. Tolerates the loss of 1 cluster node.
                 Fencing:  All 9 nodes can be fenced.

@@ -9,11 +9,21 @@ import org.quorate.layout.Cable;
 import org.quorate.layout.CableChanges;
 import org.quorate.layout.Lead;
 import org.quorate.layout.cables.CableLine;
+import org.quorate.model.SiteCable;
+import org.quorate.model.SiteCables;
+import org.quorate.model.Topology;
 
 /// Gives each line of cables its state in a what-if or comparison.
 ///
 /// @param down the parts that do not work
-public record CableStates(Set<Part> down, CableChanges changes) {
+/// @param cut  the cables between sites among them
+public record CableStates(Set<Part> down, List<SiteCable> cut, CableChanges changes) {
+
+    public static CableStates of(Topology topology, Set<Part> down, CableChanges changes) {
+        List<SiteCable> cables = down.isEmpty() ? List.of() : SiteCables.of(topology).all();
+        return new CableStates(down, cables.stream().filter(each -> down.contains(Part.cable(each.first().id(), each.number()))).toList(),
+                changes);
+    }
 
     public CableState of(Lead lead) {
         CableState state = inWhatIf(lead);
@@ -46,7 +56,8 @@ public record CableStates(Set<Part> down, CableChanges changes) {
     /// A BMC outlives its host.
     private boolean isDown(Cable cable) {
         boolean isCardDown = cable.from().aspect() != Part.Aspect.CONTROLLER && down.contains(Part.of(cable.from().element()));
-        return isCardDown || down.contains(cable.from()) || isCutOff(cable);
+        boolean isCut = cable.to().filter(to -> cut.stream().anyMatch(each -> each.joins(cable.from().element(), to))).isPresent();
+        return isCardDown || isCut || down.contains(cable.from()) || isCutOff(cable);
     }
 
     private boolean isCutOff(Cable cable) {

@@ -32,7 +32,7 @@ import org.quorate.model.VirtualMachine;
 final class HardwareSteps {
 
     /// The keys of labels and measurements, and the address of a PDU, which [FenceAddressSteps] handles.
-    private static final Set<String> NO_WORK = Set.of("id", "name", "letter", "purpose", "roundTrip", "address");
+    private static final Set<String> NO_WORK = Set.of("id", "name", "letter", "purpose", "roundTrip", "gateway", "address");
     private static final Set<String> PLACES = Set.of("place", "rack", "site", "host", "zone");
     private static final Set<String> ENDS = Set.of("from", "to");
     private static final Set<String> SIZES = Set.of("cores", "memory");

@@ -33,6 +33,7 @@ import org.quorate.model.Port;
 import org.quorate.model.Primitive;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.Site;
+import org.quorate.model.SiteCables;
 import org.quorate.model.SiteLink;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
@@ -280,7 +281,8 @@ final class PossibleCables {
     /// it may need any switch that has hosts. Two switches that serve one object side by side do not need each other.
     private void addUplinks() {
         Set<ElementId> targets = new HashSet<>();
-        switches.forEach(each -> targets.addAll(each.uplinks()));
+        SiteCables cables = SiteCables.of(topology);
+        switches.forEach(each -> each.uplinks().stream().filter(other -> !cables.join(each.id(), other)).forEach(targets::add));
         List<Set<ElementId>> ofHosts = topology.all(Host.class).map(host -> through(host.ports().stream())).distinct().toList();
         List<Set<ElementId>> ofObjects = new ArrayList<>(ofHosts);
         topology.all(SharedStorage.class).forEach(each -> ofObjects.add(through(each.ports().stream())));
@@ -289,7 +291,7 @@ final class PossibleCables {
         Set<ElementId> withHosts = ofHosts.stream().flatMap(Set::stream).collect(Collectors.toSet());
         Set<ElementId> cabled = ofObjects.stream().flatMap(Set::stream).collect(Collectors.toSet());
         for (Switch edge : switches) {
-            if (!edge.uplinks().isEmpty() || targets.contains(edge.id()) || !cabled.contains(edge.id())) {
+            if (!edge.uplinks().isEmpty() || targets.contains(edge.id()) || cables.endAt(edge) || !cabled.contains(edge.id())) {
                 continue;
             }
             Set<ElementId> peers =

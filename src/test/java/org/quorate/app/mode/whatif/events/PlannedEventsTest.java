@@ -2,6 +2,7 @@ package org.quorate.app.mode.whatif.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -12,6 +13,7 @@ import org.quorate.analysis.CabledDesigns;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Part;
+import org.quorate.designfile.DesignFile;
 import org.quorate.layout.BoxId;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
@@ -60,6 +62,17 @@ class PlannedEventsTest {
         assertThat(texts(after().all())).contains("Standby > node1", "Standby > guest1", "Maintenance > remote1", "Clean shutdown > node3", "Split the cluster network…")
                 .noneMatch(text -> text.startsWith("Unstandby") || text.startsWith("Restore") || text.startsWith("Join") || text.startsWith("End") || text.startsWith("Ticket"))
                 .doesNotContain("Clean shutdown > remote1");
+    }
+
+    @Test
+    void aCableBetweenSitesIsCutAndAColdStartLacksASite() throws Exception {
+        Facts ship = Facts.of(DesignFile.read(Path.of("src/test/resources/cases/window-ship/ship.yaml")).design().topology());
+        PlannedEvents events = new PlannedEvents(ship, WhatIf.of(ship).words(), WhatIf.of(ship).running());
+        String cut = "Cut cable between sites > Between sw-1 and sw-3";
+
+        assertThat(texts(events.all())).contains(cut, "Cold start > Without site engine", "Cold start > Without site bridge");
+        assertThat(texts(events.of(ElementId.of("sw-1")))).contains(cut);
+        assertThat(texts(events.of(ElementId.of("sw-3")))).contains(cut);
     }
 
     @Test
