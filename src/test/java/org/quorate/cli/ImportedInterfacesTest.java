@@ -17,16 +17,6 @@ import org.quorate.model.Design;
 class ImportedInterfacesTest {
 
     private static final String CASES = "src/test/resources/cases/reports/";
-    private static final String NAMES = """
-            quorate: 6
-            topology:
-              hosts:
-                - {name: a, resolves: {localhost: 127.0.0.1, %s}}
-                - {name: b, resolves: {localhost: 127.0.0.1, %s}, interfaces: {lo: 127.0.0.1/8, eno1: 192.0.2.2/24}}
-            cluster:
-              nodes: [{node: a, addresses: [a]}, {node: b, addresses: [b]}]
-              resources: [{primitive: edge, agent: 'ocf:pacemaker:remote'}]
-            """;
     private static final String THREE_NODES = """
             quorate: 6
             topology:
@@ -149,7 +139,17 @@ class ImportedInterfacesTest {
             REM-25 | 1 | edge: 127.0.0.1   | edge: 127.0.0.1
             """)
     void theNodesMustResolveANameToItsAddress(String rule, int findings, String onA, String onB, @TempDir Path folder) throws Exception {
-        Path file = Files.writeString(folder.resolve("names.yaml"), NAMES.formatted(onA, onB));
+        String design = """
+                quorate: 6
+                topology:
+                  hosts:
+                    - {name: a, resolves: {localhost: 127.0.0.1, %s}}
+                    - {name: b, resolves: {localhost: 127.0.0.1, %s}, interfaces: {lo: 127.0.0.1/8, eno1: 192.0.2.2/24}}
+                cluster:
+                  nodes: [{node: a, addresses: [a]}, {node: b, addresses: [b]}]
+                  resources: [{primitive: edge, agent: 'ocf:pacemaker:remote'}]
+                """.formatted(onA, onB);
+        Path file = Files.writeString(folder.resolve("names.yaml"), design);
 
         assertThat(CheckAnswer.to(file.toString()).of(rule)).hasSize(findings)
                 .noneMatch(finding -> finding.severity().equals("info"));
