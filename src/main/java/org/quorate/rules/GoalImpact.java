@@ -7,7 +7,7 @@ import java.util.Map;
 import org.quorate.finding.Finding;
 import org.quorate.text.DataFile;
 
-/// Specifies how a finding affects the verdicts of goals. `rules/goal-impact.txt` has the value for each rule.
+/// Specifies how a finding affects the verdicts of goals. `goal-impact.txt` has the value for each rule.
 public enum GoalImpact {
     /// Predictions show its impact.
     SIMULATED,
@@ -32,7 +32,7 @@ public enum GoalImpact {
 
     private static Map<String, GoalImpact> read() {
         Map<String, GoalImpact> listed = new HashMap<>();
-        for (String line : DataFile.lines(GoalImpact.class, "/rules/goal-impact.txt").toList()) {
+        for (String line : DataFile.lines(GoalImpact.class, "goal-impact.txt").toList()) {
             List<String> words = List.of(line.split(" +"));
             GoalImpact impact = valueOf(words.getFirst().replace('-', '_').toUpperCase(Locale.ROOT));
             words.stream().skip(1).forEach(key -> listed.put(key, impact));

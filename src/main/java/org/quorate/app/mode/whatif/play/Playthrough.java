@@ -15,8 +15,8 @@ import org.quorate.app.document.DesignSession;
 import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
 import org.quorate.model.Design;
+import org.quorate.profile.Profiles;
 import org.quorate.rules.Checker;
-import org.quorate.rules.Rules;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.goal.search.StepGoals;
 import org.quorate.simulate.maintenance.RollingUpdate;
@@ -49,9 +49,9 @@ public final class Playthrough {
     private boolean startsAtFirstStep;
     private Optional<TimelineStep.Kind> covered = Optional.empty();
 
-    /// Uses the built-in rules, without a profile.
+    /// Uses the rules of lessons, which no profile changes.
     public Playthrough(DesignSession session, Tasks tasks) {
-        this(session, tasks, _ -> new Checker(Rules.standard()));
+        this(session, tasks, _ -> Profiles.forLessons());
     }
 
     public Playthrough(DesignSession session, Tasks tasks, Function<Design, Checker> checkers) {
