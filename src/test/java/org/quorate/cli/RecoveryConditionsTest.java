@@ -129,6 +129,15 @@ class RecoveryConditionsTest {
     }
 
     @Test
+    void storageWithoutAPlaceMayBeInsideASpareHost() throws IOException {
+        String design = text("verdicts/pair-local-disk", "/dev/sdb1", "/dev/mapper/stock", "FC", "iSCSI", "  hosts:\n",
+                "  hosts:\n    - {name: filer}\n");
+
+        assertThat(result(design.replace("name: shelf,", "name: shelf, place: filer,"))).containsExactly("not-met");
+        assertThat(result(design)).containsExactly("shelf place");
+    }
+
+    @Test
     void aShareHasNoLocalDisk() throws IOException {
         assertThat(result(text("verdicts/pair-local-disk", "/dev/sdb1", "'10.71.0.200:/stock'", "xfs", "nfs"))).containsExactly("met");
     }

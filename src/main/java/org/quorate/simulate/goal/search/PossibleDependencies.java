@@ -93,7 +93,7 @@ final class PossibleDependencies {
     private void addPlaces() {
         for (Equipment equipment : topology.all(Equipment.class).toList()) {
             if (equipment.place().isEmpty()) {
-                add(MissingFact.PLACE, equipment, places, whole(equipment));
+                add(MissingFact.PLACE, equipment, joined(places, possibleMachines(equipment)), whole(equipment));
             } else if (equipment instanceof Host host && runsNode(host)) {
                 add(MissingFact.PLACE, host, ids(Rack.class, rack -> rack.site().equals(host.place())), whole(host));
             }
@@ -105,6 +105,15 @@ final class PossibleDependencies {
         topology.all(Pdu.class).filter(pdu -> pdu.rack().isEmpty())
                 .forEach(pdu -> add(MissingFact.PLACE, pdu, joined(sites, ids(Rack.class)), whole(pdu)));
         addQnetd(joined(places, ids(Host.class, this::isHypervisor), sources, switches));
+    }
+
+    /// Storage without ports and power supplies of its own can be inside a machine that has no other known purpose.
+    private List<ElementId> possibleMachines(Equipment equipment) {
+        if (!(equipment instanceof SharedStorage storage) || !storage.ports().isEmpty() || !storage.supplies().isEmpty()) {
+            return List.of();
+        }
+        List<ElementId> ofQnetd = topology.quorumDevice().stream().flatMap(facts.endpoints()::places).toList();
+        return possibleServers().stream().filter(machine -> !ofQnetd.contains(machine)).toList();
     }
 
     private void addQnetd(List<ElementId> candidates) {

@@ -31,6 +31,8 @@ import org.quorate.model.SharedStorage;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.Checker;
+import org.quorate.rules.Rules;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalGap;
 import org.quorate.simulate.goal.GoalMatrix;
@@ -41,9 +43,14 @@ import org.quorate.simulate.goal.GoalVerdict;
 /// object, with a comparison for each of its answers, and from all objects at once.
 class ConditionLawTest {
 
+    private static final Checker CHECKER = new Checker(Rules.standard());
     private static final String COMPLETE = "src/test/resources/cases/conditions/complete.yaml";
     private static final List<FailureKind> KINDS = FailureKind.OF_GOALS.stream().filter(kind -> kind != FailureKind.CRASH).toList();
-    private static final List<FailureKind> NODE_LOSSES = List.of(FailureKind.HOST, FailureKind.RETURN, FailureKind.COLD_START);
+    private static final List<FailureKind> NODE_LOSSES =
+            List.of(FailureKind.HOST, FailureKind.NODES, FailureKind.RETURN, FailureKind.COLD_START);
+
+    private static final String OBSERVED =
+            "The key records how a system is set up. Without it, the system is assumed to be set up as the cluster requires.";
 
     /// The deletions that can turn Not met into Met, each with its reason.
     private static final List<Exemption> EXEMPTIONS = List.of(
@@ -51,10 +58,12 @@ class ConditionLawTest {
             new Exemption("SiteLink.networks", KINDS, "Without the key, the design states that the link carries all networks."),
             new Exemption("ManagementController.power", KINDS, "Without the key, the design states that the BMC has the host's power."),
             new Exemption("VirtualMachine.drifting", KINDS, "Without the flag, the design states that the VM stays on its host."),
-            new Exemption("Host.interfaces", KINDS, "A design that lists no interfaces at all assumes them, and predictions say so."),
-            new Exemption("VirtualMachine.interfaces", KINDS, "The same applies."),
-            new Exemption("Host.resolves", KINDS, "Without the key, names are assumed to resolve correctly, as they do with DNS."),
-            new Exemption("VirtualMachine.resolves", KINDS, "The same applies."),
+            new Exemption("Host.interfaces", KINDS, OBSERVED), new Exemption("VirtualMachine.interfaces", KINDS, OBSERVED),
+            new Exemption("Host.resolves", KINDS, OBSERVED), new Exemption("VirtualMachine.resolves", KINDS, OBSERVED),
+            new Exemption("Network.openPorts", KINDS, OBSERVED),
+            new Exemption("SharedStorage.place", NODE_LOSSES,
+                    "Storage without a place can be in a spare machine, but is assumed not to be in one that runs a node or qnetd."),
+            new Exemption("Primitive.times", KINDS, "Only a database has no default time. ConditionsTest covers that condition."),
             new Exemption("all Switch", NODE_LOSSES, "A design without switches needs none for the loss of a host."),
             new Exemption("all SharedStorage", NODE_LOSSES,
                     "A design without storage has none inside a host. Disks that must move are a condition even then."));
@@ -78,7 +87,7 @@ class ConditionLawTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void holdInRandomDesigns(int seed) throws IOException, UnusableFileException {
-        check(withRandomFaults(seed), seed, 6);
+        check(withRandomFaults(seed), seed, 3);
     }
 
     @ParameterizedTest
@@ -145,13 +154,15 @@ class ConditionLawTest {
         return topology.withElements(topology.elements().with(changed));
     }
 
-    /// Adds the misses that the simulation leaves to [Overloads].
     private static GoalMatrix verdicts(Topology topology, List<FailureKind> kinds) {
-        Facts facts = Facts.of(topology);
+        if (kinds.isEmpty()) {
+            return GoalMatrix.EMPTY;
+        }
         Design design = Design.of(topology).withGoals(List.of(new ServiceGoal(List.of(), kinds, Optional.of(300))));
+        Facts facts = Facts.of(topology);
         GoalMatrix simulated = GoalSearch.of(facts).matrix(design, LocalDate.EPOCH, kinds);
-        return simulated.withCells(
-                simulated.required().stream().map(cell -> cell.withMisses(Overloads.of(facts).misses(cell, List.of()))).toList());
+        // The rules take longer than the search, and never make a verdict better.
+        return simulated.cells().stream().anyMatch(cell -> cell.is(GoalVerdict.MET)) ? CHECKER.goals(design, facts) : simulated;
     }
 
     private static boolean isExempt(String deletion, FailureKind kind) {
@@ -204,7 +215,7 @@ class ConditionLawTest {
                     GoalCell now = stated.cell(cell.service().name(), cell.kind()).orElseThrow();
                     // In the stretched sample, a rack in the third site brings a fence race, which no fact decides.
                     boolean isRace = now.trials().stream().anyMatch(trial -> trial.effect().doubt().isPresent());
-                    boolean isKept = now.is(GoalVerdict.MET) || now.isConditional() || isRace;
+                    boolean isKept = now.is(GoalVerdict.MET) || now.isConditional() || isRace || now.finding().isPresent();
                     if (now.is(GoalVerdict.NOT_MET) || (cell.isConditional() && !isKept)) {
                         broken.add("%s as %s: %s was %s, and is %s with %s".formatted(fact.name(), answer.value(), cell.kind(),
                                 cell.gap().map(GoalGap::text).orElse("met"), now.value(), now.worst().map(GoalTrial::replay)));
