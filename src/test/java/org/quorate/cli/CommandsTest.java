@@ -487,7 +487,7 @@ class CommandsTest {
         assertThat(out).contains("\nweb01 to web32 ", "\ndb33 to db64 ", "(guest01 to guest64)").doesNotContain("\nguest33 ");
         assertThat(out.lines().dropWhile(line -> !line.contains("single failures")).takeWhile(line -> !line.startsWith("Quorum:")))
                 .hasSizeBetween(1, 22);
-        assertThat(Answer.to("sweep", "src/test/resources/fixed-designs/scale-out-16-64-64.yaml", "--verbose").out()).contains(" san-1; individually: guest01, ");
+        assertThat(Answer.to("sweep", "src/test/resources/fixed-designs/scale-out-16-64-64.yaml", "--verbose").out()).contains(" san-1; host:node01/port1; individually: guest01, ");
     }
 
     @Test
