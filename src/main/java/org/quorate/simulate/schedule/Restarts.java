@@ -56,9 +56,11 @@ final class Restarts {
         }
     }
 
+    /// A group starts as a whole even if its members migrate.
     private void follow(Rsc first, Rsc then, Ordering.Action action) {
         boolean isLocal = first.item.variant == Variant.CLONE && (then.item.isPrimitive() || then.isGroup()) && then.location() >= 0;
-        if (any(first, each -> (!isLocal || each.assigned == then.location()) && does(each, action))) {
+        if (any(first, each -> (!isLocal || each.assigned == then.location()) && does(each, action))
+                || (first.isGroup() && action == Ordering.Action.START && any(first, this::isAssignedToStart))) {
             interrupt(then, first.item, Restarts::isHere);
         }
         followStop(first, then, action);

@@ -91,11 +91,17 @@ class ShippedDesignsAgreeTest {
         SoftAssertions softly = new SoftAssertions();
         for (Node node : facts.nodes().all()) {
             String name = (node.isClusterNode() ? "node:" : "") + node.name();
-            for (String event : List.of("standby:" + name, name)) {
+            for (String event : List.of("standby:" + name, loss(facts, node, name))) {
                 softly.assertThat(states(builtIn, event)).as(event).isEqualTo(states(pacemaker, event));
             }
         }
         softly.assertAll();
+    }
+
+    /// An imported guest node has no machine that could fail, so its VM resource crashes.
+    private static String loss(Facts facts, Node node, String name) {
+        boolean lacksMachine = node.kind() == Node.Kind.GUEST && node.machine().isEmpty();
+        return lacksMachine ? "crash:" + facts.topology().find(node.element()).orElseThrow().name() : name;
     }
 
     private static Map<String, ServiceResult.State> states(WhatIf whatIf, String event) throws UnclearEventException {
