@@ -14,8 +14,8 @@ cluster:
   quorumDevices: [{name: qd, options: {votes: 1}, net: {host: arb, algorithm: ffsplit}}]
   resourceDefaults: {resource-stickiness: 100}
   resources:
-    - {primitive: rep, agent: "ocf:linbit:drbd", parameters: {drbd_resource: r0}}
-    - {primitive: disk, agent: "ocf:heartbeat:Filesystem", parameters: {device: /dev/drbd0, directory: /srv/d, fstype: xfs}}
+    - {primitive: rep, agent: "ocf:heartbeat:mysql", parameters: {}}
+    - {primitive: disk, agent: "ocf:heartbeat:Filesystem", parameters: {device: /dev/sdb, directory: /srv/d, fstype: xfs}}
     - {primitive: till, agent: "systemd:till", parameters: {}}
     - {group: desk, members: [disk, till]}
     - {clone: reps, of: rep, meta: {promotable: "true", notify: "true", clone-max: 2}, replicas: [{node: elk1, primary: true}, {node: elk2, mode: asynchronous}]}

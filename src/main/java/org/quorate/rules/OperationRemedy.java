@@ -6,6 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.quorate.agents.AdvisedOperations;
+import org.quorate.agents.AgentAction;
+import org.quorate.agents.AgentCatalogue;
+import org.quorate.analysis.Durations;
+import org.quorate.analysis.Facts;
+import org.quorate.model.AgentName;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
 import org.quorate.model.Operations;
@@ -38,6 +44,20 @@ public final class OperationRemedy {
             });
             return changed;
         });
+    }
+
+    /// Adds to an edit that lets some actions run the timeouts that the agent recommends for them, where the present ones are shorter.
+    public static Edit withAdvisedTimeouts(Edit edit, Facts facts, Primitive primitive, String... actions) {
+        Map<String, String> timeouts = new LinkedHashMap<>();
+        AgentName agent = AgentCatalogue.bundled().original(primitive.agent()).orElse(primitive.agent());
+        for (AgentAction action : AdvisedOperations.actions(agent)) {
+            long advised = action.timeout().flatMap(Durations::millis).orElse(0L);
+            if (List.of(actions).contains(action.name())
+                    && facts.actions().timeout(primitive, action.name()).filter(given -> given < advised).isPresent()) {
+                timeouts.putIfAbsent(action.name(), Durations.seconds(advised));
+            }
+        }
+        return timeouts.isEmpty() ? edit : edit.then(allow(primitive, timeouts));
     }
 
     /// Gives one of several operations with the same name more time. One of a template is added with the new time.

@@ -15,6 +15,7 @@ import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.MissingFact;
+import org.quorate.simulate.goal.cause.CauseChain;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.Play;
 import org.quorate.simulate.whatif.Workloads;
@@ -53,6 +54,18 @@ class RestartedReplicasTest {
 
         assertThat(outcome.fates()).filteredOn(fate -> fate.role().after()).hasSize(promoted);
         assertThat(warnings(outcome, ReplicaRisk.WAITS_FOR_REPLICAS)).isEqualTo(awaited == null ? List.of() : List.of(awaited));
+    }
+
+    @Test
+    void theCauseOfADependentServiceIsTheMissingReplica() {
+        Design design = design("cold-start-drbd", "[disk-clone]", "[web]", "clone-max: 2}}", """
+                clone-max: 2}}
+                    - {primitive: web, agent: "systemd:web"}
+                  constraints: [{colocation: beside, resource: web, with: disk-clone, withRole: Promoted, score: INFINITY}]""");
+
+        CauseChain chain = CauseChain.of(Play.engine(design), cell(design, "web", COLD_START).misses().getFirst());
+
+        assertThat(chain.toString()).contains("waits for the data on n");
     }
 
     @Test

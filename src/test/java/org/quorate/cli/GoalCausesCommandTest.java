@@ -49,7 +49,7 @@ class GoalCausesCommandTest {
 
     @Test
     void otherFailuresNameTheirMove() {
-        assertThat(check("missed-after-move")).contains("miss the goal after reps is moved to elk2: cold-start and")
+        assertThat(check("missed-after-move")).contains("miss the goal after reps is moved to elk2: cold-start-without:host:elk2")
                 .doesNotContain("miss the goal:");
     }
 

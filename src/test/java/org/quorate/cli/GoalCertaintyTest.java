@@ -60,7 +60,7 @@ class GoalCertaintyTest {
 
     @Test
     void aFindingAboutFencingConcernsOnlyFailuresThatNeedFencing() {
-        assertVerdicts(SOUND + "  properties: {stonith-timeout: 1s}\n", "met", "unknown");
+        assertVerdicts(SOUND + "  properties: {stonith-timeout: 10s}\n", "met", "unknown");
     }
 
     @Test

@@ -10,6 +10,8 @@ import org.quorate.model.Clone;
 import org.quorate.model.ClusterPart;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.model.edit.Edit;
+import org.quorate.rules.OperationRemedy;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.RequiredInputs;
@@ -43,19 +45,27 @@ final class Res30NotificationsAreOn implements Rule {
                     .formatted(primitive.name(), primitive.agent(), holder.name()), outermost.id(), primitive.id())
                     .withCase("members").at(AgentNeeds.NOTIFY).as(Severity.WARNING)
                     .because("After a node is lost, the other instances can hang while they wait for it.")
-                    .fix(Remedy.setMeta(holder, AgentNeeds.NOTIFY, "true"));
+                    .fix(notifying(facts, holder));
         }
         if (AgentNeeds.missesPromotions(facts, primitive)) {
             return Problem.of("Replicas of %s are not notified of a promotion: %s requires notify=true on %s."
                     .formatted(primitive.name(), primitive.agent(), outermost.name()), outermost.id(), primitive.id())
                     .withCase("replicas").at(AgentNeeds.NOTIFY)
-                    .fix(Remedy.setMeta(outermost, AgentNeeds.NOTIFY, "true"));
+                    .fix(notifying(facts, outermost));
         }
         return outermost instanceof Clone clone
                 ? Problem.of("%s cannot start: %s requires notify=true on %s.".formatted(primitive.name(), primitive.agent(), clone.name()),
                         clone.id(), primitive.id())
-                        .withCase("no-start").at(AgentNeeds.NOTIFY).fix(Remedy.setMeta(clone, AgentNeeds.NOTIFY, "true"))
+                        .withCase("no-start").at(AgentNeeds.NOTIFY).fix(notifying(facts, clone))
                 : Problem.of("%s cannot start: %s requires a promotable clone with notify=true."
                         .formatted(primitive.name(), primitive.agent()), primitive.id()).withCase("no-clone");
+    }
+
+    private static Edit notifying(Facts facts, Resource holder) {
+        Edit edit = Remedy.setMeta(holder, AgentNeeds.NOTIFY, "true");
+        for (Primitive each : facts.resources().primitives(holder).toList()) {
+            edit = OperationRemedy.withAdvisedTimeouts(edit, facts, each, "notify");
+        }
+        return edit;
     }
 }

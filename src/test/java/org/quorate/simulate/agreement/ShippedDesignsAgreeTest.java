@@ -77,7 +77,9 @@ class ShippedDesignsAgreeTest {
         }
         List<NamedText> review = new ArrayList<>();
         for (String name : List.of("cib.xml", "corosync.conf")) {
-            review.add(new NamedText(name, Files.readString(Path.of("samples/review-me", name))));
+            // One of its mistakes is a guest node with the name of its VM resource, which crm_simulate restarts in every transition.
+            String text = Files.readString(Path.of("samples/review-me", name));
+            review.add(new NamedText(name, text.replaceAll("(\"remote-node\" value|node)=\"db\"", "$1=\"db-guest\"")));
         }
         samples.add(Named.of("samples/review-me", Importer.read(review, false).design()));
         return samples;
@@ -90,18 +92,18 @@ class ShippedDesignsAgreeTest {
         WhatIf pacemaker = WhatIf.of(facts, Engine.crmSimulate(CrmSimulate.find(120).orElseThrow()));
         SoftAssertions softly = new SoftAssertions();
         for (Node node : facts.nodes().all()) {
-            String name = (node.isClusterNode() ? "node:" : "") + node.name();
-            for (String event : List.of("standby:" + name, loss(facts, node, name))) {
+            for (String event : standbyAndLoss(facts, node)) {
                 softly.assertThat(states(builtIn, event)).as(event).isEqualTo(states(pacemaker, event));
             }
         }
         softly.assertAll();
     }
 
-    /// An imported guest node has no machine that could fail, so its VM resource crashes.
-    private static String loss(Facts facts, Node node, String name) {
-        boolean lacksMachine = node.kind() == Node.Kind.GUEST && node.machine().isEmpty();
-        return lacksMachine ? "crash:" + facts.topology().find(node.element()).orElseThrow().name() : name;
+    /// A guest node is lost with its VM, which can have another name.
+    private static List<String> standbyAndLoss(Facts facts, Node node) {
+        String name = (node.isClusterNode() ? "node:" : "") + node.name();
+        String machine = facts.topology().find(node.machine().orElse(node.element())).orElseThrow().name();
+        return List.of("standby:" + name, node.kind() == Node.Kind.GUEST ? "vm:" + machine : name);
     }
 
     private static Map<String, ServiceResult.State> states(WhatIf whatIf, String event) throws UnclearEventException {

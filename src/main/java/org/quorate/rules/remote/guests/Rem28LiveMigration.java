@@ -11,6 +11,7 @@ import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Edit;
+import org.quorate.rules.OperationRemedy;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
 import org.quorate.rules.Rule;
@@ -32,7 +33,7 @@ final class Rem28LiveMigration implements Rule {
         return !facts.topology().intentions().liveMigration() ? restarted(facts) : facts.topology().all(Primitive.class)
                 .flatMap(primitive -> facts.topology().find(primitive.machine(), VirtualMachine.class)
                         .filter(_ -> !primitive.isRemoteConnection()).stream()
-                        .flatMap(vm -> problem(primitive, vm).stream()));
+                        .flatMap(vm -> problem(facts, primitive, vm).stream()));
     }
 
     /// Nobody says whether machines are to be moved live. One that several nodes can start has its disks on all of them.
@@ -51,21 +52,25 @@ final class Rem28LiveMigration implements Rule {
                         Names.listed(some.stream().map(Primitive::name).toList(), NAMED), Count.form(some.size(), "is", "are"),
                         Count.form(some.size(), "it moves", "they move")),
                 some.stream().map(Primitive::id).toList()).as(Severity.INFO)
-                .choice(allow(some))));
+                .choice(allow(facts, some))));
     }
 
-    private static Edit allow(List<Primitive> machines) {
-        Edit all = machines.stream().map(each -> Remedy.setMeta(each, MIGRATE, "true")).reduce(Edit::then).orElseThrow();
+    private static Edit allow(Facts facts, List<Primitive> machines) {
+        Edit all = machines.stream().map(each -> allow(facts, each)).reduce(Edit::then).orElseThrow();
         return Edit.of("Set %s=true on %s".formatted(MIGRATE, Names.listed(machines.stream().map(Primitive::name).toList(), NAMED)),
                 all::apply);
     }
 
-    private static Optional<Problem> problem(Primitive resource, VirtualMachine vm) {
+    private static Edit allow(Facts facts, Primitive machine) {
+        return OperationRemedy.withAdvisedTimeouts(Remedy.setMeta(machine, MIGRATE, "true"), facts, machine, "migrate_to", "migrate_from");
+    }
+
+    private static Optional<Problem> problem(Facts facts, Primitive resource, VirtualMachine vm) {
         if (resource.meta(MIGRATE).filter(CibBoolean::isTrue).isEmpty()) {
             return Optional.of(Problem.of("The design requires live migration, but " + resource.name()
                     + " does not have allow-migrate=true.", resource.id())
                     .at(MIGRATE)
-                    .fix(Remedy.setMeta(resource, MIGRATE, "true")));
+                    .fix(allow(facts, resource)));
         }
         return vm.storage().isEmpty()
                 ? Optional.of(Problem.of("The design requires live migration, but " + vm.name()

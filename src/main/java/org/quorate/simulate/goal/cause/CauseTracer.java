@@ -319,7 +319,18 @@ final class CauseTracer {
         return Stream.concat(Stream.of(outermost), facts.colocations().followed(outermost).stream())
                 .flatMap(each -> facts.colocations().bonds(each).stream())
                 .filter(bond -> bond.together() && bond.constraint().withRole().filter(Actions::isPromoted).isPresent())
-                .flatMap(bond -> banned(user, bond.with()).stream()).findFirst();
+                .flatMap(bond -> banned(user, bond.with()).or(() -> refused(user, bond.with())).stream()).findFirst();
+    }
+
+    /// Explains a resource that needs a promoted instance, where the agent promotes none.
+    private Optional<CauseChain> refused(Resource user, Resource promotable) {
+        Optional<Warning> refusal = outcome.warnings().stream().filter(each -> each.danger() == Warning.Danger.NO_PRIMARY
+                && each instanceof Warning.Replicas own && facts.resources().isIn(own.resource(), promotable)).findFirst();
+        return refusal.map(CauseTracer::phrase).map(cause -> {
+            chain.add(user, "needs the promoted instance of " + promotable.name());
+            chain.add("Replicas", cause.clause(), Optional.empty());
+            return chain.end(Kind.RESOURCE, List.of(promotable.name()), cause);
+        });
     }
 
     /// Returns empty unless constraints ban the promoted role from each remaining node of a clone by name.
