@@ -47,19 +47,6 @@ class GaleraOnAClusterTest {
             clone db-clone db meta promotable=true promoted-max=3
             property cib-bootstrap-options: cluster-name=galera stonith-enabled=true stonith-action=off
             """;
-    /// The long timeouts tolerate a busy test machine.
-    private static final String SERVER_OPTIONS = """
-            [mysqld]
-            datadir=/var/lib/galera
-            binlog_format=ROW
-            innodb_log_file_size=8M
-            innodb_buffer_pool_size=32M
-            wsrep_on=ON
-            wsrep_provider=/usr/lib/galera/libgalera_smm.so
-            wsrep_provider_options="gcache.size=8M;evs.suspect_timeout=PT30S;evs.inactive_timeout=PT60S;evs.install_timeout=PT30S"
-            wsrep_cluster_address=gcomm://gal1,gal2,gal3
-            wsrep_node_address=10.77.1.1%d
-            """;
     private static final Pattern INSTANCE = Pattern.compile("<resource id=\"db\"[^>]* role=\"(\\w+)\"[^>]*>\\s*<node name=\"(\\w+)\"");
 
     private RealCluster cluster;
@@ -91,8 +78,20 @@ class GaleraOnAClusterTest {
         }
     }
 
+    /// The long timeouts tolerate a busy test machine.
     private void createDatabase(String node) {
-        cluster.write(node, "/etc/galera.cnf", SERVER_OPTIONS.formatted(NODES.indexOf(node) + 1));
+        cluster.write(node, "/etc/galera.cnf", """
+                [mysqld]
+                datadir=/var/lib/galera
+                binlog_format=ROW
+                innodb_log_file_size=8M
+                innodb_buffer_pool_size=32M
+                wsrep_on=ON
+                wsrep_provider=/usr/lib/galera/libgalera_smm.so
+                wsrep_provider_options="gcache.size=8M;evs.suspect_timeout=PT30S;evs.inactive_timeout=PT60S;evs.install_timeout=PT30S"
+                wsrep_cluster_address=gcomm://gal1,gal2,gal3
+                wsrep_node_address=10.77.1.1%d
+                """.formatted(NODES.indexOf(node) + 1));
         cluster.output(node, "mariadb-install-db --defaults-file=/etc/galera.cnf --user=mysql --skip-test-db --wsrep-on=OFF");
     }
 
