@@ -97,10 +97,11 @@ public record GoalCell(GoalService service, FailureKind kind, Optional<Requireme
     }
 
     /// Returns the time that the slowest recovery leaves, if the goal is met with less than a tenth of its limit to spare.
+    /// That includes a goal that is met under conditions, unless a part of the time is unknown.
     public Optional<SpareTime> tightMargin() {
-        Optional<Integer> limit = requirement.flatMap(Requirement::within).filter(_ -> is(GoalVerdict.MET));
+        Optional<Integer> limit = requirement.flatMap(Requirement::within).filter(_ -> is(GoalVerdict.MET) || isConditional());
         return limit.flatMap(seconds -> trials.stream().flatMap(trial -> trial.effect().downtime().stream()).reduce(Downtime::max)
-                .map(slowest -> SpareTime.of(slowest, seconds))).filter(SpareTime::isTight);
+                .filter(slowest -> !slowest.isPartial()).map(slowest -> SpareTime.of(slowest, seconds))).filter(SpareTime::isTight);
     }
 
     public boolean mayLoseData() {
