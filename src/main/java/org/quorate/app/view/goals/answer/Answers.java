@@ -9,10 +9,12 @@ import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.layout.VBox;
 import org.quorate.analysis.Lazy;
+import org.quorate.analysis.Part;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.panel.inspector.form.Forms;
 import org.quorate.app.widget.control.Labels;
 import org.quorate.model.ElementId;
+import org.quorate.model.Host;
 import org.quorate.model.Settings;
 import org.quorate.model.Site;
 import org.quorate.model.Topology;
@@ -78,6 +80,7 @@ public final class Answers {
                 withoutField.addAll(sameFact);
             }
         }
+        otherHostsWithoutPlace(fields, conditions).forEach(question -> fields.addAll(finder.of(question)));
         general.stream().filter(question -> !isAsked(question, conditions)).forEach(question -> fields.addAll(finder.of(question)));
         new UnstatedFacts(session.facts()).of(cells).stream().filter(question -> !isAsked(question, conditions))
                 .forEach(question -> fields.addAll(finder.of(question)));
@@ -90,6 +93,14 @@ public final class Answers {
         AlikeConditions.of(withoutField).forEach(alike -> cards.add(plainCard(alike)));
         AlikeConditions.of(conditions.stream().filter(each -> !each.isOpen()).toList()).forEach(alike -> cards.add(acceptedCard(alike)));
         return cards;
+    }
+
+    /// A condition names only some hosts that decide a verdict together. The others would be asked for next, so they join the question.
+    private List<Question> otherHostsWithoutPlace(List<FactField> asked, List<Assumption> conditions) {
+        return asked.stream().filter(field -> field.object() instanceof Host && field.question().fact() == MissingFact.PLACE).limit(1)
+                .flatMap(field -> session.design().topology().all(Host.class).filter(host -> host.place().isEmpty())
+                        .map(host -> new Question(MissingFact.PLACE, Part.of(host.id()), field.question().assumptions())))
+                .filter(question -> !isAsked(question, conditions)).toList();
     }
 
     private static boolean isAsked(Question question, List<Assumption> conditions) {

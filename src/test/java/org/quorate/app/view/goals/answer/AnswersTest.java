@@ -148,6 +148,13 @@ class AnswersTest {
     }
 
     @Test
+    void allHostsWithoutAPlaceAreOneQuestion() throws Exception {
+        showCase("window-ship/shop-met", "      place: rack-1\n", "", "      place: rack-2\n", "", "      place: rack-3\n", "");
+
+        assertThat(window.lookup("#answer-row-3").queryAll()).hasSize(1);
+    }
+
+    @Test
     void aDesignWithoutSwitchesIsCabledAndThenAskedForTheirPlaces() throws Exception {
         showCase("window-ship/shop-met");
         fire("#answer-two-switches");
