@@ -202,7 +202,8 @@ class GoalFixesTest {
         Design closer = step.edit().apply(design);
         GoalMatrix after = matrix(found(closer, "pacs", FailureKind.SITE).edit().apply(closer));
         assertThat(after.isConditional()).isTrue();
-        assertThat(after.assumptions()).filteredOn(Assumption::isCondition).extracting(Assumption::fact).containsOnly(MissingFact.WITNESS);
+        assertThat(after.assumptions()).filteredOn(Assumption::isCondition).extracting(Assumption::fact).containsOnly(MissingFact.WITNESS,
+                MissingFact.SWITCHES);
         assertThat(after.assumptions()).anyMatch(each -> each.text().contains("images is synchronous"));
     }
 
