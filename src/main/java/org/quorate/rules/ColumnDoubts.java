@@ -21,7 +21,7 @@ final class ColumnDoubts {
 
     private final GoalColumn column;
     private final GoalSearch search;
-    private final Map<DoubtScope, Concerned> concerned = new IdentityHashMap<>();
+    private final IdentityHashMap<DoubtScope, Concerned> concerned = new IdentityHashMap<>();
     private final Map<String, Set<String>> places = new HashMap<>();
 
     ColumnDoubts(GoalColumn column, GoalSearch search) {

@@ -60,6 +60,8 @@ final class GoalDoubts {
     private final Facts facts;
     private final List<Settings.Waiver> waivers;
     private final List<Doubt> doubts = new ArrayList<>();
+    /// The open findings that keep a resource from working.
+    private final List<Doubt> faults = new ArrayList<>();
     private final AcceptedFaults acceptedFaults;
     private final Map<String, List<Doubt>> byService = new HashMap<>();
 
@@ -71,6 +73,9 @@ final class GoalDoubts {
         acceptedFaults = new AcceptedFaults(facts, findings);
         for (Known known : findings) {
             for (DoubtScope scope : DoubtScope.of(facts, known.finding()).toList()) {
+                if (scope.impact().decides() && known.acceptance().isEmpty()) {
+                    faults.add(new Doubt(scope, new GoalFinding(known.finding().id(), scope.finding().message(), Optional.empty())));
+                }
                 if (scope.impact().isDoubt() && !scope.finding().has(Trait.NO_GOAL)) {
                     doubts.add(new Doubt(scope, new GoalFinding(known.finding().id(), scope.finding().message(), known.acceptance())));
                 }
@@ -95,7 +100,15 @@ final class GoalDoubts {
         Map<FailureKind, ColumnDoubts> columns = new EnumMap<>(FailureKind.class);
         matrix.columns().forEach(column -> columns.put(column.kind(), new ColumnDoubts(column, search)));
         return matrix.withCells(acceptedFaults.cells(matrix, searched).stream()
-                .map(cell -> canChange(cell, facts) ? apply(cell, Objects.requireNonNull(columns.get(cell.kind()))) : cell).toList());
+                .map(cell -> canChange(cell, facts) ? apply(cell, Objects.requireNonNull(columns.get(cell.kind()))) : cell)
+                .map(this::withCause).toList());
+    }
+
+    private GoalCell withCause(GoalCell cell) {
+        boolean isBroken = cell.is(GoalVerdict.NOT_MET)
+                && cell.worst().filter(trial -> trial.effect().state() == ServiceEffect.State.BROKEN).isPresent();
+        return faults.stream().filter(fault -> isBroken && fault.scope().concerns(cell.service().resource())).findFirst()
+                .map(fault -> cell.causedBy(fault.finding())).orElse(cell);
     }
 
     /// Corrects the verdict for one simulated failure in the same way.

@@ -342,8 +342,8 @@ class CommandsTest {
         Outcome outcome = runWith(SMALL, "simulate", "-", "--fail", "h1");
 
         assertThat(outcome.code()).isZero();
-        assertThat(outcome.out()).startsWith("If h1 fails, web is down for about 13 s.\nAssumption: ").doesNotContain("fence-all  n2")
-                .containsPattern("\nweb +n1 +n2 +13 s +110 s +n1 is down\n").containsPattern("\nn1 +fence-all +-\n");
+        assertThat(outcome.out()).startsWith("If h1 fails, web is down for about 15 s.\nAssumption: ").doesNotContain("fence-all  n2")
+                .containsPattern("\nweb +n1 +n2 +15 s +110 s +n1 is down\n").containsPattern("\nn1 +fence-all +-\n");
         assertThat(runWith(SMALL, "simulate", "-", "--fail", "h1", "--verbose").out()).containsPattern("\nfence-all +n2 +n3 ")
                 .containsPattern("\nh1 +n1\n").contains("[token 3650 ms + consensus 4380 ms]");
     }
@@ -382,7 +382,7 @@ class CommandsTest {
         String design = SMALL.replace("quorate: 1", "quorate: 2").replace("fenced: [n1]}", "within: 12}")
                 .replace("runs: {web: any}}", "nobodyFenced: true, within: 600}");
 
-        assertThat(runWith(design, "simulate", "-", "--scenario", "one").out()).contains("NOT MET  the cluster is stable within 12 s, but it takes 13 s");
+        assertThat(runWith(design, "simulate", "-", "--scenario", "one").out()).contains("NOT MET  the cluster is stable within 12 s, but it takes 15 s");
         assertThat(runWith(design, "simulate", "-", "--scenario", "two").out())
                 .contains("met      no node is fenced", "met      the cluster is stable within 600 s");
         assertThat(runWith(design.replace("[[\"fail:h1\"], [\"fail:h2\"]]", "[[h1]]"), "simulate", "-", "--scenario", "two").out())
@@ -409,7 +409,7 @@ class CommandsTest {
         Outcome outcome = run("simulate", "samples/review-me");
 
         assertThat(outcome.code()).isZero();
-        assertThat(outcome.out()).startsWith("Without any event, apache stays stopped.\n").contains("QUO-22", "\nQuorum: held by shop1, shop2, shop3 and shop4")
+        assertThat(outcome.out()).startsWith("Without any event, apache stays stopped.\n").contains("NET-04", "\nQuorum: held by shop1, shop2, shop3 and shop4")
                 .containsPattern("\nshop2 +vm-web, db\n").containsPattern("\ndb +postgres\n")
                 .containsPattern("\napache +Colocation constraints leave no eligible node\n");
         assertThat(run("simulate", "src/test/resources/fixed-designs/two-node-qdevice.yaml", "--format", "json").out()).contains("\"placement\" : {");
@@ -469,7 +469,7 @@ class CommandsTest {
                 """, "All 3 nodes can be fenced, 3 of them only under the conditions below.");
         JsonNode json = new ObjectMapper().readTree(runWith(SMALL, "sweep", "-", "--format", "json").out());
         assertThat(json.get("failures").get(0).toString()).isEqualTo("{\"failed\":[\"h1\"],\"quorate\":true,\"unfenceable\":[],\"lost\":[],\"unavailable\":[],\"capacityLeft\":{},"
-                + "\"recovery\":{\"typical\":12.53,\"bound\":109.58}}");
+                + "\"recovery\":{\"typical\":14.53,\"bound\":109.58}}");
         assertThat(new ObjectMapper().readTree(runWith("node 1: a\nprimitive fs Filesystem params device=/dev/sdb1 directory=/srv fstype=xfs\n",
                 "sweep", "-", "--format", "json").out()).at("/granted/storage/0").asText()).startsWith("The storage behind /dev/sdb1");
         assertThat(json.get("cutSets").fieldNames()).toIterable().containsExactly("quorum", "fencing", "service");

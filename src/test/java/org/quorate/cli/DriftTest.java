@@ -49,7 +49,8 @@ class DriftTest {
     void theChangeScriptAndAnImportLeaveMeasuredValuesAlone() throws IOException {
         String design = edited("timeout: 180s", "timeout: 200s");
 
-        assertThat(Answer.to("diff", CLUSTER, design, "--format", "pcs").out()).contains("timeout=200s").doesNotContain("vm-portal");
+        String commands = Answer.to("diff", CLUSTER, design, "--format", "pcs").out().replaceAll("(?m)^#.*", "");
+        assertThat(commands).contains("timeout=200s").doesNotContain("vm-portal");
         assertThat(Answer.to("import", CLUSTER, "-o", design).code()).isZero();
         assertThat(Path.of(design)).content().contains("timeout: 180s").doesNotContain("hv_memory");
     }

@@ -153,7 +153,7 @@ class DesignTextTest {
         String how = page.substring(page.indexOf("## Examples"), page.indexOf("## Names and ids"));
         return Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL).matcher(how).results().map(block -> block.group(1)).map(text -> {
             boolean isWhole = text.startsWith("quorate") || text.startsWith("scenarios") || text.startsWith("topology");
-            String whole = text.startsWith("quorate") ? text : "quorate: 2\n" + (isWhole ? text : "cluster:\n" + text.indent(2));
+            String whole = text.startsWith("quorate") ? text : "quorate: 6\n" + (isWhole ? text : "cluster:\n" + text.indent(2));
             return DynamicTest.dynamicTest(text.lines().findFirst().orElseThrow() + text.hashCode(), () -> DesignText.parsePart("docs", whole));
         });
     }

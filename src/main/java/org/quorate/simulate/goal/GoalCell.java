@@ -19,7 +19,7 @@ import org.quorate.simulate.whatif.timeline.Downtime;
 /// @param trials      the worst trial of each failure that affects the service, the worst first
 /// @param gap         the data that is missing for a certain result, also in a plain cell
 /// @param conditions  the open and the accepted assumptions without which the requirement may be missed
-/// @param finding     the open finding that makes the verdict unknown, or the accepted one that keeps it from being met
+/// @param finding     the open finding that makes the verdict unknown or the service fail, or the accepted one that keeps it from being met
 public record GoalCell(GoalService service, FailureKind kind, Optional<Requirement> requirement, Optional<GoalVerdict> verdict,
         Optional<GoalTrial> worst, List<GoalMiss> misses, List<GoalTrial> trials, Optional<GoalGap> gap, List<Assumption> conditions,
         Optional<GoalFinding> finding) {
@@ -51,6 +51,11 @@ public record GoalCell(GoalService service, FailureKind kind, Optional<Requireme
                     Optional.of(new GoalGap(doubt.label(), doubt.text())), List.of(), Optional.of(doubt));
         }
         return new GoalCell(service, kind, requirement, atBestAccepted(), worst, misses, trials, gap, conditions, Optional.of(doubt));
+    }
+
+    /// Names the finding that reports why the goal is missed.
+    public GoalCell causedBy(GoalFinding cause) {
+        return new GoalCell(service, kind, requirement, verdict, worst, misses, trials, gap, conditions, Optional.of(cause));
     }
 
     /// Returns the verdict of another cell with the trials of this one.

@@ -51,8 +51,8 @@ record CellFocus(GoalMatrix matrix, GoalRow row, GoalCell cell, Optional<GoalTri
 
     /// The conditions and findings of a cell apply to each of its failures. An accepted fault causes outages that are no misses.
     private GoalVerdict atBest(GoalVerdict simulated) {
-        boolean isQualified =
-                cell.isConditional() || cell.finding().isPresent() || (cell.is(GoalVerdict.ACCEPTED) && cell.misses().isEmpty());
+        boolean isQualified = cell.isConditional() || (cell.finding().isPresent() && !cell.is(GoalVerdict.NOT_MET))
+                || (cell.is(GoalVerdict.ACCEPTED) && cell.misses().isEmpty());
         return simulated != GoalVerdict.UNKNOWN && isQualified ? cell.verdict().orElseThrow() : simulated;
     }
 
