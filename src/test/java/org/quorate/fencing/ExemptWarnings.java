@@ -44,6 +44,8 @@ final class ExemptWarnings {
         // Until then, the new node has only the design's device that reports success, or only its watchdog.
         exempt("FEN-53", "only-device", CLUSTER_NODE, REMOTE_NODE, VM);
         exempt("FEN-66", "no-device", REMOTE_NODE, VM, COPY);
+        // The user must still connect a new node to the network of a floating IP address.
+        exempt("NET-16", "floating", CLUSTER_NODE, REMOTE_NODE);
         // The user must still enter the targets of a new fence device, and the address of a new or copied one.
         exempt("FEN-13", NO_CASE, "FENCE_DEVICE");
         exempt("FEN-15", NO_CASE, "FENCE_DEVICE", COPY);

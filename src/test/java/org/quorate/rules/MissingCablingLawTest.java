@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -15,7 +16,7 @@ import org.quorate.designfile.DesignText;
 import org.quorate.finding.Severity;
 import org.quorate.finding.UnusableFileException;
 
-/// Removing cabling from a sound design causes no warning.
+/// Removing cabling from a sound design causes no warning, except that a node lacks the port that its peers have for a floating address.
 class MissingCablingLawTest {
 
     private static final int DESIGNS = 12;
@@ -55,6 +56,7 @@ class MissingCablingLawTest {
 
     private List<String> warnings(String text) throws UnusableFileException {
         return checker.check(DesignText.parse("design", text).design()).findings().stream().filter(each -> each.severity() != Severity.INFO)
+                .filter(each -> !(each.rule().equals("NET-16") && each.caseId().equals(Optional.of("floating"))))
                 .map(each -> each.rule() + " " + each.message()).toList();
     }
 }

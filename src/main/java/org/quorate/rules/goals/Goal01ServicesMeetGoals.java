@@ -90,6 +90,7 @@ final class Goal01ServicesMeetGoals implements GoalRule {
             case DEPENDENCY -> facts.topology().all(SharedStorage.class).anyMatch(each -> root.names().contains(each.name()))
                     ? "storage" : "server";
             case PATH -> isPower ? "power" : "network";
+            case WITNESS -> "witness";
             case BAN -> "ban";
             case PORT -> "port";
             case INSTANCES -> "instances";

@@ -64,7 +64,7 @@ record ReportedCause(Facts facts, GoalCause cause) {
             case NODES, BAN, RESOURCE, INSTANCES ->
                     concernsService(finding) && (coverage == Coverage.PLACEMENT || (finding.has(Trait.NO_FAILOVER_NODE) && isDown));
             case FAULT -> GoalImpact.of(finding).decides() && concernsService(finding);
-            case TIME, DEPENDENCY, PATH, PORT, FAILBACK, RESTART, DATA_LOSS, WAIT_FOR_ALL, START_CIRCLE -> false;
+            case TIME, DEPENDENCY, WITNESS, PATH, PORT, FAILBACK, RESTART, DATA_LOSS, WAIT_FOR_ALL, START_CIRCLE -> false;
         };
     }
 

@@ -67,6 +67,7 @@ final class ManualChanges {
         String survives = "if " + trial.failure().phrase();
         return switch (root.kind()) {
             case DEPENDENCY, PATH -> "Duplicate %s, so that one remains %s.".formatted(names, survives);
+            case WITNESS -> "Move the witness of the mirror from %s to a third site.".formatted(names);
             case BAN -> "Allow the promotion on a node that remains %s.".formatted(survives);
             case PORT -> "Duplicate this port.";
             case QUORUM ->

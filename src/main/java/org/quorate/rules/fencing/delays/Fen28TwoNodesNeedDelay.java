@@ -48,7 +48,7 @@ final class Fen28TwoNodesNeedDelay implements Rule {
                 facts.fenceDelays().longest() == 0 ? "no fence device has a delay"
                         : "%s %s no delay".formatted(Names.listed(prompt, 3), Count.form(prompt.size(), "has", "have"))),
                 nodes.stream().map(Node::element).toList())
-                .because("After a split, both nodes can be powered off, which stops all resources.");
+                .because("After a split, both nodes can be fenced, which stops all resources.");
         return Stream.of(DelayRemedy.choice(facts, problem, nodes.getFirst(), nodes.getLast()));
     }
 }

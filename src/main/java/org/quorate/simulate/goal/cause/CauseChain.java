@@ -28,6 +28,8 @@ public record CauseChain(List<Link> links, Root root, String clause, String summ
     public enum Kind {
         /// the storage or server with these names is down
         DEPENDENCY,
+        /// the named site has a copy of a mirrored volume and its witness
+        WITNESS,
         /// every path uses the named parts
         PATH,
         /// a node has only one port on the named network

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.analysis.Endpoint;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Flow;
@@ -16,6 +17,7 @@ import org.quorate.analysis.Route;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.Network;
+import org.quorate.model.Site;
 import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.goal.cause.CauseChain.Kind;
 import org.quorate.simulate.goal.cause.CauseChain.Link;
@@ -61,10 +63,12 @@ final class ChainBuilder {
         Flow flow = route.flow();
         List<Part> cutBy = cuts.getFirst().state().cutBy();
         List<Part> ofDestinations = route.paths().stream().flatMap(path -> path.to().endpoint().needs().stream()).toList();
-        List<Part> parts = cutBy.stream().filter(part -> !ofDestinations.contains(part)).toList();
-        if (parts.isEmpty()) {
-            return endWithDestination(flow, cutBy);
+        if (ofDestinations.containsAll(cutBy)) {
+            return endWithWitness(flow).orElseGet(() -> endWithDestination(flow, cutBy));
         }
+        Stream<Part> onAllLinks = flow.purpose() != Flow.Purpose.MEMBERSHIP ? cutBy.stream()
+                : cuts.stream().filter(cut -> hasSameEnds(cut.route().flow(), flow)).flatMap(cut -> cut.state().cutBy().stream());
+        List<Part> parts = onAllLinks.filter(part -> !ofDestinations.contains(part)).distinct().toList();
         List<String> names = parts.stream().map(words::of).sorted().toList();
         Optional<ElementId> element = parts.stream().map(Part::element).findFirst();
         List<Flow> alike = cuts.stream().filter(cut -> cut.state().cutBy().equals(cutBy)).map(cut -> cut.route().flow()).toList();
@@ -79,6 +83,26 @@ final class ChainBuilder {
             return end(Kind.PORT, network.map(Network::name).stream().toList(), cause);
         }
         return end(Kind.PATH, names, cause, parts);
+    }
+
+    /// Each Corosync link has its own flow.
+    private static boolean hasSameEnds(Flow one, Flow other) {
+        return one.source().name().equals(other.source().name()) && destinations(one).equals(destinations(other));
+    }
+
+    /// Ends the chain if a copy of a mirrored volume works, but has lost the site of its witness.
+    private Optional<CauseChain> endWithWitness(Flow flow) {
+        for (Endpoint copy : flow.destinations()) {
+            List<Part> down = copy.needs().stream().filter(part -> !outage.works(part)).toList();
+            Optional<Site> site = down.size() == 1 ? facts.topology().find(down.getFirst().element(), Site.class) : Optional.empty();
+            if (site.isPresent() && flow.destinations().size() > 1) {
+                String text = "has a copy of %s, but cannot take over without the witness in %s"
+                        .formatted(Conditions.volume(flow), site.get().name());
+                add(copy.name(), text, copy.needs().stream().map(Part::element).findFirst());
+                return Optional.of(end(Kind.WITNESS, List.of(site.get().name()), Phrase.of("%s %s", copy.name(), text)));
+            }
+        }
+        return Optional.empty();
     }
 
     private CauseChain endWithDestination(Flow flow, List<Part> down) {

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -127,7 +128,7 @@ final class WorstCases {
 
     /// @param isAccepted whether the risk of a failure is accepted for the service
     Result of(String service, Requirement requirement, Predicate<GoalFailure> isAccepted, SearchLimits limits) {
-        Map<GoalFailure, GoalTrial> misses = new LinkedHashMap<>();
+        List<GoalTrial> misses = new ArrayList<>();
         SearchExtent extent = SearchExtent.COMPLETE;
         Predicate<GoalFailure> isIgnored = failure -> !origins.containsKey(failure) || isAccepted.test(origins.get(failure).failure());
         for (boolean duringMaintenance : requirement.duringMaintenance() ? List.of(false, true) : List.of(false)) {
@@ -135,13 +136,16 @@ final class WorstCases {
                 KindSearch search = search(new Variant(duringMaintenance, limits));
                 KindSearch.Evidence evidence = search.evidence(service, requirement, isIgnored, search.newRepeats());
                 evidence.trials().stream().filter(trial -> requirement.verdict(trial.effect()) == GoalVerdict.NOT_MET)
-                        .filter(trial -> !isIgnored.test(trial.failure())).forEach(trial -> misses.putIfAbsent(trial.failure(), trial));
+                        .filter(trial -> !isIgnored.test(trial.failure())).forEach(misses::add);
                 extent = extent.min(evidence.extent());
             }
         }
         List<Threat> threats = new ArrayList<>();
         int explained = 0;
-        for (GoalTrial miss : misses.values()) {
+        // After a move, other facts can decide the same failure.
+        Set<GoalTrial> ordered = new LinkedHashSet<>(Shortcuts.firstOfEach(misses, GoalTrial::failure));
+        ordered.addAll(misses);
+        for (GoalTrial miss : ordered) {
             Origin origin = Objects.requireNonNull(origins.get(miss.failure()));
             threats.addAll(explained++ < MOST_EXPLAINED ? explain(miss, origin, requirement) : asBefore(origin, threats));
         }
