@@ -87,7 +87,8 @@ class ReportTextTest {
         assertThat(text(report(template("three-node-remotes-guests"))))
                 .contains("Required decisions", "the cluster has no quorum", "Tolerated failures", "Acceptance tests",
                         "virsh destroy guest1", "node1 is fenced by node2 with fence-node1",
-                        "must resolve node1 (10.0.0.11)", "All nodes can be fenced throughout", "backup-1, backup-2, db-3 and 7 more would run")
+                        "must resolve node1 (10.0.0.11)", "All nodes can be fenced throughout",
+                        "backup-1, backup-2, db-3 and 7 more would run")
                 .doesNotContain("Required fixes, in order", "Impact of unfixed errors");
     }
 

@@ -8,11 +8,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
 import org.quorate.analysis.LongWork;
 import org.quorate.analysis.Node;
+import org.quorate.analysis.faults.KnownFaults;
 import org.quorate.simulate.sweep.SweepResult.Failure;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.Predictions;
@@ -23,6 +26,8 @@ import org.quorate.simulate.whatif.impact.ActiveMembers;
 import org.quorate.simulate.whatif.impact.ServiceImpact;
 import org.quorate.simulate.whatif.impact.ServiceResult;
 import org.quorate.simulate.whatif.impact.Services;
+import org.quorate.simulate.whatif.reach.Availability;
+import org.quorate.simulate.whatif.reach.Unavailable;
 
 /// Keeps the result of each failure in one start state. [Equivalent failures][EquivalentFailures] share a simulation. Safe for
 /// several threads.
@@ -42,6 +47,8 @@ public final class SingleFailures {
     private final Representatives representatives;
     private final List<Services.Unit> units;
     private final Map<String, Integer> positions = new LinkedHashMap<>();
+    /// A failure does not count as the cause of these.
+    private final Set<Unavailable> brokenAtStart;
     private final EffectReader reader;
     private final SpareCapacity capacity;
     private final EquivalentFailures equivalents;
@@ -55,6 +62,8 @@ public final class SingleFailures {
         units = Services.of(whatIf.facts()).units().stream().filter(unit -> unit.members().stream().anyMatch(running::runs)).toList();
         units.forEach(unit -> positions.putIfAbsent(unit.name(), positions.size()));
         representatives = Predictions.of(whatIf).keep(Representatives.class, () -> new Representatives(new ConcurrentHashMap<>()));
+        brokenAtStart = KnownFaults.of(whatIf.facts()).isEmpty() ? Set.of() : Availability.after(whatIf.facts(), whatIf.running()).stream()
+                .filter(each -> each.kind() == Unavailable.Kind.FAULT).collect(Collectors.toSet());
         reader = new EffectReader(whatIf);
         capacity = new SpareCapacity(whatIf.facts(), units.stream().map(Services.Unit::resource).toList());
         equivalents = new EquivalentFailures(whatIf);
@@ -135,7 +144,8 @@ public final class SingleFailures {
         List<String> lost = new ArrayList<>();
         Map<String, String> unavailable = new LinkedHashMap<>();
         for (ServiceResult result : impact.results()) {
-            result.cause().ifPresent(cause -> unavailable.put(result.name(), cause.reason()));
+            result.cause().filter(cause -> !brokenAtStart.contains(cause))
+                    .ifPresent(cause -> unavailable.put(result.name(), cause.reason()));
             if (result.isDown() && result.cause().isEmpty() && positions.containsKey(result.name())) {
                 lost.add(result.name());
             }
