@@ -42,7 +42,8 @@ import org.quorate.simulate.goal.Assumption;
 import org.quorate.text.Ranges;
 import org.quorate.text.Sentence;
 
-/// Asks for one fact of all alike objects at once, with a row for each of a few. Apply, Enter or leaving applies all cards, as one undo step.
+/// Asks for one fact of all alike objects at once, with a row for each of a few. Apply, Enter or leaving applies all cards, as one
+/// undo step.
 final class AnswerCard extends VBox {
 
     private static final PseudoClass REFUSED = PseudoClass.getPseudoClass("refused");
