@@ -91,7 +91,7 @@ class WhatIfModeTest {
     void errorsThatPutItInDoubtStandAboveTheConsequences(TestWindow window) throws Exception {
         window.open(Path.of("src/main/resources/lessons/13-review-a-cluster/start.yaml"));
         window.run(Command.WHAT_IF_MODE);
-        Frames.until(() -> window.labels(".doubts .label").stream().anyMatch(text -> text.contains("no-quorum-policy")));
+        Frames.until(() -> window.labels(".doubts .label").stream().anyMatch(text -> text.contains("Corosync address")));
         window.open(TestWindow.threeNodes());
         window.run(Command.WHAT_IF_MODE);
         Frames.until(() -> window.lookup(".doubts").queryAll().stream().noneMatch(Node::isVisible));
