@@ -125,6 +125,11 @@ final class Res22RunsNowhere implements Rule {
         if (idle.obstacle().needed().isPresent()) {
             return Optional.of(waiting(facts, resource, idle, idle.obstacle().needed().get(), constraints));
         }
+        List<Node> eligible = facts.locations().allowed(resource);
+        Placement placement = Placement.estimate(facts);
+        if (!eligible.isEmpty() && eligible.stream().allMatch(node -> hasUnmanagedProvider(facts, placement, node))) {
+            return Optional.empty();
+        }
         return switch (idle.reason()) {
             case BANNED -> constraints.isEmpty() ? avoided(facts, resource) : Optional.of(banned(facts, resource, constraints));
             case NO_NODE ->
@@ -134,6 +139,12 @@ final class Res22RunsNowhere implements Rule {
             default -> Optional.of(about("%s cannot start: %s.".formatted(name, idle.reason().text()), resource, constraints)
                     .withCase(caseOf(idle.reason())));
         };
+    }
+
+    /// No configuration says whether such a remote or guest node is online. OPS-01 reports its resource.
+    private static boolean hasUnmanagedProvider(Facts facts, Placement placement, Node node) {
+        return facts.topology().find(node.element(), Primitive.class).map(Primitive::name).filter(placement.unmanaged()::contains)
+                .isPresent();
     }
 
     /// A finite negative score also prevents a start. RES-06 reports this in an opt-in cluster.

@@ -102,8 +102,13 @@ final class Res42StaysWhenNodesReturn implements Rule {
         int least = allowed.stream().mapToInt(node -> score(facts, resource, node)).min().orElseThrow();
         int drawn = score(facts, resource, home) - least;
         int held = Stickiness.of(facts, resource);
-        return drawn <= held ? Optional.empty() : Optional.of(new Return(resource, home, drawn, held,
+        return drawn <= held || !isCreated(facts, home) ? Optional.empty() : Optional.of(new Return(resource, home, drawn, held,
                 parts.stream().allMatch(each -> Stickiness.written(facts, each).isEmpty())));
+    }
+
+    /// Pacemaker creates no remote node from a connection in a group or clone. REM-07 reports that.
+    private static boolean isCreated(Facts facts, Node node) {
+        return node.kind() != Node.Kind.REMOTE || facts.resources().parent(node.name()).isEmpty();
     }
 
     /// What has to run with a resource takes it off a node on which it may not run itself.

@@ -101,6 +101,13 @@ class Res22RunsNowhereTest {
                 <expression id="e" attribute="#is_dc" operation="eq" value="false"/></rule></rsc_location>""")).findsNothing();
     }
 
+    @Test
+    void aRemoteNodeWithAnUnmanagedConnectionMayBeOnline() {
+        Designs designs = Designs.cluster().hosts(2).remote("r1").fenceEach().resource("app").confine("app", "r1");
+
+        RuleVerdict.of(rule, designs.meta("r1", "is-managed", "false")).findsNothing();
+    }
+
     private static Design imported(String resources, String constraints) throws UnusableFileException {
         return Importer.read(List.of(new NamedText("cib.xml", """
                 <cib><configuration><crm_config/><nodes><node id="1" uname="node1"/><node id="2" uname="node2"/></nodes>

@@ -54,6 +54,13 @@ class Res42StaysWhenNodesReturnTest {
     }
 
     @Test
+    void aConnectionInAGroupIsNoNodeToFailBackTo() {
+        Designs designs = Designs.cluster().nodes(2).remote("r1").resource("ip").resource("app").location("app", "r1", "100");
+
+        RuleVerdict.of(rule, designs.group("g", "ip", "r1")).findsNothing();
+    }
+
+    @Test
     void nowhereElseToGoOrNoPreference() {
         RuleVerdict.of(rule, preferring("100").location("ip", "node2", "-INFINITY")).findsNothing();
         RuleVerdict.of(rule, Designs.cluster().nodes(2).resource("ip")).findsNothing();
