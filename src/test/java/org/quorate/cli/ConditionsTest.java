@@ -50,6 +50,15 @@ class ConditionsTest {
     }
 
     @Test
+    void aBondMayEndAtOneSwitchWhileCorosyncKeepsWorking() throws IOException {
+        String design =
+                text("complete").replaceAll("(- \\{network: \\w+), through: \"sw-[ab]\\{n}\"", "$1") + "goals: [{survive: [network]}]\n";
+
+        assertThat(goal(CheckAnswer.typing(design), "network").path("conditions").valueStream().map(each -> each.path("fact").asText()))
+                .contains("switch");
+    }
+
+    @Test
     void onlyTheKindThatTheFactCanChangeIsConditional() {
         CheckAnswer answer = CheckAnswer.to(file(QNETD));
 

@@ -14,9 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.analysis.Endpoint;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
+import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Part;
 import org.quorate.model.ElementId;
@@ -67,6 +70,7 @@ final class WorstCases {
     private final SearchContext context;
     private final FailureKind kind;
     private final Map<GoalFailure, Origin> origins = new LinkedHashMap<>();
+    private final Lazy<Set<Part>> membershipPorts = new Lazy<>(this::findMembershipPorts);
     private final Map<Variant, Lazy<KindSearch>> searches = new ConcurrentHashMap<>();
     private final Map<List<String>, Lazy<ClusterCondition>> states = new ConcurrentHashMap<>();
     private final Map<Simulation, Lazy<Map<String, ServiceEffect>>> effects = new ConcurrentHashMap<>();
@@ -82,13 +86,37 @@ final class WorstCases {
             BitSet concerned = new BitSet();
             outage.dead().stream().filter(byCandidate::containsKey).forEach(element -> concerned.or(byCandidate.get(element)));
             List<PossibleDependency> following = concerned.stream().mapToObj(possible::get).filter(each -> each.mayFollow(outage)).toList();
+            // A node that drops out of the cluster is fenced, and its services recover. Losing only its other ports can be worse.
+            List<PossibleDependency> asMembers =
+                    following.stream().filter(each -> each.losses().stream().noneMatch(this::isMembershipPort)).toList();
             for (List<PossibleDependency> answer : gateways.after(outage)) {
-                List<PossibleDependency> all = Stream.concat(following.stream(), answer.stream()).toList();
-                if (!all.isEmpty()) {
-                    origins.put(context.failures().failure(kind, events(failure, all)), new Origin(failure, outage, all));
-                }
+                add(failure, outage, Stream.concat(following.stream(), answer.stream()).toList());
+                add(failure, outage, Stream.concat(asMembers.stream(), answer.stream()).toList());
             }
         }
+    }
+
+    private void add(GoalFailure failure, Outage outage, List<PossibleDependency> dependencies) {
+        if (!dependencies.isEmpty()) {
+            origins.put(context.failures().failure(kind, events(failure, dependencies)), new Origin(failure, outage, dependencies));
+        }
+    }
+
+    private boolean isMembershipPort(Part part) {
+        return part.aspect() == Part.Aspect.PORT && membershipPorts.get().contains(part);
+    }
+
+    /// Returns the ports that carry Corosync or the connection to a remote node.
+    private Set<Part> findMembershipPorts() {
+        Facts facts = context.whatIf().facts();
+        List<Endpoint> ends = new ArrayList<>();
+        for (Node node : facts.nodes().clusterNodes()) {
+            facts.flows().membership(node, node).forEach(link -> ends.add(link.source()));
+        }
+        for (Node holder : facts.nodes().clusterNodes().stream().limit(1).toList()) {
+            facts.remotes().forEach(remote -> ends.addAll(facts.flows().remoteConnection(holder, remote).destinations()));
+        }
+        return ends.stream().flatMap(end -> end.attachments().stream()).flatMap(each -> each.ports().stream()).collect(Collectors.toSet());
     }
 
     private static Map<ElementId, BitSet> positionsByCandidate(List<PossibleDependency> possible) {

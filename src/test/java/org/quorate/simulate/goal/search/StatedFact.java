@@ -120,7 +120,7 @@ record StatedFact(String key, Element forgotten, List<Answer> answers) {
         private List<Answer> answers(Record record, Object value, Function<Object, Element> with) {
             return switch (value instanceof Optional<?> optional ? optional.orElseThrow() : value) {
                 case ElementId id -> topology.all(topology.find(id).orElseThrow().getClass())
-                        .filter(other -> other.id().equals(id) || isPossible(record, other))
+                        .filter(other -> (other.id().equals(id) && !(record instanceof Port)) || isPossible(record, other))
                         .map(other -> new Answer(Optional.of(other.id()), with.apply(Optional.of(other.id())))).toList();
                 case Integer number -> Stream.of(number, number / 8, number * 8)
                         .map(other -> new Answer(Optional.empty(), with.apply(Optional.of(other)))).toList();
