@@ -70,6 +70,7 @@ class ArchitectureTest {
             .layer("drawing").definedBy("org.quorate.drawing..")
             .layer("export").definedBy("org.quorate.export..")
             .layer("diff").definedBy("org.quorate.diff..")
+            .layer("advice").definedBy("org.quorate.advice..")
             .layer("report").definedBy("org.quorate.report..")
             .layer("lesson").definedBy("org.quorate.lesson..")
             .layer("lab").definedBy("org.quorate.lab..")
@@ -95,7 +96,9 @@ class ArchitectureTest {
             .whereLayer("export").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "formats", "analysis", "simulate", "layout", "drawing",
                     "spreadsheet")
             .whereLayer("diff").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "formats", "analysis", "simulate", "rules", "export")
-            .whereLayer("report").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "analysis", "simulate", "rules", "export", "diff")
+            .whereLayer("advice").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "analysis", "simulate", "compose", "rules", "diff")
+            .whereLayer("report").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "analysis", "simulate", "rules", "export", "diff",
+                    "advice")
             .whereLayer("lesson").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "formats", "analysis",
                     "simulate", "template", "rules", "profile")
             .whereLayer("lab").mayOnlyAccessLayers("text", "model", "fencing", "finding", "agents", "formats", "analysis", "simulate", "export")
@@ -283,7 +286,7 @@ class ArchitectureTest {
     @Test
     void editorsSpellNoFencingSetting() throws IOException {
         String setting = "\"(pcmk_host_(list|map)|pcmk_delay_(base|max)|stonith-watchdog-timeout|SBD_WATCHDOG_TIMEOUT|SBD_DELAY_START|stonith:\\w+)\"";
-        for (String editors : List.of("compose", "template", "blueprint", "designfile", "spreadsheet", "simulate/prevention", "rules")) {
+        for (String editors : List.of("compose", "template", "blueprint", "designfile", "spreadsheet", "advice", "rules")) {
             try (Stream<Path> files = Files.walk(Path.of("src/main/java/org/quorate", editors))) {
                 // An assumption describes the cluster as it is.
                 assertThat(files.filter(Files::isRegularFile).filter(file -> !file.endsWith("Assumption.java")))

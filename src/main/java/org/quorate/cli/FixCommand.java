@@ -5,6 +5,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +55,7 @@ final class FixCommand implements Callable<Integer> {
     @Option(names = "--dry-run", description = "Print the fixes without writing a file.")
     private boolean dryRun;
 
-    @Option(names = "--ask", description = "For each finding and missed goal, ask which fix to apply or whether to accept it.")
+    @Option(names = "--ask", description = "For each missed goal and finding, ask which fix to apply or whether to accept it.")
     private boolean ask;
 
     @Option(names = "--accept", paramLabel = "REASON", description = "Accept the findings of the specified rules, so that they no longer fail a check.")
@@ -99,14 +100,19 @@ final class FixCommand implements Callable<Integer> {
         Fixer fixer = new Fixer(checker);
         AskingDecision asking = new AskingDecision(streams);
         Facts present = design.factsWithStatus(assumed);
-        DesignCheck start = DesignCheck.of(checker, assumed, present);
+        AdviceQuestions advice = new AdviceQuestions(streams, asking, checker);
+        Predicate<String> isWanted = rule -> only.isEmpty() || only.stream().anyMatch(rule::equalsIgnoreCase);
+        boolean asksForGoals = ask && isWanted.test(GoalMiss.RULE);
+        Design advised = asksForGoals ? advice.askAboutGoals(assumed) : assumed;
+        DesignCheck start = DesignCheck.of(checker, advised, advised.equals(assumed) ? present : design.factsWithStatus(advised));
         Fixer.Fixed fixed = ask ? fixer.fix(start, only, asking) : fixer.fix(start, only);
         fixed.applied().forEach(this::tell);
-        boolean asksForGoals = ask && (only.isEmpty() || only.stream().anyMatch(GoalMiss.RULE::equalsIgnoreCase));
-        Design result = asksForGoals ? new GoalQuestions(streams, asking, checker).ask(fixed.design()) : fixed.design();
+        // A fix can reveal a missed goal.
+        Design settled = asksForGoals && !fixed.applied().isEmpty() ? advice.askAboutGoals(fixed.design()) : fixed.design();
+        Design result = ask || !only.isEmpty() ? advice.adviseOnFindings(settled, isWanted, ask) : settled;
         Facts facts = result.equals(fixed.design()) ? fixed.checked().facts() : Facts.of(result.topology());
         CheckResult left = checkWithGoals(checker, result, facts);
-        if (fixed.applied().isEmpty() && result.equals(fixed.design())) {
+        if (fixed.applied().isEmpty() && result.equals(assumed)) {
             streams.notes().println(fixed.open().isEmpty() && !ask && (!only.isEmpty() || left.findings().stream()
                     .allMatch(finding -> finding.fixes().isEmpty())) ? "Nothing to fix: no finding has an automatic fix." : "Nothing was fixed.");
             explainSkippedRules(assumed);

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import org.quorate.advice.Advisor;
 import org.quorate.analysis.Facts;
 import org.quorate.cli.output.Caveats;
 import org.quorate.cli.output.ProgressLine;
@@ -104,7 +105,8 @@ final class SweepCommand implements Callable<Integer> {
                     streams.out());
         } else {
             List<FailureKind> kinds = restarts ? FailureKind.OF_GOALS : FailureKind.SINGLE;
-            report.text(result, starts ? checker.goalsIncluding(design, facts, kinds) : GoalMatrix.EMPTY, streams.text());
+            report.text(result, starts ? checker.goalsIncluding(design, facts, kinds) : GoalMatrix.EMPTY, new Advisor(checker, design, facts),
+                    streams.text());
         }
         return ExitCode.FINE;
     }

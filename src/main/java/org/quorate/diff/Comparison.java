@@ -30,6 +30,7 @@ import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.Status;
+import org.quorate.simulate.comparison.FailureHarms;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.text.Count;
 import org.quorate.text.Names;
@@ -69,7 +70,7 @@ public final class Comparison {
     }
 
     /// @param pairs that do something else together than before
-    private record Impact(List<Failures.Pair> pairs, WorseResults results, List<Consequence> consequences) {
+    private record Impact(List<FailureHarms.Pair> pairs, WorseResults results, List<Consequence> consequences) {
     }
 
     private Comparison(Design before, Design after, Optional<Observed> status, Checker checker, List<OperatorSetting> kept) {
@@ -145,10 +146,10 @@ public final class Comparison {
 
     private Impact simulate() {
         Judged sides = examined.orElseThrow();
-        List<Failures.Pair> pairs = List.of();
+        List<FailureHarms.Pair> pairs = List.of();
         List<Consequence> all = new ArrayList<>();
         if (!changes.isEmpty()) {
-            pairs = Outcomes.of(sides.old().failures(), sides.now().failures())
+            pairs = Outcomes.of(sides.old(), sides.now())
                     .telling(changes.stream().flatMap(change -> change.element().stream()).collect(Collectors.toSet()));
             all.addAll(Verdicts.between(sides.old(), sides.now(), Scope.everything(pairs)));
         }
@@ -250,7 +251,7 @@ public final class Comparison {
 
     /// Every single failure, tried on both.
     public List<Survival> survival() {
-        return judged.map(both -> Survival.of(Outcomes.of(both.old().failures(), both.now().failures()), consequences()))
+        return judged.map(both -> Survival.of(Outcomes.of(both.old(), both.now()), consequences()))
                 .orElse(List.of());
     }
 

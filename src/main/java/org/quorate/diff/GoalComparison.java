@@ -9,6 +9,7 @@ import org.quorate.model.Design;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.Checker;
 import org.quorate.rules.GoalSummary;
+import org.quorate.simulate.comparison.ResultComparison;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.quorum.VoteRules;
@@ -19,6 +20,8 @@ final class GoalComparison {
 
     private final Checker checker;
     private final Alignment designs;
+    private final Facts earlier;
+    private final ResultComparison results;
     private final Lazy<GoalMatrix> before;
     private final Lazy<GoalMatrix> after;
     private final Lazy<GoalMatrix> earlierResults;
@@ -29,6 +32,8 @@ final class GoalComparison {
     GoalComparison(Checker checker, Alignment designs, Verdicts old, Verdicts now) {
         this.checker = checker;
         this.designs = designs;
+        earlier = old.facts();
+        results = new ResultComparison(earlier, now.facts());
         before = new Lazy<>(() -> checker.goals(designs.before(), old.facts(), old.checked()));
         after = new Lazy<>(() -> checker.allGoals(designs.after(), now.facts(), now.checked()));
         earlierResults = new Lazy<>(() -> checker.results(designs.before(), old.facts(),
@@ -56,23 +61,24 @@ final class GoalComparison {
     }
 
     List<Consequence> verdicts() {
-        return hasVerdicts() ? changesTo(after.get()) : List.of();
+        return hasVerdicts() ? changesTo(results, after.get()) : List.of();
     }
 
     /// The same for a design that lacks some of the changes.
     List<Consequence> verdicts(Design design, Facts facts) {
-        return changesTo(checker.goals(design, facts));
+        return changesTo(new ResultComparison(earlier, facts), checker.goals(design, facts));
     }
 
-    private List<Consequence> changesTo(GoalMatrix later) {
-        return new GoalChanges(before.get(), later, (rule, usual) -> checker.effectiveSeverity(rule, usual, designs.after().settings()))
+    private List<Consequence> changesTo(ResultComparison compared, GoalMatrix later) {
+        return new GoalChanges(compared, before.get(), later,
+                (rule, usual) -> checker.effectiveSeverity(rule, usual, designs.after().settings()))
                 .consequences();
     }
 
     /// @param reported the consequences that are not repeated
     WorseResults results(List<Consequence> reported) {
-        return comparesResults ? new WorseResults(earlierResults.get(), after.get(), reported)
-                : new WorseResults(GoalMatrix.EMPTY, GoalMatrix.EMPTY, reported);
+        return comparesResults ? new WorseResults(results, earlierResults.get(), after.get(), reported)
+                : new WorseResults(results, GoalMatrix.EMPTY, GoalMatrix.EMPTY, reported);
     }
 
     /// Returns the services for which a search ended early, so that a worse result can be missing.

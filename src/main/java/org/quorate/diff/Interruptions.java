@@ -6,8 +6,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Observed;
+import org.quorate.export.change.Differences;
 import org.quorate.export.change.ObjectChange;
 import org.quorate.model.Design;
 import org.quorate.model.Element;
@@ -19,8 +21,26 @@ import org.quorate.text.Names;
 public final class Interruptions {
 
     private static final int NAMED = 6;
+    /// Limits the objects of a design, so that fixes and advice for a large one stay quick.
+    private static final int MOST_OBJECTS = 500;
 
     private Interruptions() {
+    }
+
+    /// Returns the interruptions and the risks of a proposed change; empty if it has none.
+    ///
+    /// @param explainsStops whether it also gives each reason for a stop of the whole cluster
+    public static List<String> ofProposal(Design before, Design after, Optional<Observed> status, boolean explainsStops) {
+        List<ObjectChange> changes = Differences.between(before, after);
+        if (changes.isEmpty()) {
+            return List.of();
+        }
+        if (after.topology().elements().size() > MOST_OBJECTS) {
+            return List.of("Interruptions were not simulated for this large design. Run 'quorate diff' before you change the cluster.");
+        }
+        List<Hazard> hazards = Hazards.of(before, after, changes);
+        return Stream.concat(of(before, after, changes, hazards, status).stream(),
+                hazards.stream().filter(each -> explainsStops || !each.isStop()).map(Hazard::what)).toList();
     }
 
     /// Returns the sentences for two designs without a cluster status; empty if the script interrupts nothing.

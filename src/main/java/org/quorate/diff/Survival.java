@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.quorate.simulate.comparison.Harm;
 import org.quorate.text.Names;
 
 /// Which single failures do one kind of harm, in each of two designs.
@@ -57,8 +58,8 @@ public record Survival(String what, String before, String now, int trend) {
     static List<Survival> of(Outcomes outcomes, List<Consequence> consequences) {
         Set<String> regressions = consequences.stream().filter(each -> !each.isGain()).map(Consequence::key).collect(Collectors.toSet());
         List<Survival> rows = new ArrayList<>();
-        Map<String, Harm> before = outcomes.before().singles(_ -> true);
-        Map<String, Harm> now = outcomes.after().singles(_ -> true);
+        Map<String, Harm> before = outcomes.results().before().singles(_ -> true);
+        Map<String, Harm> now = outcomes.results().after().singles(_ -> true);
         Both quorum = Both.of(before, now, Harm::quorumLost);
         rows.add(quorum.survival("causes loss of quorum", 1, regressions));
         Both fencing = Both.of(before, now, harm -> !harm.unfenced().isEmpty());
@@ -66,7 +67,7 @@ public record Survival(String what, String before, String now, int trend) {
             rows.add(fencing.survival("leaves a node that cannot be fenced", 1, regressions));
         }
         Map<List<Integer>, Map<String, Both>> alike = new LinkedHashMap<>();
-        for (String service : outcomes.services()) {
+        for (String service : outcomes.results().services()) {
             Both stopped = Both.of(before, now, harm -> harm.lost().contains(service));
             if (!stopped.isNone()) {
                 alike.computeIfAbsent(List.of(stopped.before().size(), stopped.now().size(), stopped.trend(regressions)),

@@ -94,10 +94,6 @@ final class Verdicts {
         return facts;
     }
 
-    Failures failures() {
-        return facts.keep(Failures.class, () -> new Failures(facts));
-    }
-
     Optional<Finding> finding(Consequence consequence) {
         return Optional.ofNullable(findings.get(consequence.key()));
     }
@@ -133,7 +129,7 @@ final class Verdicts {
         // without fencing all seems to go on, at the risk of the data: that is not the better outcome
         boolean isFenced = after.facts.fencing().isEnabled();
         Stream<Consequence> failures = Stream.of(scope).filter(each -> bothStart && each.simulates())
-                .map(_ -> Outcomes.of(before.failures(), after.failures()))
+                .map(_ -> Outcomes.of(before, after))
                 .flatMap(outcomes -> Stream.concat(outcomes.singles(scope.singles()).stream(), outcomes.pairs(scope.pairs()).stream()))
                 .filter(outcome -> before.facts.fencing().isEnabled() == isFenced || outcome.isGain() == isFenced);
         return Stream.of(keys.stream().flatMap(key -> consequence(key, before, after).stream()), failures, loosened(before, after, true),

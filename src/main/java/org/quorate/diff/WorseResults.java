@@ -16,6 +16,8 @@ import org.quorate.finding.Severity;
 import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Resource;
+import org.quorate.simulate.comparison.CellChange;
+import org.quorate.simulate.comparison.ResultComparison;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalColumn;
 import org.quorate.simulate.goal.GoalMatrix;
@@ -92,14 +94,14 @@ final class WorseResults {
     private final Map<String, List<Change>> byKey = new LinkedHashMap<>();
 
     /// @param reported the other consequences, which are not repeated
-    WorseResults(GoalMatrix before, GoalMatrix after, List<Consequence> reported) {
+    WorseResults(ResultComparison results, GoalMatrix before, GoalMatrix after, List<Consequence> reported) {
         List<Consequence> worse = reported.stream().filter(each -> !each.isGain()).toList();
         Set<String> keys = worse.stream().map(Consequence::key).collect(Collectors.toSet());
         Set<ElementId> missing =
                 worse.stream().filter(Consequence::isOfGoals).flatMap(each -> each.subjects().stream()).collect(Collectors.toSet());
         Set<FailureKind> simulated =
                 before.columns().stream().filter(column -> !column.failures().isEmpty()).map(GoalColumn::kind).collect(Collectors.toSet());
-        for (GoalChanges.Change cells : GoalChanges.cells(before, after)) {
+        for (CellChange cells : results.cells(before, after)) {
             GoalCell now = cells.now();
             GoalCell old = cells.old().filter(cell -> cell.service().instances() > 0).orElse(null);
             if (old != null) {

@@ -20,7 +20,7 @@ import org.quorate.text.Ranges;
 /// @param findings at least one, in their original order
 public record SimilarFindings(List<Finding> findings) {
 
-    /// Fewer findings are short enough to list in full.
+    /// Fewer findings are short enough to list in full, unless they share one piece of advice.
     private static final int LEAST = 4;
 
     private record Fault(String rule, Severity severity, Optional<String> caseId, Optional<String> option, Optional<String> operation,
@@ -41,7 +41,8 @@ public record SimilarFindings(List<Finding> findings) {
         for (T item : items) {
             fault(finding.apply(item), elements).ifPresent(fault -> byFault.computeIfAbsent(fault, _ -> new ArrayList<>()).add(item));
         }
-        byFault.values().removeIf(same -> same.stream().map(finding).map(Finding::subjects).distinct().count() < LEAST);
+        byFault.values().removeIf(same -> same.stream().map(finding).map(Finding::subjects).distinct().count()
+                < (finding.apply(same.getFirst()).has(Trait.ADVISED) ? 2 : LEAST));
         Set<Fault> listed = new HashSet<>();
         List<List<T>> groups = new ArrayList<>();
         for (T item : items) {

@@ -39,6 +39,8 @@ public enum Trait {
     NO_GOAL,
     /// Resources do not fit on the nodes that remain after the first object fails.
     LACKS_CAPACITY,
+    /// Reports what the failure of the hardware among its subjects does. It has no fixes, because the advisor searches for its cure.
+    ADVISED,
     /// An earlier version of the design missed this goal, and the window is checking it again. No rule reports such a finding.
     PENDING
 }

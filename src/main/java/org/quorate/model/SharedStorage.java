@@ -69,6 +69,10 @@ public record SharedStorage(ElementId id, String name, Optional<ElementId> place
         return new SharedStorage(id, name, place, protocol, luns, newSupplies, ports);
     }
 
+    public SharedStorage withLuns(List<Lun> newLuns) {
+        return new SharedStorage(id, name, place, protocol, newLuns, supplies, ports);
+    }
+
     public SharedStorage withPorts(List<Port> newPorts) {
         return new SharedStorage(id, name, place, protocol, luns, supplies, newPorts);
     }

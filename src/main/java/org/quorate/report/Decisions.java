@@ -4,7 +4,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.quorate.model.FailureKind;
+import java.util.stream.Collectors;
+import org.quorate.advice.Advice;
 import org.quorate.simulate.goal.AlikeConditions;
 import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.GoalCell;
@@ -24,12 +25,17 @@ import org.quorate.text.Sentence;
 final class Decisions {
 
     private static final int MOST_ROWS = 20;
+    /// Limits objects times risks with advice, so that the report of a large design stays quick.
+    private static final int EFFORT = 200;
 
     private final Review review;
     private final FailureResults results;
     private final FailureWords words;
     private final Table table = new Table().column("Failure", 22).column("Impact", 57).column("Decision", 11).column("Owner", 10);
+    /// The outages that the goals of a design do not cover. They do not hold up the signature.
+    private final Table uncovered = new Table().column("Failure", 22).column("Impact", 78);
     private int count;
+    private int optional;
     private int advised;
 
     Decisions(Review review, FailureResults results, ExternalRisks external) {
@@ -42,7 +48,7 @@ final class Decisions {
         addUnknownGoals();
         if (!review.isRefused()) {
             words.folded(results.in(FailureResults.Category.UNDECIDED).stream().map(results::open).toList())
-                    .forEach(group -> add(Sign.ONLY, group, "No goal covers this failure."));
+                    .forEach(this::addUncovered);
         }
         external.all().forEach(risk -> add(Sign.ONLY, risk.what(), risk.stops() + ".", risk.advice().orElse("")));
     }
@@ -57,6 +63,13 @@ final class Decisions {
         return new FirstPage.Section("Required decisions", table, "decide", ((count == 0 ? "None." : more) + warnings).strip());
     }
 
+    Optional<FirstPage.Section> optionalSection() {
+        String more =
+                optional <= MOST_ROWS ? "" : " %d more not shown. Run quorate sweep to list all failures.".formatted(optional - MOST_ROWS);
+        return Optional.of(new FirstPage.Section("Outages that no goal covers", uncovered, "decide", "These need no decision." + more))
+                .filter(_ -> optional > 0);
+    }
+
     /// A failure with several causes is listed under the first one.
     private void addMissedGoals() {
         Set<GoalFailure.Key> listed = new HashSet<>();
@@ -65,7 +78,9 @@ final class Decisions {
             if (!group.isEmpty()) {
                 List<String> goals = results.misses(group.getFirst()).stream().filter(GoalMiss::isOpen)
                         .map(miss -> miss.requirement().text(miss.kind())).distinct().toList();
-                add(Sign.ERROR, group.stream().map(results::open).toList(), "Goal: %s.".formatted(Names.listed(goals, 2)));
+                List<FailureResult> open = group.stream().map(results::open).toList();
+                add(Sign.ERROR, words.named(open), words.wholeImpact(open),
+                        "Goal: %s. %s".formatted(Names.listed(goals, 2), cause.chain().summary()));
             }
         }
     }
@@ -102,15 +117,26 @@ final class Decisions {
         }
     }
 
-    private void add(Sign sign, List<FailureResult> group, String goal) {
-        Optional<GoalTrial> example = group.getFirst().trials().stream().findFirst().filter(_ -> count < MOST_ROWS);
-        // The trial alone does not tell whether the data, the failover or the failback misses the goal.
-        Optional<GoalMiss> ambiguous = results.misses(group.getFirst()).stream().filter(GoalMiss::isOpen)
-                .filter(miss -> example.filter(trial -> !trial.effect().isDown()).isPresent())
-                .filter(miss -> miss.kind() == FailureKind.RETURN || miss.requirement().isDataLost(miss.trial().effect())).findFirst();
-        Optional<String> advice = ambiguous.map(miss -> CauseChain.of(review.fresh(), miss).summary())
-                .or(() -> example.map(trial -> new RiskAdvice(review).of(trial, advised++)));
-        add(sign, words.named(group), words.wholeImpact(group), goal + advice.map(" "::concat).orElse(""));
+    /// Without goals, nothing says that an outage is acceptable, so each needs a decision.
+    private void addUncovered(List<FailureResult> group) {
+        String detail =
+                group.getFirst().trials().stream().findFirst().filter(_ -> count + optional < MOST_ROWS).map(this::explain).orElse("");
+        if (review.design().goals().isEmpty()) {
+            add(Sign.ONLY, words.named(group), words.wholeImpact(group), ("No goal covers this failure. " + detail).strip());
+        } else if (++optional <= MOST_ROWS) {
+            uncovered.row(List.of(Sign.WITHHELD.html(), words.named(group)), List.of(words.wholeImpact(group), Html.of("small", detail)));
+        }
+    }
+
+    /// Names the cause, and for the first outages also safe advice with its price.
+    private String explain(GoalTrial trial) {
+        String cause = CauseChain.of(review.fresh(), trial).summary();
+        if (!trial.effect().isDown() || trial.steps().size() != 1 || advised++ >= EFFORT / review.design().topology().elements().size()) {
+            return cause;
+        }
+        List<Advice> advice = review.advisor().forScenario(List.of(trial.failure().events())).advice();
+        return cause + advice.stream().limit(1).filter(each -> !each.isUnsafe()).flatMap(each -> each.lines().stream())
+                .map(line -> " " + line.text()).collect(Collectors.joining());
     }
 
     private void add(Sign sign, String failure, String impact, String detail) {

@@ -15,6 +15,7 @@ import org.quorate.analysis.Gap;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Verdict;
 import org.quorate.finding.Finding;
+import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
 import org.quorate.model.Host;
 import org.quorate.model.Primitive;
@@ -262,7 +263,9 @@ final class EvidenceSections {
                         Html.of("small", "Fix: " + Wording.remedy(alike.getFirst(), review.rules()) + " ",
                                 Html.of("span", rule).styled("rule")))));
         passwords().ifPresent(text -> lines.add(Html.of("li", text)));
-        return lines.isEmpty() ? List.of() : List.of(Html.of("h2", "Info findings"), Html.of("ul", lines));
+        boolean hasWarnings = review.notes().stream().anyMatch(finding -> finding.severity() == Severity.WARNING);
+        String heading = hasWarnings ? "Findings that do not hold up the signature" : "Info findings";
+        return lines.isEmpty() ? List.of() : List.of(Html.of("h2", heading), Html.of("ul", lines));
     }
 
     /// The import has replaced them by names; the cluster still has them.

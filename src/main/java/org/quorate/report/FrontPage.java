@@ -129,7 +129,7 @@ final class FrontPage {
     }
 
     private String openWarnings() {
-        List<Finding> warnings = warnings();
+        List<Finding> warnings = warnings().stream().filter(Review::needsCorrection).toList();
         return "%s (%s) %s resolved".formatted(Count.of(warnings.size(), "warning"),
                 Names.listed(warnings.stream().map(Finding::rule).distinct().toList(), MOST_RULES),
                 Count.form(warnings.size(), "is", "are"));
@@ -196,9 +196,9 @@ final class FrontPage {
         List<String> sentences = new ArrayList<>();
         long accepted = review.result().muted().stream().filter(muted -> muted.waiver().isPresent()).count();
         long silent = review.result().unjudged().stream().map(CheckResult.Unjudged::rule).distinct().count();
-        long notes = review.notes().size();
+        long notes = review.notes().stream().filter(finding -> finding.severity() == Severity.INFO).count();
         sentences.add((review.hasOpenGoals() ? "Apart from its goals, the design has " : "The design has ")
-                + (corrections.isEmpty() ? "no errors or warnings" : Count.of(warnings().size(), "warning"))
+                + (warnings().isEmpty() ? "no errors or warnings" : Count.of(warnings().size(), "warning"))
                 + (accepted == 0 ? "" : "; " + Count.of(accepted, "finding is", "findings are") + " accepted")
                 + (notes == 0 ? "" : "; " + Count.of(notes, "info finding is", "info findings are") + " listed below")
                 + (silent == 0 ? "" : "; " + Count.of(silent, "rule was", "rules were") + " skipped") + ".");

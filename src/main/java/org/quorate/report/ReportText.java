@@ -109,6 +109,8 @@ public final class ReportText {
     private static List<FirstPage.Section> tables(Review review, FailureResults results, Decisions decisions) {
         List<FirstPage.Section> tables = new ArrayList<>(List.of(decisions.section(), new AcceptedRisks(review, results).section()));
         tables.removeIf(section -> review.isRefused() && section.table().isEmpty());
+        PlanSection.of(review).ifPresent(tables::addFirst);
+        decisions.optionalSection().ifPresent(tables::add);
         if (!review.goals().columns().isEmpty()) {
             tables.addFirst(MatrixSection.of(review));
         }

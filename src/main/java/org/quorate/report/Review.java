@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.advice.Advisor;
 import org.quorate.agents.RuntimeValues;
 import org.quorate.analysis.Drift;
 import org.quorate.analysis.Facts;
@@ -20,6 +21,7 @@ import org.quorate.diff.Comparison;
 import org.quorate.export.pcs.ChangeScript;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
 import org.quorate.model.Design;
 import org.quorate.model.Group;
 import org.quorate.model.LocationConstraint;
@@ -195,6 +197,10 @@ public record Review(
         return checker.rules();
     }
 
+    Advisor advisor() {
+        return new Advisor(checker, design, fresh.facts());
+    }
+
     String title() {
         return design.title().isBlank() ? "Unnamed cluster" : design.title();
     }
@@ -288,8 +294,13 @@ public record Review(
         return result.findings().stream().filter(finding -> !told.contains(finding)).toList();
     }
 
+    /// Whether a finding holds up the signature. A warning about a failure that no goal requires does not.
+    static boolean needsCorrection(Finding finding) {
+        return finding.severity() == Severity.ERROR || (finding.severity() == Severity.WARNING && !finding.has(Trait.NO_GOAL));
+    }
+
     /// What has to be corrected: notes are no mistakes.
     List<Cause> corrections() {
-        return causes.stream().filter(cause -> cause.findings().anyMatch(finding -> finding.severity() != Severity.INFO)).toList();
+        return causes.stream().filter(cause -> cause.findings().anyMatch(Review::needsCorrection)).toList();
     }
 }

@@ -31,6 +31,10 @@ record PageSection(String text) {
         });
     }
 
+    Optional<String> ofCase(String id) {
+        return byCase(id).map(found -> found.group("text"));
+    }
+
     /// Returns the cases that have an item.
     List<String> caseIds() {
         return BY_CASE.matcher(text).results().flatMap(PageSection::caseIds).toList();

@@ -165,6 +165,16 @@ public final class ResourceRemedy {
         });
     }
 
+    public static Edit startAfter(String resource, String first) {
+        String label = "Start %s after %s".formatted(resource, first);
+        return Edit.of(label, design -> {
+            Elements elements = design.topology().elements();
+            String name = freeName(elements, ConstraintNames.order(first, resource));
+            return Edit.put(label, new OrderConstraint(NaturalId.free(elements, OrderConstraint.class, name), name, first,
+                    Optional.empty(), resource, Optional.empty(), Optional.empty(), Optional.empty(), Foreign.NONE)).apply(design);
+        });
+    }
+
     /// Runs a resource where a clone is promoted. A colocation of the two that is content with any instance is changed.
     public static Edit runBesidePromoted(String resource, String clone) {
         String label = "Colocate %s with the promoted role of %s".formatted(resource, clone);

@@ -125,6 +125,11 @@ public record RulePage(String id, String title, Severity severity, Kind kind, Op
         return new PageSection(section("Remedy")).of(finding);
     }
 
+    /// Returns the fix for one of the rule's cases; empty if the page has no item for it.
+    public Optional<String> fixOfCase(String caseId) {
+        return new PageSection(section("Remedy")).ofCase(caseId);
+    }
+
     public String whenToIgnore() {
         return section("When to ignore");
     }

@@ -3,19 +3,17 @@ package org.quorate.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Set;
 import javafx.scene.control.Label;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.Designs;
-import org.quorate.analysis.Facts;
 import org.quorate.app.action.Command;
 import org.quorate.compose.addresses.UnitAddresses;
 import org.quorate.compose.naming.Naming;
 import org.quorate.model.ElementId;
+import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Remedy;
-import org.quorate.simulate.prevention.Precautions;
 
 @ExtendWith(WindowExtension.class)
 class AssumedTest {
@@ -45,8 +43,8 @@ class AssumedTest {
     @Test
     void aRemedysQuorumDeviceHasAnAssumedHost(TestWindow window) throws Exception {
         window.open(Designs.cluster().hosts(2).design());
-        Facts facts = window.session().facts();
-        Edit remedy = Precautions.forQuorum(facts, facts.faultTree().outage(Set.of()), _ -> true).getFirst();
+        Edit remedy = Edit.put("Add a quorum device", Designs.cluster().qdevice("ffsplit").design().topology().quorumDevice().orElseThrow())
+                .assuming(List.of(Assumed.quorumHost("qnetd")));
 
         window.commit(Remedy.both(remedy, Remedy.setProperty("no-quorum-policy", "stop")));
 

@@ -44,8 +44,8 @@ class CheckSimilarFindingsTest {
     }
 
     @Test
-    void threeFindingsAreListedInFull(@TempDir Path folder) throws IOException {
-        assertThat(text("check", racks(folder, 3)).lines()).filteredOn(line -> line.contains(RULE)).hasSize(3);
+    void aFewRacksFoldToo(@TempDir Path folder) throws IOException {
+        assertThat(text("check", racks(folder, 3))).containsOnlyOnce(RULE).contains("2 similar findings for rack2 and rack3");
     }
 
     @Test

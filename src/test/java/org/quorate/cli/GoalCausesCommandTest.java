@@ -60,7 +60,7 @@ class GoalCausesCommandTest {
 
     @Test
     void aRestartIsNoFailback() {
-        assertThat(check("no-interleave")).contains("tills is ordered after bases, which starts", "Remove the reason for the restart")
+        assertThat(check("no-interleave")).contains("tills is ordered after bases, which starts", "interleave=true prevents that")
                 .doesNotContain("stickiness");
     }
 

@@ -9,17 +9,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.advice.Advise;
 import org.quorate.analysis.Facts;
 import org.quorate.model.Design;
-import org.quorate.model.FailureKind;
 import org.quorate.rules.Checker;
-import org.quorate.rules.GoalFixes;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.search.StepGoals;
 import org.quorate.simulate.goal.search.StepGoalsTest;
-import org.quorate.simulate.prevention.GoalAdvice;
 
 /// Verdicts follow what the rules know, whether or not a finding is accepted.
 class KnownFactsTest {
@@ -68,8 +66,7 @@ class KnownFactsTest {
     void anOverloadGetsAdvice() throws IOException {
         Design design = GoalCases.parsed(design("too-little-memory"));
 
-        assertThat(new GoalFixes(CHECKER, design, Facts.of(design.topology())).meeting("vm-erp1", FailureKind.HOST))
-                .containsInstanceOf(GoalAdvice.NotFound.class);
+        assertThat(Advise.first(design).price().purchases()).singleElement().asString().endsWith("GiB of memory");
     }
 
     @Test

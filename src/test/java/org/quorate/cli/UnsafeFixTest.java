@@ -65,6 +65,6 @@ class UnsafeFixTest {
     @Test
     void aGoalFixStatesItsPriceFirst() {
         assertThat(Answer.typing("\n", "fix", "src/test/resources/safety/remote-racks.yaml", "GOAL-01", "--ask", "--dry-run").err())
-                .containsSubsequence("Enable watchdog fencing", "Unsafe: work1 and work2", "Afterwards", "Your choice");
+                .containsSubsequence("Enable watchdog fencing", "(unsafe)", "Unsafe: work1 and work2", "Result", "Your choice");
     }
 }

@@ -6,11 +6,13 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.analysis.Facts;
 import org.quorate.cli.GoalCases;
 import org.quorate.finding.Severity;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.simulate.comparison.ResultComparison;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.goal.GoalMatrix;
@@ -32,7 +34,10 @@ class GoalChangesTest {
     @ParameterizedTest
     @CsvSource({"false, true, 1", "true, true, 0", "true, false, 0"})
     void onlyNewDataLossIsAWarning(boolean before, boolean after, int warnings) {
-        assertThat(new WorseResults(matrix(before), matrix(after), List.of()).consequences()).hasSize(warnings)
+        Facts facts = Facts.of(GoalCases.parsed(GoalCases.text("base")).topology());
+
+        assertThat(new WorseResults(new ResultComparison(facts, facts), matrix(before), matrix(after), List.of()).consequences())
+                .hasSize(warnings)
                 .allMatch(each -> each.severity().equals(Optional.of(Severity.WARNING)));
     }
 }

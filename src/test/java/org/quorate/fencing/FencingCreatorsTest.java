@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.CorpusDesigns;
 import org.quorate.Designs;
+import org.quorate.advice.Advise;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceDevice;
 import org.quorate.compose.copying.Copying;
@@ -25,7 +26,6 @@ import org.quorate.designfile.DesignFile;
 import org.quorate.finding.Finding;
 import org.quorate.model.Design;
 import org.quorate.model.Primitive;
-import org.quorate.simulate.prevention.Precautions;
 import org.quorate.template.Templates;
 
 /// Checks that the dialog, wizard, palette, fixes and templates create the same, working fencing.
@@ -56,8 +56,7 @@ class FencingCreatorsTest {
         Design byDialog = dialog(design).adding(FencingMethod.WATCHDOG).result().design();
         assertThat(Setups.levels(byDialog, "node2")).containsExactly("1 fence-node2", "2 watchdog");
         assertThat(byDialog.topology().cluster().sbd().orElseThrow().options()).containsEntry("SBD_DELAY_START", "yes");
-        assertThat(fixed(design, "DOM-02")).isEqualTo(byDialog);
-        assertThat(Precautions.watchdogs(Facts.of(design.topology())).orElseThrow().apply(design)).isEqualTo(byDialog);
+        assertThat(Advise.finding(design, "DOM-02").edit().orElseThrow().apply(design)).isEqualTo(byDialog);
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.quorate.advice.Advisor;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Part;
@@ -28,9 +29,7 @@ import org.quorate.model.Pdu;
 import org.quorate.model.Rack;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
-import org.quorate.rules.DesignCheck;
 import org.quorate.rules.Rules;
-import org.quorate.simulate.prevention.Prevention;
 import org.quorate.simulate.sweep.Sweep;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
@@ -73,9 +72,8 @@ record OfferedChange(String source, String label, List<ElementId> subjects, Edit
         for (Part part : Sweep.of(facts, whatIf, false).candidates().reversed()) {
             if (design.topology().find(part.element()).filter(element -> kinds.add(element.getClass())).isPresent()) {
                 List<List<Event>> events = List.of(List.of(new Event.Fail(part)));
-                Prevention.of(DesignCheck.of(CHECKER, design, facts))
-                        .against(events, whatIf.play(events), () -> false).suggestions()
-                        .forEach(suggestion -> changes.add(of("suggestion", suggestion.edit())));
+                new Advisor(CHECKER, design, facts).forScenario(events).advice().stream().limit(1)
+                        .forEach(advice -> changes.add(of("suggestion", advice.edit())));
             }
         }
         return changes;

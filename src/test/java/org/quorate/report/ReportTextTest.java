@@ -88,7 +88,7 @@ class ReportTextTest {
                 .contains("Required decisions", "the cluster has no quorum", "Tolerated failures", "Acceptance tests",
                         "virsh destroy guest1", "node1 is fenced by node2 with fence-node1",
                         "must resolve node1 (10.0.0.11)", "All nodes can be fenced throughout",
-                        "backup-1, backup-2, db-3 and 7 more would run")
+                        "Add a second switch for ring0", "Buy: 1 switch")
                 .doesNotContain("Required fixes, in order", "Impact of unfixed errors");
     }
 
@@ -104,7 +104,7 @@ class ReportTextTest {
     void aRecoveryThatTakesLongerThanAskedForIsToBeDecided() {
         assertThat(text(report(template("stretched-two-site")))).contains("Not ready: 2 of 2 services miss a goal",
                 "Goal: survive any site failure within 180 s",
-                "Add a second switch for ring0");
+                "Plan to meet the goals", "Set concurrent-fencing=true");
     }
 
     @Test
@@ -237,7 +237,7 @@ class ReportTextTest {
 
         assertThat(text(ReportText.html(review))).contains("fence-node01 to fence-node04", "Reviewed by ___",
                 "Goal: complete each failover within 300 s", "down for about 635 s",
-                "With concurrent-fencing=true, failover takes about 215 s", "Assumed concurrent-fencing=false");
+                "Set concurrent-fencing=true", "Assumed concurrent-fencing=false");
         try (PDDocument pdf = Loader.loadPDF(ReportText.pdf(review))) {
             assertThat(pdf.getNumberOfPages()).isLessThanOrEqualTo(13);
         }

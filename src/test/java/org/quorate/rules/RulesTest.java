@@ -74,7 +74,9 @@ class RulesTest {
     void itemsOfAPageAreSelectedByCasesOfItsRule(Rule rule) throws IOException {
         String source = Files.readString(Path.of("src/main/java", rule.getClass().getName().replace('.', '/') + ".java"));
         assertThat(rule.page().markdown()).doesNotContain("\n- \"", "<!--");
+        // CuresTest compares the cases of GOAL-01 with the kinds of cause.
         assertThat(rule.page().sections().values().stream().flatMap(section -> new PageSection(section).caseIds().stream()))
+                .filteredOn(_ -> !rule.id().equals("GOAL-01"))
                 .allSatisfy(id -> assertThat(source).as("case %s", id).contains('"' + id + '"'));
     }
 

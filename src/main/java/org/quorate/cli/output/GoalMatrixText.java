@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.advice.Advisor;
 import org.quorate.analysis.Facts;
 import org.quorate.drawing.goals.GoalTable;
 import org.quorate.model.FailureKind;
@@ -31,7 +32,7 @@ import org.quorate.text.Names;
 import org.quorate.text.Ranges;
 
 /// Prints the matrix of services and kinds of failure. Columns that do not fit continue in a further table.
-record GoalMatrixText(Facts facts, GoalMatrix matrix, TextOutput out) {
+record GoalMatrixText(Facts facts, GoalMatrix matrix, Advisor advisor, TextOutput out) {
 
     private static final int MOST_ROWS = 8;
     private static final int GAP = 2;
@@ -65,6 +66,7 @@ record GoalMatrixText(Facts facts, GoalMatrix matrix, TextOutput out) {
         printFencingAfterCrash();
         printSlowest();
         matrix.timeBasis().ifPresent(basis -> out.line(Style.DIM, basis));
+        new AdviceText(out).printPlan(advisor, matrix);
         out.paragraph();
     }
 

@@ -6,6 +6,7 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.quorate.advice.Advisor;
 import org.quorate.analysis.Facts;
 import org.quorate.simulate.StartState;
 import org.quorate.simulate.goal.GoalMatrix;
@@ -52,9 +53,9 @@ public final class SweepReport {
     }
 
     /// @param goals the matrix, which always begins with a fresh start
-    public void text(SweepResult result, GoalMatrix goals, TextOutput out) {
+    public void text(SweepResult result, GoalMatrix goals, Advisor advisor, TextOutput out) {
         if (caveats.refusal().isEmpty()) {
-            new GoalMatrixText(facts.withoutStatus(), goals, out).print();
+            new GoalMatrixText(facts.withoutStatus(), goals, advisor, out).print();
             if (StartState.of(facts).isImported() && !goals.cells().isEmpty()) {
                 out.line(Style.DIM, "The results above are for a fresh start. Those below begin with the imported status.");
             }

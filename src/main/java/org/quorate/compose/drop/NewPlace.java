@@ -31,7 +31,7 @@ import org.quorate.model.VirtualMachine;
 import org.quorate.model.edit.Assumed;
 import org.quorate.model.edit.Edit;
 import org.quorate.model.edit.VolumeUse;
-import org.quorate.simulate.prevention.Precautions;
+import org.quorate.simulate.fencing.QuorumDevices;
 import org.quorate.text.Names;
 
 /// Places and what surrounds the machines, from the palette.
@@ -183,7 +183,7 @@ final class NewPlace {
         String name = fresh.wanted("qnetd1");
         QuorumDevice device = quorumDevice(fresh.id(QuorumDevice.class, name), name, place.map(Element::id),
                 draft.facts().nodes().clusterNodes().size());
-        Edit edit = Edit.of("Add quorum device " + name, design -> Precautions.withQuorumDevice(design, device));
+        Edit edit = Edit.of("Add quorum device " + name, design -> QuorumDevices.added(design, device));
         boolean adjusts = !edit.apply(draft.design()).topology().cluster().equals(draft.design().topology().cluster());
         return Verdict.of(new Offer(name + " becomes the quorum device, with " + device.algorithm().orElseThrow()
                 + (adjusts ? "; quorum options and watchdog timeouts are adjusted to it" : ""), edit, List.of(device.id()))

@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.analysis.Addresses;
 import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
 import org.quorate.compose.Draft;
 import org.quorate.compose.Offer;
 import org.quorate.compose.Verdict;
@@ -32,7 +33,7 @@ import org.quorate.model.QuorumDevice;
 import org.quorate.model.Value;
 import org.quorate.model.edit.Changes;
 import org.quorate.model.edit.Edit;
-import org.quorate.simulate.prevention.Precautions;
+import org.quorate.simulate.fencing.FencingBuilder;
 
 /// Draws a [Plan] with the drops and commands that one would use by hand.
 public final class PlannedCluster {
@@ -143,7 +144,11 @@ public final class PlannedCluster {
             apply(all.offer(new FenceAll.Access(first, plan.user(), all.proposal().secret())).edit());
         });
         if (plan.watchdogs()) {
-            Precautions.watchdogs(facts()).ifPresent(this::apply);
+            List<Node> hosts = facts().nodes().all().stream().filter(node -> node.kind() != Node.Kind.GUEST).toList();
+            List<Node> watched = FencingBuilder.needingWatchdog(facts(), hosts);
+            if (!watched.isEmpty()) {
+                apply(Edit.of("Enable watchdog fencing", each -> new FencingBuilder(each).addWatchdog(watched).build()));
+            }
         }
     }
 

@@ -12,7 +12,7 @@ import org.quorate.model.Design;
 import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
 import org.quorate.model.edit.Edit;
-import org.quorate.simulate.prevention.Pings;
+import org.quorate.simulate.eligibility.Pings;
 import org.quorate.text.NameRanges;
 
 /// Keeps the selected resources on the nodes that can ping at least one of some hosts.

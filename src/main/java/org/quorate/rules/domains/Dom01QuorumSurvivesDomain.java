@@ -1,9 +1,7 @@
 package org.quorate.rules.domains;
 
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -13,9 +11,7 @@ import org.quorate.analysis.Outage;
 import org.quorate.analysis.Votes;
 import org.quorate.finding.Severity;
 import org.quorate.finding.Trait;
-import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
-import org.quorate.model.edit.Edit;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.OutageRule;
@@ -23,7 +19,6 @@ import org.quorate.rules.Problem;
 import org.quorate.rules.RequiredInputs;
 import org.quorate.rules.RequirementRule;
 import org.quorate.simulate.goal.Requirements;
-import org.quorate.simulate.prevention.Precautions;
 import org.quorate.simulate.quorum.PartitionVotes;
 import org.quorate.simulate.quorum.QuorumOutlook;
 import org.quorate.simulate.quorum.VoteState;
@@ -54,6 +49,11 @@ final class Dom01QuorumSurvivesDomain implements RequirementRule, OutageRule {
     }
 
     @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.ADVISED);
+    }
+
+    @Override
     public MissingData missingData(Facts facts) {
         return MissingData.FAILURE_DOMAINS;
     }
@@ -70,7 +70,7 @@ final class Dom01QuorumSurvivesDomain implements RequirementRule, OutageRule {
         boolean needsSites = required.mustSurvive(FailureKind.SITE);
         return facts.nodes().clusterNodes().size() < 2 ? Stream.empty() : DomainProblem.merged(facts.failureDomains().withSiteLinks()
                 .stream().filter(domain -> isShared(facts, domain, needsSites))
-                .flatMap(domain -> problem(facts, outlook, domain, needsSites).map(problem -> new DomainProblem(domain, problem))));
+                .flatMap(domain -> problem(facts, outlook, domain).map(problem -> new DomainProblem(domain, problem))));
     }
 
     /// hosts are the concern of DOM-08; a site with all cluster nodes takes everything along, which is a problem only where
@@ -88,7 +88,7 @@ final class Dom01QuorumSurvivesDomain implements RequirementRule, OutageRule {
         return facts.nodes().clusterNodes().stream().anyMatch(node -> node.machine().map(outage::works).orElse(true));
     }
 
-    private static Stream<Problem> problem(Facts facts, QuorumOutlook outlook, FailureDomain domain, boolean needsSites) {
+    private static Stream<Problem> problem(Facts facts, QuorumOutlook outlook, FailureDomain domain) {
         Votes votes = facts.votes();
         Outage outage = facts.failureDomains().outage(domain);
         VoteState after = outlook.after(outage);
@@ -103,9 +103,6 @@ final class Dom01QuorumSurvivesDomain implements RequirementRule, OutageRule {
         for (String reason : cutOffQuorumDevice(facts, outage)) {
             problem = problem.because(reason);
         }
-        for (Edit edit : Precautions.forQuorum(facts, outage, changed -> survives(facts, changed, domain, needsSites))) {
-            problem = problem.choice(edit);
-        }
         boolean isBetweenSites = domain.kind() == FailureDomain.Kind.SITE || domain.kind() == FailureDomain.Kind.SITE_LINK;
         return Stream.of(isBetweenSites ? problem.as(Severity.WARNING) : problem);
     }
@@ -115,27 +112,6 @@ final class Dom01QuorumSurvivesDomain implements RequirementRule, OutageRule {
         cutOff.andNot(facts.members().toQnetd(cutOff, outage));
         return facts.topology().quorumDevice().filter(_ -> !cutOff.isEmpty()).stream()
                 .map(device -> "%s cannot reach quorum device %s then.".formatted(Ranges.of(facts.members().names(cutOff)), device.name())).toList();
-    }
-
-    /// A host that moves must not take the trouble along, nor add to that of another place.
-    private static boolean survives(Facts before, Facts changed, FailureDomain domain, boolean needsSites) {
-        Map<ElementId, Integer> then = fatal(before, needsSites);
-        Map<ElementId, Integer> now = fatal(changed, needsSites);
-        return !now.containsKey(domain.element())
-                && now.entrySet().stream().allMatch(left -> left.getValue() >= then.getOrDefault(left.getKey(), Integer.MAX_VALUE));
-    }
-
-    /// The domains whose loss takes quorum, with the votes that are left together.
-    private static Map<ElementId, Integer> fatal(Facts facts, boolean needsSites) {
-        QuorumOutlook outlook = QuorumOutlook.of(facts);
-        Map<ElementId, Integer> fatal = new HashMap<>();
-        facts.failureDomains().withSiteLinks().stream().filter(domain -> isShared(facts, domain, needsSites)).forEach(domain -> {
-            VoteState after = outlook.after(facts.failureDomains().outage(domain));
-            if (!after.isQuorate()) {
-                fatal.put(domain.element(), left(after));
-            }
-        });
-        return fatal;
     }
 
     private static int left(VoteState after) {

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
@@ -15,12 +14,10 @@ import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
 import org.quorate.analysis.Verdict;
 import org.quorate.finding.Trait;
-import org.quorate.model.edit.Edit;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.OutageRule;
 import org.quorate.rules.Problem;
-import org.quorate.simulate.prevention.Precautions;
 import org.quorate.simulate.quorum.QuorumOutlook;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.fencing.FencingPlan;
@@ -42,7 +39,7 @@ final class Dom02SurvivorsCanFence implements OutageRule {
 
     @Override
     public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.FENCING_METHOD);
+        return Set.of(Trait.FENCING_METHOD, Trait.ADVISED);
     }
 
     @Override
@@ -89,16 +86,12 @@ final class Dom02SurvivorsCanFence implements OutageRule {
         if (facts.fencing().isEnabled()) {
             facts.failureDomains().withSiteLinks().forEach(domain -> stuck.put(domain, stuck(facts, domain)));
         }
-        // one remedy for all: a cluster has watchdogs or has none
-        Set<Node> anywhere = stuck.values().stream().flatMap(List::stream).collect(Collectors.toSet());
-        List<Node> all = facts.nodes().all().stream().filter(anywhere::contains).toList();
         stuck.values().removeIf(List::isEmpty);
-        List<Outage> outages = stuck.keySet().stream().map(facts.failureDomains()::outage).toList();
         return DomainProblem.merged(stuck.entrySet().stream()
-                .map(entry -> new DomainProblem(entry.getKey(), problem(facts, entry.getKey(), entry.getValue(), all, outages))));
+                .map(entry -> new DomainProblem(entry.getKey(), problem(facts, entry.getKey(), entry.getValue()))));
     }
 
-    private static Problem problem(Facts facts, FailureDomain domain, List<Node> stuck, List<Node> all, List<Outage> outages) {
+    private static Problem problem(Facts facts, FailureDomain domain, List<Node> stuck) {
         Outage outage = facts.failureDomains().outage(domain);
         Problem problem = Problem.of("If %s fails, %s cannot be fenced."
                         .formatted(domain, Ranges.ifMany(stuck.stream().map(Node::name).toList())),
@@ -106,11 +99,7 @@ final class Dom02SurvivorsCanFence implements OutageRule {
                 .because("Every fencing method fails too, so the cluster does not recover the resources that ran there.");
         List<String> attempts = WhatIf.planAfter(facts, outage).duties().stream().filter(duty -> duty.target().equals(stuck.getFirst()))
                 .flatMap(duty -> duty.outlook().failed().stream()).map(FenceAvailability.Attempt::text).distinct().toList();
-        problem = problem.because("Fencing of %s fails (%s).".formatted(stuck.getFirst().name(), String.join("; ", attempts)));
-        for (Edit edit : Precautions.forFencing(facts, outage, outages, all, changed -> stuck(changed, domain).isEmpty())) {
-            problem = problem.choice(edit);
-        }
-        return problem;
+        return problem.because("Fencing of %s fails (%s).".formatted(stuck.getFirst().name(), String.join("; ", attempts)));
     }
 
     /// Other rules report a loss of quorum, and nodes that can never be fenced.

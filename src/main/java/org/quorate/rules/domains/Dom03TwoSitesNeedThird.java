@@ -10,6 +10,7 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FailureDomain;
 import org.quorate.analysis.Outage;
 import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
 import org.quorate.model.FailureKind;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.MissingData;
@@ -37,6 +38,11 @@ final class Dom03TwoSitesNeedThird implements RequirementRule, OutageRule {
     @Override
     public Coverage coverage() {
         return Coverage.QUORUM;
+    }
+
+    @Override
+    public Set<Trait> traits(Problem problem) {
+        return Set.of(Trait.ADVISED);
     }
 
     @Override

@@ -54,7 +54,7 @@ final class Dom11RoomAfterDomainLoss implements OutageRule {
 
     @Override
     public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.NO_FAILOVER_NODE, Trait.LACKS_CAPACITY);
+        return Set.of(Trait.NO_FAILOVER_NODE, Trait.LACKS_CAPACITY, Trait.ADVISED);
     }
 
     @Override

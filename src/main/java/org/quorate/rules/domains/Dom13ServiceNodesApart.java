@@ -31,7 +31,7 @@ final class Dom13ServiceNodesApart implements OutageRule {
 
     @Override
     public Set<Trait> traits(Problem problem) {
-        return Set.of(Trait.NO_FAILOVER_NODE);
+        return Set.of(Trait.NO_FAILOVER_NODE, Trait.ADVISED);
     }
 
     @Override

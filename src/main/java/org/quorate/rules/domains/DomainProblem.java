@@ -22,7 +22,6 @@ record DomainProblem(FailureDomain domain, Problem problem) {
                 : List.of(Set.copyOf(domain.machines()), problem.subjects().stream().skip(1).toList());
     }
 
-    /// A fix for the loss of the site also covers the loss of the rack.
     private static Problem describe(List<DomainProblem> same) {
         List<DomainProblem> rackFirst = same.stream().sorted(Comparator.comparing(each -> each.domain.kind() == FailureDomain.Kind.SITE))
                 .toList();
@@ -30,7 +29,7 @@ record DomainProblem(FailureDomain domain, Problem problem) {
         DomainProblem site = rackFirst.getLast();
         return same.size() == 1 ? rack
                 : new Problem(rack.message(), Stream.concat(rack.subjects().stream(), Stream.of(site.domain.element())).toList(),
-                        rack.because(), site.problem.fixes().isEmpty() ? rack.fixes() : site.problem.fixes(), rack.severity())
+                        rack.because(), rack.fixes(), rack.severity())
                         .because("The same applies to %s, which has no other hosts.".formatted(site.domain));
     }
 }

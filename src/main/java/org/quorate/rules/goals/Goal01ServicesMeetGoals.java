@@ -15,7 +15,6 @@ import org.quorate.finding.FindingTarget;
 import org.quorate.finding.Severity;
 import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
-import org.quorate.model.SharedStorage;
 import org.quorate.rules.CheckResult;
 import org.quorate.rules.GoalRule;
 import org.quorate.rules.MissingData;
@@ -53,7 +52,8 @@ final class Goal01ServicesMeetGoals implements GoalRule {
             Optional<FindingId> error = reported.predictingError(others, known);
             Counterexample example =
                     new Counterexample(risks, cause.example().trial().replay(), error.or(() -> reported.among(others, known)));
-            Problem problem = problem(cause).withCase(caseId(facts, cause));
+            Problem problem =
+                    problem(cause).withCase(CauseCase.of(facts, cause.chain().root(), cause.example().kind() == FailureKind.POWER));
             misses.add(new Miss(error.isPresent() ? problem.as(Severity.WARNING) : problem, example, cause.waiver()));
         }
         return misses;
@@ -77,32 +77,6 @@ final class Goal01ServicesMeetGoals implements GoalRule {
             return "failOver";
         }
         return cause.example().kind() == FailureKind.SITE ? "siteFailOver" : "survive";
-    }
-
-    private static String caseId(Facts facts, GoalCause cause) {
-        CauseChain.Root root = cause.chain().root();
-        boolean isPower = cause.example().kind() == FailureKind.POWER;
-        return switch (root.kind()) {
-            case TWO_WRITERS -> "two-writers";
-            case TIME -> "time";
-            case QUORUM -> isPower ? "power" : "quorum";
-            case FENCING -> "fencing";
-            case DEPENDENCY -> facts.topology().all(SharedStorage.class).anyMatch(each -> root.names().contains(each.name()))
-                    ? "storage" : "server";
-            case PATH -> isPower ? "power" : "network";
-            case WITNESS -> "witness";
-            case BAN -> "ban";
-            case PORT -> "port";
-            case INSTANCES -> "instances";
-            case RESOURCE -> cause.isOverload() ? "capacity" : "resource";
-            case NODES -> "placement";
-            case FAILBACK -> "failback";
-            case RESTART -> "restart";
-            case DATA_LOSS -> "data-loss";
-            case WAIT_FOR_ALL -> "wait-for-all";
-            case START_CIRCLE -> "start-circle";
-            case FAULT -> "fault";
-        };
     }
 
     @Override

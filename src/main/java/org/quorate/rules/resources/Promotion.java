@@ -22,7 +22,7 @@ import org.quorate.model.Resource;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
-import org.quorate.simulate.prevention.Admission;
+import org.quorate.simulate.eligibility.Admission;
 
 /// What waits for the promotion of a clone, and what runs beside its promoted instance.
 ///

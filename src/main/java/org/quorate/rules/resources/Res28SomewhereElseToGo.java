@@ -25,7 +25,7 @@ import org.quorate.model.edit.Edit;
 import org.quorate.rules.Coverage;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Rule;
-import org.quorate.simulate.prevention.Admission;
+import org.quorate.simulate.eligibility.Admission;
 
 final class Res28SomewhereElseToGo implements Rule {
 

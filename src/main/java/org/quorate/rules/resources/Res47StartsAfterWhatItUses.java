@@ -10,12 +10,15 @@ import org.quorate.analysis.Prerequisite;
 import org.quorate.analysis.faults.UnmetPrerequisites;
 import org.quorate.finding.Severity;
 import org.quorate.model.CibBoolean;
+import org.quorate.model.Clone;
 import org.quorate.model.Group;
 import org.quorate.model.OrderConstraint;
 import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
 import org.quorate.rules.Remedy;
+import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
 
 final class Res47StartsAfterWhatItUses implements Rule {
@@ -72,12 +75,31 @@ final class Res47StartsAfterWhatItUses implements Rule {
                 isReversed ? "starts" : "can start", bringer.name()), user.id(), bringer.id()).withCase("unordered").atValue(need.what());
         Optional<Group> group = facts.resources().groupOf(user.name()).filter(each -> each.members().contains(bringer.name()));
         if (group.isEmpty() || !isReversed) {
-            return isReversed ? problem.as(Severity.ERROR).because("The ordering constraint is reversed.")
+            Problem explained = isReversed ? problem.as(Severity.ERROR).because("The ordering constraint is reversed.")
                     : problem.because("No ordering constraint links the two resources, and colocation does not control the start order.");
+            return ordering(facts, need, isReversed).map(explained::choice).orElse(explained);
         }
         Problem explained = problem.as(Severity.ERROR).because("The members of group %s start in the listed order."
                 .formatted(group.get().name()));
         return isFreeToMove(facts, group.get(), need) ? explained.fix(move(group.get(), user.name(), bringer.name())) : explained;
+    }
+
+    /// Adds the missing constraint, or turns the reversed one round. A set or a chain of constraints needs a decision.
+    private static Optional<Edit> ordering(Facts facts, Prerequisite need, boolean isReversed) {
+        Resource first = facts.resources().outermost(need.bringer());
+        Resource then = facts.resources().outermost(need.user());
+        if (first.equals(then)) {
+            return Optional.empty();
+        }
+        if (!isReversed) {
+            return Optional.of(first instanceof Clone clone && clone.isPromotable()
+                    ? ResourceRemedy.startAfterPromotion(then.name(), first.name()) : ResourceRemedy.startAfter(then.name(), first.name()));
+        }
+        return facts.topology().all(OrderConstraint.class)
+                .filter(order -> facts.resources().isIn(order.first(), then) && facts.resources().isIn(order.then(), first)).findFirst()
+                .map(order -> Remedy.change("Start %s after %s (reverse %s)".formatted(order.first(), order.then(), order.name()),
+                        order.id(), OrderConstraint.class, each -> each.withFirst(order.then()).withThen(order.first())
+                                .withActions(order.waitingAction(), order.firstAction().orElse("start"))));
     }
 
     /// Whether it passes only storage and addresses that do not need it, and no order of its own stands in the way.

@@ -22,7 +22,7 @@ import org.quorate.rules.Problem;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
 import org.quorate.simulate.Placement;
-import org.quorate.simulate.prevention.Admission;
+import org.quorate.simulate.eligibility.Admission;
 import org.quorate.simulate.schedule.Assignment;
 import org.quorate.text.Names;
 

@@ -6,8 +6,12 @@ import java.util.stream.Stream;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.StorageUse;
+import org.quorate.model.ElementId;
 import org.quorate.model.Resource;
+import org.quorate.model.SharedStorage;
+import org.quorate.model.edit.Edit;
 import org.quorate.rules.Problem;
+import org.quorate.rules.Remedy;
 import org.quorate.rules.ResourceRemedy;
 import org.quorate.rules.Rule;
 import org.quorate.text.Count;
@@ -48,12 +52,29 @@ final class Res67StorageIsAccessible implements Rule {
                     Count.form(blind.size(), "has", "have"), volume.get().lun().name(), volume.get().storage().name()), resource.id(),
                     volume.get().storage().id()).withCase("volume")
                     .because("The resource fails to start there, which delays its recovery.");
-            return Optional.of(others.isEmpty() ? problem : problem.choice(ResourceRemedy.onlyOn(resource.name(), others)));
+            Problem mapped = blind.stream().allMatch(node -> isLikeUser(node, places, blind)) ? problem.choice(mapping(volume.get(), blind))
+                    : problem;
+            return Optional.of(others.isEmpty() ? mapped : mapped.choice(ResourceRemedy.onlyOn(resource.name(), others)));
         }
         // REM-22 reports a resource without location constraints.
         return Optional.of(Problem.of("%s uses a disk of the hosts, but can also run on guest %s %s.".formatted(resource.name(),
                 Count.form(blind.size(), "node", "nodes"), nodes), resource.id()).withCase("guest")
                 .because("In a virtual machine, the device is missing or is a different disk.")
                 .choice(ResourceRemedy.notOnGuestNodes(resource.name()))).filter(_ -> !facts.locations().of(resource).isEmpty());
+    }
+
+    /// A volume of two remote nodes is not meant for the cluster nodes that are eligible by accident.
+    private static boolean isLikeUser(Node node, List<Node> places, List<Node> blind) {
+        return blind.containsAll(places) || places.stream().anyMatch(other -> !blind.contains(other) && other.kind() == node.kind());
+    }
+
+    private static Edit mapping(StorageUse.Volume volume, List<Node> nodes) {
+        List<ElementId> users =
+                Stream.concat(volume.lun().users().stream(), nodes.stream().flatMap(node -> node.machine().stream())).distinct().toList();
+        String label = "Map volume %s of %s to %s".formatted(volume.lun().name(), volume.storage().name(),
+                Names.listed(nodes.stream().map(Node::name).toList(), NAMED));
+        return Remedy.change(label, volume.storage().id(), SharedStorage.class, storage -> storage
+                .withLuns(
+                        storage.luns().stream().map(lun -> lun.name().equals(volume.lun().name()) ? lun.withUsers(users) : lun).toList()));
     }
 }

@@ -105,6 +105,15 @@ public final class FencingBuilder {
         return LevelAppender.lastIndex(facts, node) < LevelFactory.LAST;
     }
 
+    /// Returns those of some nodes that watchdog fencing can be added to; none if the cluster cannot use it without disks.
+    public static List<Node> needingWatchdog(Facts facts, List<Node> nodes) {
+        if (facts.sbd().hasDisks() || !facts.fencing().isEnabled() || !SbdSetup.isSafeWithoutDisks(facts)) {
+            return List.of();
+        }
+        return nodes.stream().filter(node -> !facts.fencing().isByWatchdog(node) && hasRoom(facts, node))
+                .filter(node -> node.isClusterNode() || facts.fenceAvailability().canFence(node)).toList();
+    }
+
     /// Adds the delay and the timeouts that a change of fencing makes necessary.
     public static Design complete(Design before, Design after) {
         if (after.equals(before)) {

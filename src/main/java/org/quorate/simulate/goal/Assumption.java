@@ -9,6 +9,7 @@ import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.FailureKind;
 import org.quorate.model.Settings;
+import org.quorate.text.Count;
 import org.quorate.text.Groups;
 import org.quorate.text.Ranges;
 
@@ -27,6 +28,7 @@ public record Assumption(MissingFact fact, Optional<Part> part, String name, Lis
 
     /// The start of the `failure` of a waiver that accepts an assumption.
     public static final String WAIVER_PREFIX = "assumed:";
+    private static final int NAMED = 4;
 
     public Assumption(MissingFact fact, Optional<Part> part, String name, List<FailureKind> kinds, List<ElementId> avoided,
             String condition, Optional<Settings.Waiver> waiver, Optional<Long> seconds) {
@@ -62,6 +64,13 @@ public record Assumption(MissingFact fact, Optional<Part> part, String name, Lis
             clauses.add(alike.getFirst().pattern.map(shared -> shared.formatted(names)).orElse(alike.getFirst().condition));
         }
         return clauses;
+    }
+
+    /// Returns a clause such as `only if qnetd is not in east, and if db starts within 90 s`.
+    public static String onlyIf(List<Assumption> conditions) {
+        List<String> clauses = clauses(conditions);
+        String named = String.join(", and if ", clauses.subList(0, Math.min(NAMED, clauses.size())));
+        return "only if " + named + (clauses.size() > NAMED ? ", and under " + Count.of(clauses.size() - NAMED, "more condition") : "");
     }
 
     public Optional<ElementId> object() {

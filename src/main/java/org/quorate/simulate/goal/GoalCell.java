@@ -96,6 +96,15 @@ public record GoalCell(GoalService service, FailureKind kind, Optional<Requireme
         return is(GoalVerdict.UNKNOWN) && conditions.stream().anyMatch(Assumption::isOpen);
     }
 
+    /// Whether the goal is met, possibly with accepted risks or on conditions.
+    public boolean isPromised() {
+        return verdict.filter(GoalVerdict::isSatisfied).isPresent() || isConditional();
+    }
+
+    public List<GoalMiss> openMisses() {
+        return misses.stream().filter(GoalMiss::isOpen).toList();
+    }
+
     /// Whether the search ended before it had tried everything for this cell.
     public boolean isCutShort() {
         return gap.filter(GoalGap::isCutShort).isPresent();

@@ -6,6 +6,10 @@ import java.util.Locale;
 public enum GoalVerdict {
     NOT_MET, UNKNOWN, ACCEPTED, MET;
 
+    public boolean isSatisfied() {
+        return this == MET || this == ACCEPTED;
+    }
+
     /// Returns the value in JSON.
     public String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');

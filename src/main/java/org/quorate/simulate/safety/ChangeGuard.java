@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Lazy;
@@ -12,7 +11,7 @@ import org.quorate.finding.Finding;
 import org.quorate.simulate.quorum.VoteRules;
 import org.quorate.simulate.safety.Price.Kind;
 
-/// Decides whether a fix, a suggestion or a goal fix is safe, by comparing the designs before and after it.
+/// Decides whether a fix or advice is safe, by comparing the designs before and after it.
 ///
 /// A change is safe if it has no [Price]. The comparisons run on demand, the cheapest first. They can take seconds, so the window asks
 /// in the background.
@@ -28,7 +27,7 @@ public final class ChangeGuard {
 
     /// Judges the fix of a finding.
     public static ChangeGuard ofFix(CheckedDesign before, CheckedDesign after) {
-        return ofFixWithoutGoals(before, after).comparing(() -> GoalChanges.broken(before, after));
+        return ofFixWithoutGoals(before, after).comparing(new WorseResultPrices(before, after)::ofPromises);
     }
 
     /// The same for one of several fixes, if [#keepsGoals] is then asked once for all of them.
@@ -37,24 +36,19 @@ public final class ChangeGuard {
     }
 
     public static boolean keepsGoals(CheckedDesign before, CheckedDesign after) {
-        return GoalChanges.broken(before, after).isEmpty();
+        return new WorseResultPrices(before, after).ofPromises().isEmpty();
     }
 
-    /// Judges a suggestion, which must also make no single failure worse. A saved scenario may expect the outage that it prevents.
-    public static ChangeGuard ofSuggestion(CheckedDesign before, CheckedDesign after, BooleanSupplier cancelled) {
-        return common(before, after, Set.of(Kind.REMOTE_WATCHDOG, Kind.SCENARIO, Kind.CONDITION))
-                .comparing(() -> WorseFailures.between(before.facts(), after.facts(), cancelled))
-                .comparing(() -> GoalChanges.broken(before, after));
+    /// Judges advice, which must also make no missed goal and no single failure worse.
+    public static ChangeGuard ofAdvice(CheckedDesign before, CheckedDesign after) {
+        WorseResultPrices worse = new WorseResultPrices(before, after);
+        return common(before, after, Set.of(Kind.REMOTE_WATCHDOG, Kind.WORSE_FAILURE, Kind.CONDITION, Kind.OUTDATED_SCENARIO))
+                .comparing(worse::ofPromises).comparing(worse::ofMissedGoals).comparing(worse::ofSingleFailures);
     }
 
-    /// Judges a change that meets a goal. It must not make a missed goal graver either.
-    public static ChangeGuard ofGoalFix(CheckedDesign before, CheckedDesign after) {
-        return common(before, after, Set.of(Kind.REMOTE_WATCHDOG, Kind.CONDITION)).comparing(() -> GoalChanges.worsened(before, after));
-    }
-
-    /// Judges a step towards a goal. No goal may be missed after another failure, or by more than before.
-    public static ChangeGuard ofFirstStep(CheckedDesign before, CheckedDesign after) {
-        return ofGoalFix(before, after).comparing(() -> GoalChanges.widened(before, after));
+    /// Whether a change is unsafe for a reason that needs no rules or simulations.
+    public static boolean isPlainlyUnsafe(Facts before, Facts after) {
+        return !FencingLoss.newRemoteWatchdogs(before, after).isEmpty();
     }
 
     /// Rejects a candidate for advice without rules or simulations: it must erase no fact, Corosync must start, and each fencing

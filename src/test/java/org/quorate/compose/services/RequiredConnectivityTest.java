@@ -12,7 +12,7 @@ import org.quorate.model.Clone;
 import org.quorate.model.Design;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
-import org.quorate.simulate.prevention.Pings;
+import org.quorate.simulate.eligibility.Pings;
 
 /// The ping clone and rule behind "Requires connectivity to…".
 class RequiredConnectivityTest {

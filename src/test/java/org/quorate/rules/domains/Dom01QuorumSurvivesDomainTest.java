@@ -1,14 +1,14 @@
 package org.quorate.rules.domains;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.rules.ExpectedFix.adding;
-import static org.quorate.rules.ExpectedFix.changing;
 import static org.quorate.rules.ExpectedProblem.on;
 
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.advice.Advise;
 import org.quorate.analysis.CabledDesigns;
 import org.quorate.finding.Severity;
+import org.quorate.model.Design;
 import org.quorate.model.Network;
 import org.quorate.rules.MissingData;
 import org.quorate.rules.RuleVerdict;
@@ -63,7 +63,8 @@ class Dom01QuorumSurvivesDomainTest {
     @Test
     void twoRacksNeedAThirdPlace() {
         Designs designs = Designs.cluster().rack("A").rack("B").hosts(3).place("host1", "A").place("host2", "A").place("host3", "B");
-        RuleVerdict.of(rule, designs).offers(adding("lms").asChoice(), changing("host1").asChoice()).everyFixRemoves();
+        Design advised = Advise.finding(designs.fenceEach().design(), "DOM-01").edit().orElseThrow().apply(designs.fenceEach().design());
+        RuleVerdict.of(rule, advised).findsNothing();
     }
 
     @Test

@@ -1,18 +1,17 @@
 package org.quorate.rules.domains;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.rules.ExpectedFix.changing;
 import static org.quorate.rules.ExpectedProblem.on;
 
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.advice.Advise;
 import org.quorate.analysis.CabledDesigns;
 import org.quorate.model.Design;
-import org.quorate.model.Host;
 import org.quorate.model.Network;
+import org.quorate.model.QuorumDevice;
 import org.quorate.model.Switch;
-import org.quorate.rules.ExpectedFix;
 import org.quorate.rules.RuleVerdict;
 
 class Dom02SurvivorsCanFenceTest {
@@ -23,6 +22,13 @@ class Dom02SurvivorsCanFenceTest {
         return Designs.cluster().rack("A").rack("B").hosts(3).place("host1", "A").place("host2", "B").place("host3", "B")
                 .network("mgmt", Network.Purpose.MANAGEMENT).switches("msw", "mgmt")
                 .change(Switch.class, "msw", each -> each.withPlace(Optional.of(Designs.id(rackOfSwitch)))).fenceEach();
+    }
+
+    /// Applies the advice, which must remove all findings.
+    private Design advised(Design design) {
+        Design changed = Advise.finding(design, "DOM-02").edit().orElseThrow().apply(design);
+        RuleVerdict.of(rule, changed).findsNothing();
+        return changed;
     }
 
     @Test
@@ -48,17 +54,13 @@ class Dom02SurvivorsCanFenceTest {
     @Test
     void oneRemedyIsForAllRacks() {
         Designs threeRacks = rackWithController("B").rack("C").place("host3", "C");
-        RuleVerdict.of(rule, threeRacks).everyFixRemoves();
-        ExpectedFix watchdogs = changing("host1", "host2", "host3").writing("stonith-watchdog-timeout").asChoice();
-        RuleVerdict.of(rule, threeRacks).offers(watchdogs, watchdogs, watchdogs);
+        assertThat(advised(threeRacks.design()).topology().cluster().sbd()).isPresent();
     }
 
     @Test
     void twoNodesGetWatchdogsOnlyWithAQuorumDevice() {
         Designs two = Designs.cluster().rack("A").rack("B").hosts(2).place("host1", "A").place("host2", "B").fenceEach();
-        RuleVerdict.of(rule, two).everyFixRemoves();
-        ExpectedFix both = changing("host1", "host2").writing("ffsplit", "stonith-watchdog-timeout").asChoice();
-        RuleVerdict.of(rule, two).offers(both, both);
+        assertThat(advised(two.design()).topology().all(QuorumDevice.class)).hasSize(1);
     }
 
     @Test
@@ -67,16 +69,11 @@ class Dom02SurvivorsCanFenceTest {
     }
 
     @Test
-    void oneFixPowersTheBmcsOnManyFeeds() {
+    void manyFeedsGetOnePieceOfAdvice() {
         Designs designs = Designs.cluster().hosts(9).network("mgmt", Network.Purpose.MANAGEMENT).switches("msw", "mgmt");
         for (int i = 1; i <= 9; i++) {
             designs = designs.feed("feed" + i).supplies("host" + i, "feed" + i).controller("host" + i, "10.8.0." + i, "mgmt", "msw");
         }
-        Design design = designs.fenceEach().design();
-
-        Design fixed = RuleVerdict.of(rule, design).first().fixes().getLast().edit().apply(design);
-
-        assertThat(fixed.topology().all(Host.class)).allMatch(host -> host.controller().orElseThrow().power().isPresent());
-        RuleVerdict.of(rule, fixed).findsNothing();
+        assertThat(Advise.finding(designs.fenceEach().design(), "DOM-02").advice()).hasSize(1);
     }
 }

@@ -13,6 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.Designs;
+import org.quorate.advice.Advice;
+import org.quorate.advice.Advise;
+import org.quorate.advice.NoAdvice;
 import org.quorate.analysis.Facts;
 import org.quorate.cli.GoalCases;
 import org.quorate.model.Design;
@@ -21,15 +24,11 @@ import org.quorate.model.Host;
 import org.quorate.model.ServiceGoal;
 import org.quorate.model.Settings;
 import org.quorate.model.edit.Edit;
-import org.quorate.rules.Checker;
-import org.quorate.rules.GoalFixes;
-import org.quorate.rules.Rules;
 import org.quorate.simulate.goal.cause.CauseChain;
 import org.quorate.simulate.goal.search.GoalSearch;
 import org.quorate.simulate.goal.search.SearchLimits;
 import org.quorate.simulate.goal.search.StepGoals;
 import org.quorate.simulate.goal.search.StepGoalsTest;
-import org.quorate.simulate.prevention.GoalAdvice;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.Play;
 
@@ -113,10 +112,6 @@ public class RestartGoalsTest {
         return cell(design, "web", kind).worst().orElseThrow().effect().downtime().orElseThrow().seconds();
     }
 
-    private static Optional<GoalAdvice> advice(Design design, FailureKind kind) {
-        return new GoalFixes(new Checker(Rules.standard()), design, Facts.of(design.topology())).meeting("web", kind);
-    }
-
     private static Design withFailoverAsLimit(String cluster) {
         long failover = seconds(design("{survive: [host]}", 3, cluster), HOST);
         return design("{survive: [host, return], within: %d}".formatted(failover), 3, cluster);
@@ -136,12 +131,12 @@ public class RestartGoalsTest {
     @Test
     void stickinessIsOfferedUnlessThePreferenceIsInfinite() {
         Design design = withFailoverAsLimit(PREFERRING);
-        GoalAdvice.Found found = (GoalAdvice.Found) advice(design, RETURN).orElseThrow();
+        Advice found = Advise.first(design);
 
         assertThat(found.changes()).singleElement().asString().contains("resource-stickiness=400");
         assertThat(cell(found.edit().apply(design), "web", RETURN).verdict()).contains(GoalVerdict.MET);
-        assertThat(advice(withFailoverAsLimit(PREFERRING.replace("200", "INFINITY")), RETURN)).get()
-                .isInstanceOf(GoalAdvice.NotFound.class);
+        assertThat(Advise.goals(withFailoverAsLimit(PREFERRING.replace("200", "INFINITY"))).proposals()).singleElement()
+                .isInstanceOf(NoAdvice.class);
     }
 
     @Test
@@ -222,7 +217,7 @@ public class RestartGoalsTest {
         assertThat(cell(pair, "web", COLD_START).misses()).extracting(miss -> miss.trial().failure().name())
                 .containsExactlyInAnyOrder("cold-start-without:host:n1", "cold-start-without:host:n2");
         assertThat(cause(pair, "web", COLD_START)).isEqualTo(CauseChain.Kind.WAIT_FOR_ALL);
-        assertThat(((GoalAdvice.Found) advice(pair, COLD_START).orElseThrow()).changes()).singleElement().asString()
+        assertThat(Advise.first(pair).changes()).singleElement().asString()
                 .contains("quorum device");
         assertThat(cell(design("{survive: [cold-start]}", 3, WEB), "web", COLD_START).verdict()).contains(GoalVerdict.MET);
     }

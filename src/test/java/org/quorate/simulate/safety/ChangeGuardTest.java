@@ -153,15 +153,15 @@ class ChangeGuardTest {
     }
 
     @Test
-    void aGoalFixMayAddAConditionButStatesIt() {
+    void adviceMayAddAConditionButStatesIt() {
         CheckedDesign before = DesignCheck.of(CHECKER, WeakDesigns.read("array-on-one-switch"));
         CheckedDesign after = before.after(WeakDesigns.read("array-on-one-switch", "dc-sw1(, address: 172.20.30.240)", "dc-sw3$1",
-                "dc-sw1}], luns", "dc-sw3}], luns", "  storage:\n", "    - {name: dc-sw3, place: dc, networks: [san]}\n$0"));
-        ChangeGuard guard = ChangeGuard.ofGoalFix(before, after);
+                "dc-sw1}], luns", "dc-sw4}], luns", "  storage:\n", "    - {name: dc-sw3..dc-sw4, place: dc, networks: [san]}\n$0"));
+        ChangeGuard guard = ChangeGuard.ofAdvice(before, after);
 
         assertThat(guard.objection()).isEmpty();
         assertThat(guard.prices()).singleElement().extracting(Price::line).asString()
-                .startsWith("New condition: shop would survive power failures only if dc-sw3 ");
+                .startsWith("New condition: shop would survive power failures only if ");
         assertThat(ChangeGuard.ofFix(before, after).prices()).isNotEmpty();
     }
 
@@ -189,19 +189,19 @@ class ChangeGuardTest {
     }
 
     @Test
-    void onlyASuggestionMustMakeNoSingleFailureWorse() {
+    void onlyAdviceMustMakeNoSingleFailureWorse() {
         DesignCheck before = DesignCheck.of(CHECKER, onHosts().design());
         CheckedDesign after = before.after(banned(onHosts(), "node1", "node2").design());
 
         assertThat(ChangeGuard.ofFix(before, after).prices()).isEmpty();
-        assertThat(ChangeGuard.ofSuggestion(before, after, () -> false).objection()).map(Price::kind).contains(Kind.WORSE_FAILURE);
+        assertThat(ChangeGuard.ofAdvice(before, after).prices()).extracting(Price::kind).contains(Kind.WORSE_FAILURE);
     }
 
     @Test
-    void aSuggestionMustNotMakeTheFailureOfAPortWorse() throws IOException, UnusableFileException {
+    void adviceMustNotMakeTheFailureOfAPortWorse() throws IOException, UnusableFileException {
         CheckedDesign before = DesignCheck.of(new Checker(Rules.standard()), saved("one-port-ping"));
 
-        assertThat(ChangeGuard.ofSuggestion(before, before.after(saved("one-port")), () -> false).prices()).extracting(Price::kind)
+        assertThat(ChangeGuard.ofAdvice(before, before.after(saved("one-port"))).prices()).extracting(Price::kind)
                 .contains(Kind.WORSE_FAILURE);
     }
 

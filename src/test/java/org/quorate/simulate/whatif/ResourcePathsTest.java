@@ -10,16 +10,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.RealTool;
+import org.quorate.advice.Advice;
+import org.quorate.advice.Advise;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Flow.Purpose;
 import org.quorate.analysis.Gap;
 import org.quorate.model.Clone;
 import org.quorate.model.Design;
-import org.quorate.rules.Checker;
-import org.quorate.rules.DesignCheck;
-import org.quorate.rules.Rules;
-import org.quorate.simulate.prevention.Prevention;
-import org.quorate.simulate.prevention.Suggestion;
 import org.quorate.simulate.schedule.CrmSimulate;
 import org.quorate.simulate.sweep.Sweep;
 import org.quorate.simulate.sweep.SweepResult;
@@ -276,10 +273,7 @@ class ResourcePathsTest {
     void theSuggestedMonitorOrPingRuleMovesTheService() {
         for (Design design : List.of(san(), design("client-switch"), design("gateway", "- {location: connected", "# "))) {
             Outcome outcome = Play.on(design).then("n1/port3");
-            Suggestion first =
-                    Prevention.of(DesignCheck.of(new Checker(Rules.standard()), design))
-                            .against(List.of(outcome.events()), List.of(outcome), () -> false)
-                            .suggestions().getFirst();
+            Advice first = Advise.advisor(design).forScenario(List.of(outcome.events())).advice().getFirst();
             Design fixed = first.edit().apply(design);
             assertThat(impact(fixed, "n1/port3").isRecovered()).isTrue();
             assertThat(fixed.topology().all(Clone.class)).hasSizeLessThan(2);

@@ -8,6 +8,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.FixedDesigns;
+import org.quorate.advice.Advise;
+import org.quorate.advice.Plan;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.FenceFailure;
 import org.quorate.analysis.WatchdogWait;
@@ -16,13 +18,8 @@ import org.quorate.model.NvSet;
 import org.quorate.model.Primitive;
 import org.quorate.model.Value;
 import org.quorate.model.edit.Changes;
-import org.quorate.rules.Checker;
-import org.quorate.rules.DesignCheck;
 import org.quorate.rules.ExpectedProblem;
 import org.quorate.rules.RuleVerdict;
-import org.quorate.rules.Rules;
-import org.quorate.simulate.prevention.Advice;
-import org.quorate.simulate.prevention.Prevention;
 import org.quorate.simulate.whatif.timeline.Downtime;
 
 class WatchdogWaitTest {
@@ -50,10 +47,8 @@ class WatchdogWaitTest {
                 .isEqualTo(FenceFailure.of(FenceFailure.Kind.WATCHDOG_TIMES_OUT, "stonith-timeout", "120s"));
         assertThat(Downtime.toSeconds(outcome.settled())).isEqualTo(141);
 
-        Advice advice =
-                Prevention.of(DesignCheck.of(new Checker(Rules.standard()), design))
-                        .against(List.of(outcome.events()), List.of(outcome), () -> false);
-        assertThat(advice.suggestions().getFirst().edit().apply(design)).isEqualTo(design("120s", "2.1.5"));
+        Plan plan = Advise.advisor(design).forScenario(List.of(outcome.events()));
+        assertThat(plan.advice().getFirst().edit().apply(design)).isEqualTo(design("120s", "2.1.5"));
     }
 
     @Test

@@ -25,7 +25,7 @@ import org.quorate.app.document.Selection;
 import org.quorate.app.mode.Mode;
 import org.quorate.app.mode.Playback;
 import org.quorate.app.mode.whatif.combinations.CombinationsPanel;
-import org.quorate.app.mode.whatif.consequences.Advisor;
+import org.quorate.app.mode.whatif.consequences.ScenarioAdvice;
 import org.quorate.app.mode.whatif.consequences.ConsequencesPanel;
 import org.quorate.app.mode.whatif.consequences.SecondOpinion;
 import org.quorate.app.mode.whatif.events.EventMenu;
@@ -76,7 +76,7 @@ public final class WhatIfMode implements Mode {
     private final TimelineBar timeline;
     private final CanvasProbe probe;
     private final SecondOpinion opinion;
-    private final Advisor advisor;
+    private final ScenarioAdvice advisor;
     private final ConsequencesPanel consequences;
     private final CombinationsPanel combinations;
     private final ScenariosPanel scenarios;
@@ -122,7 +122,7 @@ public final class WhatIfMode implements Mode {
         saving = new ScenarioEdits(session, playthrough, dialogs);
         scenarios = new ScenariosPanel(session, tasks, playthrough, saving, dialogs);
         opinion = new SecondOpinion(tasks, playthrough);
-        advisor = new Advisor(session, tasks, playthrough, checkers);
+        advisor = new ScenarioAdvice(session, tasks, playthrough, checkers);
         consequences = new ConsequencesPanel(playthrough, opinion, advisor, this::inspect, saving::ask, session::commit,
                 new DoubtNote(doubtsOfOutcomes));
         doubts.subscribe(this::narrowDoubts);

@@ -15,6 +15,7 @@ import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import org.jspecify.annotations.Nullable;
+import org.quorate.advice.Advisor;
 import org.quorate.app.action.Command;
 import org.quorate.app.document.DesignSession;
 import org.quorate.app.document.Meaning;
@@ -22,6 +23,7 @@ import org.quorate.app.task.Newest;
 import org.quorate.app.task.Tasks;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
+import org.quorate.finding.Trait;
 import org.quorate.model.ElementId;
 import org.quorate.model.Settings;
 import org.quorate.rules.Waiving;
@@ -151,7 +153,7 @@ final class ProblemRows {
     /// Shows the fixes of a row with their effects, or the dialog that fixes it.
     private void offer(Row row) {
         Finding finding = row.finding();
-        if (finding.fixes().isEmpty()) {
+        if (finding.fixes().isEmpty() && !finding.has(Trait.ADVISED)) {
             RemedyPart.command(finding).ifPresentOrElse(requests.run(), () -> open(finding));
         } else {
             open(finding);
@@ -193,10 +195,18 @@ final class ProblemRows {
         accept.offer(now.result().findings().stream().filter(other -> other.rule().equals(finding.rule())).toList());
         opened = Optional.of(new OpenedFinding(finding, new ReasonPart(now, finding, requests.go()), remedy, accept, view::requestFocus));
         Meaning present = session.meaning();
-        trying.run(() -> Trial.of(now, present, finding), trials -> {
-            remedy.show(trials);
-            reveal();
-        });
+        if (finding.has(Trait.ADVISED)) {
+            Advisor advisor = new Advisor(now.checker(), present.design(), present.facts());
+            trying.run(() -> advisor.forFinding(finding, now.result().findings()), plan -> {
+                remedy.show(plan);
+                reveal();
+            });
+        } else {
+            trying.run(() -> Trial.of(now, present, finding), trials -> {
+                remedy.show(trials);
+                reveal();
+            });
+        }
     }
 
     private void accept(List<Settings.Waiver> waivers) {

@@ -17,6 +17,7 @@ import org.quorate.app.widget.finding.Severities;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
 import org.quorate.finding.Severity;
+import org.quorate.finding.Trait;
 
 /// Shows a row of the list of problems: sign, sentence, rule, remedy; below it the finding, when it is opened.
 final class ProblemView {
@@ -113,6 +114,9 @@ final class ProblemView {
     }
 
     private static String label(Finding finding) {
+        if (finding.has(Trait.ADVISED)) {
+            return "Show advice…";
+        }
         return finding.fixes().stream().findFirst().map(fix -> label(finding, fix))
                 .orElseGet(() -> RemedyPart.command(finding).map(RemedyPart::label).orElse("Fix manually or accept…"));
     }

@@ -26,6 +26,7 @@ import org.quorate.app.task.Tasks;
 import org.quorate.app.widget.control.Labels;
 import org.quorate.finding.Finding;
 import org.quorate.finding.Fix;
+import org.quorate.finding.Trait;
 import org.quorate.model.ClusterNode;
 import org.quorate.model.Design;
 import org.quorate.model.ElementId;
@@ -155,6 +156,7 @@ public final class ProblemsPanel implements Panel {
     /// Whether the selected row has a remedy.
     public boolean hasRemedy() {
         return rows.selected().filter(row -> !(row instanceof Row.Accepted) && (!row.finding().fixes().isEmpty()
+                || row.finding().has(Trait.ADVISED)
                 || RemedyPart.command(row.finding()).isPresent())).isPresent();
     }
 

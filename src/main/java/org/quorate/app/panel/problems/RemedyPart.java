@@ -11,11 +11,13 @@ import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import org.quorate.advice.Plan;
 import org.quorate.app.action.Command;
 import org.quorate.app.action.KeyNames;
 import org.quorate.app.widget.control.Buttons;
 import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.finding.PlanLabels;
 import org.quorate.app.widget.finding.Severities;
 import org.quorate.finding.Finding;
 import org.quorate.finding.FindingTarget;
@@ -37,7 +39,7 @@ final class RemedyPart extends VBox {
     /// those of all remedies, one over the other, so that a choice changes no height and moves nothing
     private final StackPane effects = new StackPane();
     private final Button button = Buttons.of("Apply", "mdi2c-check", this::apply);
-    private Optional<Trial> chosen = Optional.empty();
+    private Optional<Fix> chosen = Optional.empty();
     private final Optional<Button> dialog;
     private boolean wantsFocus;
 
@@ -51,7 +53,9 @@ final class RemedyPart extends VBox {
         button.setId("apply-remedy");
         dialog = command(finding).map(command -> Buttons.of(label(command), () -> run.accept(command)));
         dialog.ifPresent(open -> open.setId("open-fix-dialog"));
-        if (finding.fixes().isEmpty()) {
+        if (finding.has(Trait.ADVISED)) {
+            getChildren().addAll(Labels.wrapped("Advice", "strong"), Labels.of("Simulating changes…", "muted"));
+        } else if (finding.fixes().isEmpty()) {
             Button show = dialog.orElseGet(() -> Buttons.of("Edit in inspector", "mdi2t-tune", inspect));
             getChildren().addAll(Labels.wrapped("Manual fix", "strong"), Labels.wrapped(judged.checker().rules().page(finding.rule())
                     .map(page -> page.fix(finding)).map(Markdown::plain).orElse("This finding has no automatic fix.")), show);
@@ -60,6 +64,21 @@ final class RemedyPart extends VBox {
                     Labels.wrapped(finding.fixes().size() == 1 ? "Fix: " + finding.fixes().getFirst().label() : "Fixes", "strong"),
                     Labels.of("Checking the effect…", "muted"));
         }
+    }
+
+    void show(Plan plan) {
+        getChildren().setAll(Labels.wrapped("Advice", "strong"));
+        getChildren()
+                .addAll(plan.proposals().isEmpty() ? List.of(Labels.wrapped("No simulated failure needs a change.")) : PlanLabels.of(plan));
+        HBox buttons = new HBox();
+        buttons.getStyleClass().add("card-buttons");
+        chosen = plan.edit().map(edit -> new Fix(edit.label(), edit, true));
+        if (chosen.isPresent()) {
+            button.setText(plan.isUnsafe() ? "Apply anyway" : "Apply");
+            buttons.getChildren().addAll(button, Labels.of(KeyNames.of(Command.APPLY_FIX), "muted"));
+        }
+        dialog.ifPresent(buttons.getChildren()::add);
+        getChildren().add(buttons);
     }
 
     /// The command that mends a finding after a few questions, which a rule cannot ask.
@@ -135,7 +154,7 @@ final class RemedyPart extends VBox {
     }
 
     private void choose(Optional<Trial> trial) {
-        chosen = trial;
+        chosen = trial.map(Trial::fix);
         effects.getChildren().forEach(each -> each.setVisible(each.getUserData() == trial.orElse(null)));
         button.setDisable(trial.isEmpty());
         button.setText(trial.filter(each -> !each.prices().isEmpty()).isPresent() ? "Apply anyway" : "Apply");
@@ -188,6 +207,6 @@ final class RemedyPart extends VBox {
 
     /// Applies the chosen one.
     void apply() {
-        chosen.map(Trial::fix).ifPresent(apply);
+        chosen.ifPresent(apply);
     }
 }

@@ -64,6 +64,7 @@ final class GoalDetails extends VBox {
         this.navigation = navigation;
         explaining = new Newest(tasks);
         answers = new Answers(editing.session(), new Answers.Requests(editing::acceptAssumptions, editing::reopen, navigation.inspect()));
+        remedy.askWith(answers::cardsFor);
         setId("goal-details");
     }
 

@@ -66,7 +66,10 @@ final class Fen50ReachesItsTarget implements Rule {
     private static Problem ofController(Problem problem, Facts facts, FenceDevice device, Node node, Host host, List<FenceDevice> others,
             List<FenceDevice> alike) {
         if (!alike.isEmpty()) {
-            return FenceRemedy.offerRemoval(problem, facts, device, node.name());
+            Optional<Node> meant = unfencedOwner(facts, device, node);
+            return meant.map(owner -> TargetRemedy.replace(device, node.name(), owner.name()))
+                    .map(edit -> problem.fix(edit.label() + " of " + device.name(), edit))
+                    .orElseGet(() -> FenceRemedy.offerRemoval(problem, facts, device, node.name()));
         }
         Optional<Edit> own = facts.fencePaths().wiring().controllerAddress(node).filter(_ -> device.targets().size() == 1)
                 .map(address -> ResourceRemedy.setParameter(device.primitive(), device.addressParameter(), address));
@@ -81,6 +84,14 @@ final class Fen50ReachesItsTarget implements Rule {
                 "Set the BMC address of %s to %s".formatted(host.name(), device.address().orElseThrow()), host.id(),
                 Host.class, each -> each.withController(each.controller().map(controller -> controller.withAddress(device.address()))))))
                 .orElse(problem);
+    }
+
+    /// A copied device keeps the target of its original. Returns the node whose BMC it addresses, if no other BMC device fences that one.
+    private static Optional<Node> unfencedOwner(Facts facts, FenceDevice device, Node target) {
+        return facts.fencePaths().wiring().behind(device, target.name()).filter(_ -> device.targets().size() == 1).stream()
+                .flatMap(host -> facts.nodes().on(host.id()).stream())
+                .filter(owner -> facts.fencing().covering(owner.name()).noneMatch(each -> each.agent() == FenceAgent.CONTROLLER))
+                .findFirst();
     }
 
     private static boolean isOutsideItsNetwork(Facts facts, Host host, String address) {

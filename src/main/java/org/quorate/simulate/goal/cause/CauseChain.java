@@ -1,5 +1,6 @@
 package org.quorate.simulate.goal.cause;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.model.ElementId;
@@ -39,8 +40,24 @@ public record CauseChain(List<Link> links, Root root, String clause, String summ
         NODES,
         /// the named constraints ban the promoted role from the remaining nodes
         BAN,
-        /// the scheduler or the agent does not recover the named resource
-        RESOURCE, INSTANCES, TWO_WRITERS, TIME,
+        /// the resources do not fit on the remaining nodes
+        CAPACITY,
+        /// they would fit, but Pacemaker ignores their sizes
+        STRATEGY,
+        /// a resource has reached the named `migration-threshold` on each eligible node
+        THRESHOLD,
+        /// constraints leave the named resource no node
+        CONSTRAINT,
+        /// a setting such as `on-fail`, or a missing monitor, prevents the recovery of the named resource
+        SETTING,
+        /// an operation of the named resource outlasts its timeout
+        TIMEOUT,
+        /// no replica of the named resource can take over, or confirm commits
+        REPLICA,
+        /// the named resource cannot start again for another reason
+        RESOURCE,
+        /// the design does not decide which partition survives
+        RACE, INSTANCES, TWO_WRITERS, TIME,
         /// a resource moves back to a host that returns, which interrupts the service again
         FAILBACK,
         /// the return of a host restarts the service, although nothing moves back
@@ -73,6 +90,6 @@ public record CauseChain(List<Link> links, Root root, String clause, String summ
 
     /// Whether it can repeat the reason of a fate or a fencing attempt. Other chains take the names of hardware from the design.
     private boolean quotesOutcome() {
-        return root.kind() == Kind.FENCING || root.kind() == Kind.RESOURCE || root.kind() == Kind.FAULT;
+        return EnumSet.of(Kind.FENCING, Kind.FAULT, Kind.RESOURCE, Kind.SETTING, Kind.CONSTRAINT, Kind.REPLICA).contains(root.kind());
     }
 }

@@ -2,7 +2,6 @@ package org.quorate.simulate.goal.cause;
 
 import static org.quorate.simulate.goal.search.Conditions.listed;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -11,19 +10,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.analysis.Actions;
 import org.quorate.analysis.Facts;
-import org.quorate.analysis.FenceAgent;
-import org.quorate.analysis.FenceDevice;
-import org.quorate.analysis.FenceFailure;
 import org.quorate.analysis.Flow;
 import org.quorate.analysis.Node;
 import org.quorate.analysis.Outage;
-import org.quorate.analysis.Part;
 import org.quorate.analysis.SlowOperations;
 import org.quorate.analysis.faults.KnownFaults;
 import org.quorate.model.Element;
 import org.quorate.model.LocationConstraint;
 import org.quorate.model.Primitive;
-import org.quorate.model.QuorumDevice;
 import org.quorate.model.Resource;
 import org.quorate.simulate.explain.RootCause;
 import org.quorate.simulate.explain.RootCauses;
@@ -38,9 +32,7 @@ import org.quorate.simulate.sweep.ServiceEffect;
 import org.quorate.simulate.sweep.TwoWriters;
 import org.quorate.simulate.whatif.Outcome;
 import org.quorate.simulate.whatif.WhatIf;
-import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.fencing.FencingOutcome;
-import org.quorate.simulate.whatif.fencing.FencingReason;
 import org.quorate.simulate.whatif.impact.ImpactStage;
 import org.quorate.simulate.whatif.impact.ServiceResult;
 import org.quorate.simulate.whatif.membership.PartitionOutcome;
@@ -53,8 +45,6 @@ import org.quorate.simulate.whatif.reach.CutFlows;
 import org.quorate.simulate.whatif.reach.Unavailable;
 import org.quorate.simulate.whatif.state.ReplicaRisk;
 import org.quorate.simulate.whatif.state.Warning;
-import org.quorate.simulate.whatif.timeline.Downtime;
-import org.quorate.simulate.whatif.timeline.TimelineStep;
 import org.quorate.text.Count;
 
 /// Follows the reasons in an outcome from a service to their cause.
@@ -66,6 +56,7 @@ final class CauseTracer {
     private final Outcome outcome;
     private final Outage outage;
     private final ChainBuilder chain;
+    private final ClusterCauses cluster;
     private final Set<String> visited = new HashSet<>();
 
     CauseTracer(WhatIf whatIf, GoalTrial trial, Outcome outcome) {
@@ -75,6 +66,7 @@ final class CauseTracer {
         this.outcome = outcome;
         outage = outcome.after().outage(facts);
         chain = new ChainBuilder(whatIf, outage, trial.failure());
+        cluster = new ClusterCauses(facts, outcome, chain);
     }
 
     private CauseChain overloaded(Resource service) {
@@ -88,7 +80,7 @@ final class CauseTracer {
         String amount = room.map(each -> " (%s %s)".formatted(each.node().name(), each.text())).orElse("");
         String cause = onChosen.isPresent() ? "Pacemaker has no placement strategy, and chooses a node that lacks capacity%s"
                 : "the remaining nodes lack capacity%s, and Pacemaker overloads them";
-        return chain.end(Kind.RESOURCE, List.of(trial.effect().state().name()), Phrase.of(cause, amount));
+        return chain.end(onChosen.isPresent() ? Kind.STRATEGY : Kind.CAPACITY, List.of(), Phrase.of(cause, amount));
     }
 
     /// @param countsInstances whether a service that is up is explained by its lost instances, instead of its downtime
@@ -101,7 +93,8 @@ final class CauseTracer {
             return overloaded(service);
         }
         if (!trial.effect().isDown()) {
-            return trial.effect().downtime().filter(_ -> !countsInstances).map(time -> slow(service, time))
+            return trial.effect().downtime().filter(_ -> !countsInstances)
+                    .map(time -> new SlowRecovery(facts, outcome, chain).of(service, time))
                     .orElseGet(() -> fewerInstances(service));
         }
         ServiceResult result =
@@ -181,19 +174,6 @@ final class CauseTracer {
                 && DataRisks.needs(facts, outcome.after(), service, source);
     }
 
-    /// Ends the chain if one of some objects waits for itself after a cold start.
-    private Optional<CauseChain> inCircle(Stream<String> suspects) {
-        List<String> waiting = outcome.warnings().stream()
-                .flatMap(each -> each instanceof Warning.StartCircle circle ? circle.names().stream() : Stream.empty()).toList();
-        List<String> names = suspects.filter(waiting::contains).toList();
-        if (names.isEmpty()) {
-            return Optional.empty();
-        }
-        String text = Count.form(names.size(), "needs", "need") + " a VM or storage that the cluster starts only afterwards";
-        chain.add(listed(names), text, Optional.empty());
-        return Optional.of(chain.end(Kind.START_CIRCLE, names, Phrase.of("%s %s", listed(names), text)));
-    }
-
     private Resource resource(String name) {
         return facts.resources().find(name).orElseThrow();
     }
@@ -223,12 +203,12 @@ final class CauseTracer {
         Optional<FateReason> own = fates(origin).filter(fate -> fate.to().isEmpty()).flatMap(fate -> fate.reason().stream()).findFirst();
         FateReason reason = root.map(RootCause::reason).or(() -> own).orElseGet(FateReason.NowhereLeft::new);
         if (outcome.partitions().stream().noneMatch(PartitionOutcome::acts)) {
-            return withoutQuorum(user);
+            return cluster.withoutQuorum(Optional.of(user));
         }
         boolean isConnection = origin instanceof Primitive primitive && primitive.isRemoteConnection();
         return switch (reason) {
-            case FateReason.MayStillRun _, FateReason.StartsWait _ when unfenced().isPresent() -> withoutFencing(user);
-            case FateReason.Unplaced(Reason why) when (why == Reason.FENCING || why == Reason.UNFENCED) && unfenced().isPresent() ->
+            case FateReason.MayStillRun _, FateReason.StartsWait _ when cluster.unfenced().isPresent() -> withoutFencing(user);
+            case FateReason.Unplaced(Reason why) when (why == Reason.FENCING || why == Reason.UNFENCED) && cluster.unfenced().isPresent() ->
                     withoutFencing(user);
             default -> Optional.of(user).filter(_ -> isConnection && !origin.equals(user)).flatMap(this::withoutNode)
                     .orElseGet(() -> unplaced(needing(user, origin.name()), reason));
@@ -236,7 +216,7 @@ final class CauseTracer {
     }
 
     private CauseChain unplaced(Resource resource, FateReason reason) {
-        Optional<CauseChain> circle = inCircle(facts.resources().primitives(resource).map(Primitive::name));
+        Optional<CauseChain> circle = cluster.inCircle(facts.resources().primitives(resource).map(Primitive::name));
         if (circle.isPresent()) {
             return circle.get();
         }
@@ -244,12 +224,7 @@ final class CauseTracer {
         Optional<CauseChain> cut = isCut || reason instanceof FateReason.MachineDead ? withoutPath(resource) : Optional.empty();
         Optional<CauseChain> known = cut.or(() -> isCut ? withoutPing(resource) : Optional.empty())
                 .or(() -> isCut ? failingStart(resource) : Optional.empty()).or(() -> withoutNode(resource));
-        return known.or(() -> withoutPromoted(resource)).orElseGet(() -> {
-            chain.add(resource, "cannot run: " + reason.text());
-            boolean isShared = reason.equals(new FateReason.Unplaced(Reason.CAPACITY));
-            return chain.end(Kind.RESOURCE, isShared ? List.of(reason.word()) : List.of(resource.name(), reason.word()),
-                    Phrase.of("%s cannot run: %s", resource.name(), reason.text()));
-        });
+        return known.or(() -> withoutPromoted(resource)).orElseGet(() -> new StopCauses(facts, outcome, chain).of(resource, reason));
     }
 
     private Optional<CauseChain> withoutPath(Resource resource) {
@@ -266,7 +241,7 @@ final class CauseTracer {
     }
 
     private Optional<CauseChain> withoutPing(Resource resource) {
-        return cuts(Flow.Purpose.CONNECTIVITY_TEST).stream().findFirst().flatMap(cut -> withoutPath(needing(resource, cut.user())));
+        return cluster.cuts(Flow.Purpose.CONNECTIVITY_TEST).stream().findFirst().flatMap(cut -> withoutPath(needing(resource, cut.user())));
     }
 
     private static String need(Flow flow) {
@@ -277,10 +252,6 @@ final class CauseTracer {
             case REMOTE_CONNECTION -> "needs its remote connection";
             default -> "must reach " + destinations;
         };
-    }
-
-    private List<CutFlow> cuts(Flow.Purpose purpose) {
-        return outcome.cutFlows(facts).stream().filter(cut -> cut.route().flow().purpose() == purpose).toList();
     }
 
     private Optional<CauseChain> failingStart(Resource resource) {
@@ -311,7 +282,7 @@ final class CauseTracer {
                 .flatMap(node -> facts.topology().find(node.element(), Primitive.class).stream())
                 .filter(each -> !visited.contains(each.name())).findFirst();
         return provider.map(each -> stopped(each, each.name())).or(() -> Optional.of(chain.end(Kind.NODES, names,
-                Phrase.of("%s can run only on %s", resource.name(), listed(names)), machines(eligible.stream()))));
+                Phrase.of("%s can run only on %s", resource.name(), listed(names)), ClusterCauses.machines(eligible.stream()))));
     }
 
     private Optional<CauseChain> withoutPromoted(Resource user) {
@@ -329,7 +300,7 @@ final class CauseTracer {
         return refusal.map(CauseTracer::phrase).map(cause -> {
             chain.add(user, "needs the promoted instance of " + promotable.name());
             chain.add("Replicas", cause.clause(), Optional.empty());
-            return chain.end(Kind.RESOURCE, List.of(promotable.name()), cause);
+            return chain.end(Kind.REPLICA, List.of(promotable.name()), cause);
         });
     }
 
@@ -355,84 +326,18 @@ final class CauseTracer {
                 : facts.topology().find(node.element()).filter(each -> outcome.after().placement().containsKey(each.name())).isPresent();
     }
 
-    private static List<Part> machines(Stream<Node> nodes) {
-        return nodes.map(node -> Part.of(node.machine().orElse(node.element()))).toList();
-    }
-
-    private CauseChain withoutQuorum(Resource user) {
-        PartitionOutcome largest = outcome.partitions().stream().max(Comparator.comparingInt(PartitionOutcome::votes)).orElse(null);
-        if (largest == null) {
-            List<Node> all = facts.nodes().clusterNodes();
-            chain.add(user, "needs a running cluster node");
-            return inCircle(all.stream().map(Node::name)).orElseGet(() -> chain.end(Kind.NODES, all.stream().map(Node::name).toList(),
-                    Phrase.of("all cluster nodes are down"), machines(all.stream())));
-        }
-        chain.add(user, "needs a partition with quorum");
-        Optional<CauseChain> atStart = inCircle(Stream.concat(facts.nodes().clusterNodes().stream().map(Node::name),
-                facts.topology().quorumDevice().stream().map(Element::name))).or(this::waitingForAll);
-        if (atStart.isPresent()) {
-            return atStart.get();
-        }
-        List<CutFlow> disks = cuts(Flow.Purpose.SBD);
-        if (!disks.isEmpty() && largest.quorate()) {
-            chain.add("SBD", "resets the nodes that lose their disks", Optional.empty());
-            return chain.endWithCut(disks);
-        }
-        String votes = largest.quorate() ? "the remaining nodes are fenced"
-                : "%s, %d required".formatted(Count.of(largest.votes(), "vote"), largest.quorum());
-        chain.add("Quorum", "is lost: " + votes, Optional.empty());
-        List<CutFlow> links = cuts(Flow.Purpose.MEMBERSHIP);
-        if (outcome.partitions().size() > 1 && !links.isEmpty()) {
-            return chain.endWithCut(links);
-        }
-        List<Part> voters = new ArrayList<>(machines(facts.nodes().clusterNodes().stream()));
-        Optional<QuorumDevice> device = facts.topology().quorumDevice().filter(_ -> !cuts(Flow.Purpose.QUORUM_DEVICE).isEmpty());
-        device.ifPresent(lost -> {
-            chain.add(lost, outage.works(lost.id()) ? "is unreachable and gives no vote" : "is down and gives no vote");
-            voters.add(Part.of(lost.id()));
-        });
-        String with = device.map(lost -> " together with the vote of " + lost.name() + addressOwner(lost)).orElse("");
-        return chain.end(Kind.QUORUM, device.map(Element::name).stream().toList(), Phrase.of("quorum is lost%s (%s)", with, votes), voters);
-    }
-
-    private Optional<CauseChain> waitingForAll() {
-        if (!Event.ColdStart.isAmong(outcome.events()) || !facts.votes().waitForAll()) {
-            return Optional.empty();
-        }
-        boolean isImplied = !facts.topology().cluster().corosync().quorum().containsKey("wait_for_all");
-        String option = isImplied ? "two_node" : "wait_for_all";
-        chain.add(option, "withholds quorum until all cluster nodes have started", Optional.empty());
-        return Optional.of(chain.end(Kind.WAIT_FOR_ALL, List.of(option),
-                Phrase.of("with %s, there is no quorum until all cluster nodes have started", option)));
-    }
-
-    /// Explains why a quorum device is down although its `place` works.
-    private String addressOwner(QuorumDevice device) {
-        return device.place().filter(outage::works).flatMap(_ -> facts.endpoints().place(device)).filter(owner -> !outage.works(owner))
-                .flatMap(facts.topology()::find).map(owner -> ", whose address belongs to " + owner.name()).orElse("");
-    }
-
-    private Optional<FencingOutcome> unfenced() {
-        return outcome.fenced().stream().filter(each -> !each.possible() && !(each.reason() instanceof FencingReason.Behind)).findFirst();
-    }
-
-    /// Nodes whose devices fail in the same way share a root.
     private CauseChain withoutFencing(Resource user) {
-        FencingOutcome fencing = unfenced().orElseThrow();
+        FencingOutcome fencing = cluster.unfenced().orElseThrow();
         chain.add(user, "waits until %s is fenced".formatted(fencing.node()));
-        chain.add(fencing.node(), "cannot be fenced: " + fencing.why(), Optional.of(fencing.element()));
-        List<String> ways = fencing.attempts().stream().flatMap(attempt -> attempt.reason() instanceof FenceFailure.Now now
-                ? Stream.concat(Stream.of(now.kind().name()), now.cutBy().stream()) : Stream.of(fencing.node())).toList();
-        return chain.end(Kind.FENCING, ways, Phrase.of("%s cannot be fenced (%s)", fencing.node(), fencing.why()),
-                machines(facts.nodes().find(fencing.node()).stream()));
+        return cluster.withoutFencing(fencing);
     }
 
     /// Explains a service whose instances run, but hang or are not promoted.
     private CauseChain waiting(Resource service) {
         if (!outcome.isQuorate()) {
-            return withoutQuorum(service);
+            return cluster.withoutQuorum(Optional.of(service));
         }
-        if (unfenced().isPresent()) {
+        if (cluster.unfenced().isPresent()) {
             return withoutFencing(service);
         }
         return banned(service, service).orElseGet(() -> withoutReplica(service));
@@ -441,7 +346,7 @@ final class CauseTracer {
     private CauseChain withoutReplica(Resource service) {
         chain.add(service, trial.effect().state().text(1));
         List<CutFlow> replication =
-                cuts(Flow.Purpose.REPLICATION).stream().filter(cut -> facts.resources().isIn(cut.user(), service)).toList();
+                cluster.cuts(Flow.Purpose.REPLICATION).stream().filter(cut -> facts.resources().isIn(cut.user(), service)).toList();
         if (!replication.isEmpty()) {
             return chain.endWithCut(replication);
         }
@@ -455,10 +360,10 @@ final class CauseTracer {
         Phrase cause = timeout.or(() -> replicas.map(CauseTracer::phrase))
                 .orElseGet(() -> Phrase.of("no remaining instance of %s can take over", service.name()));
         chain.add("Replicas", cause.clause(), Optional.empty());
-        return chain.end(Kind.RESOURCE, List.of(service.name()), cause);
+        return chain.end(timeout.isPresent() ? Kind.TIMEOUT : Kind.REPLICA, List.of(service.name()), cause);
     }
 
-    private static Phrase phrase(Warning warning) {
+    static Phrase phrase(Warning warning) {
         return Phrase.of("%s", warning.text().replaceFirst("\\.$", ""));
     }
 
@@ -483,53 +388,6 @@ final class CauseTracer {
         String text = nodes.isEmpty() ? remaining : "%s after losing %s".formatted(remaining, listed(nodes));
         chain.add(service, text);
         return chain.end(Kind.INSTANCES, List.of(service.name()), Phrase.of("%s %s", service.name(), text),
-                machines(nodes.stream().flatMap(name -> facts.nodes().find(name).stream())));
-    }
-
-    private CauseChain slow(Resource service, Downtime downtime) {
-        String total = "is down for %d s%s".formatted(downtime.seconds(), downtime.addition());
-        chain.add(service, total);
-        return longestStep(service, downtime).map(step -> {
-            long seconds = Downtime.toSeconds(step.typical() - step.begin());
-            String subject = step.kind() == TimelineStep.Kind.DETECTION ? "Detection" : step.lane().title();
-            boolean isElection = step.kind() == TimelineStep.Kind.PLAN && Event.ColdStart.isAmong(outcome.events());
-            String name = isElection ? "Election of the DC (dc-deadtime)" : "%s (%s)".formatted(subject, step.label());
-            String detail = failedDevices(step).map(devices -> "; %s: %s".formatted(devices, step.origin())).orElse("");
-            chain.add(name, "is the longest step and takes %d s%s".formatted(seconds, detail), step.elements().stream().findFirst());
-            return chain.end(Kind.TIME, List.of(step.kind().name()),
-                    Phrase.of("the longest step takes %s s: %s%s", "" + seconds, name, detail));
-        }).orElseGet(() -> chain.end(Kind.TIME, List.of(), Phrase.of("%s %s", service.name(), total)));
-    }
-
-    /// Names the devices if a step is a fencing that fails.
-    private Optional<String> failedDevices(TimelineStep step) {
-        if (step.kind() != TimelineStep.Kind.FENCING || step.ending() != TimelineStep.Ending.IN_VAIN) {
-            return Optional.empty();
-        }
-        List<String> devices = outcome.fenced().stream().filter(fencing -> step.elements().contains(fencing.element()))
-                .flatMap(fencing -> fencing.attempts().stream()).flatMap(attempt -> attempt.devices().stream()).distinct()
-                .map(name -> facts.fencing().device(name).map(CauseTracer::withAgent).orElse(name)).toList();
-        return devices.isEmpty() ? Optional.empty() : Optional.of(listed(devices));
-    }
-
-    private static String withAgent(FenceDevice device) {
-        Optional<String> timeout = device.primitive().parameter("timeout").filter(_ -> device.agent() == FenceAgent.KDUMP);
-        return "%s (%s%s)".formatted(device.name(), device.primitive().agent().type(), timeout.map(", timeout="::concat).orElse(""));
-    }
-
-    /// Walks back from the end of the downtime through the steps that wait for each other, and so skips parallel recoveries.
-    private Optional<TimelineStep> longestStep(Resource service, Downtime downtime) {
-        Comparator<TimelineStep> byLength = Comparator.comparingLong(step -> step.typical() - step.begin());
-        Comparator<TimelineStep> byEnd = Comparator.comparingLong(TimelineStep::typical)
-                .thenComparing(step -> facts.resources().primitives(service).map(Element::id).anyMatch(step.elements()::contains));
-        List<TimelineStep> critical = new ArrayList<>();
-        long end = downtime.typical();
-        for (TimelineStep step : outcome.timeline().stream().sorted(byEnd.thenComparing(byLength).reversed()).toList()) {
-            if (step.typical() <= end && step.begin() < step.typical()) {
-                critical.add(step);
-                end = step.begin();
-            }
-        }
-        return critical.stream().max(byLength);
+                ClusterCauses.machines(nodes.stream().flatMap(name -> facts.nodes().find(name).stream())));
     }
 }

@@ -12,10 +12,13 @@ import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.Event;
 import org.quorate.simulate.whatif.event.UnclearEventException;
 
-/// A counterexample that also holds in a changed design.
-///
-/// @param miss has the effect in that design
-public record ReplayedMiss(GoalMiss miss, List<List<Event>> instants, List<Outcome> outcomes, CauseChain cause) {
+/// A counterexample, simulated again up to the step that explains it.
+public record ReplayedMiss(ServiceEffect effect, List<Outcome> outcomes, CauseChain cause) {
+
+    /// Simulates it in its own design. It keeps the effect, which may follow from a finding or from sizes that Pacemaker ignores.
+    public static ReplayedMiss of(WhatIf whatIf, GoalMiss miss) {
+        return untilCause(whatIf, miss, miss.trial().outcomes(whatIf));
+    }
 
     /// Returns empty if the trial no longer misses the requirement, or no longer applies. Only a new search shows that the goal is met.
     public static Optional<ReplayedMiss> in(WhatIf whatIf, GoalMiss earlier) {
@@ -31,19 +34,12 @@ public record ReplayedMiss(GoalMiss miss, List<List<Event>> instants, List<Outco
                 .filter(effect -> earlier.requirement().verdict(effect) == GoalVerdict.NOT_MET)
                 .map(effect -> new GoalTrial(trial.service(), trial.preparation(), trial.condition(), trial.failure(), effect))
                 .map(again -> new GoalMiss(earlier.service(), earlier.kind(), earlier.requirement(), again, earlier.waiver()))
-                .map(miss -> untilCause(whatIf, miss, instants, outcomes));
+                .map(miss -> untilCause(whatIf, miss, outcomes));
     }
 
-    /// Leaves out a return that is not the cause, because countermeasures read the last step.
-    private static ReplayedMiss untilCause(WhatIf whatIf, GoalMiss miss, List<List<Event>> instants, List<Outcome> outcomes) {
+    /// Leaves out a return that is not the cause, because cures read the last step.
+    private static ReplayedMiss untilCause(WhatIf whatIf, GoalMiss miss, List<Outcome> outcomes) {
         DecisiveStep decisive = DecisiveStep.of(whatIf, miss.trial(), Optional.of(miss.requirement()), outcomes);
-        int count = decisive.steps().size();
-        return new ReplayedMiss(miss, instants.subList(0, count), decisive.steps(), decisive.trace());
-    }
-
-    /// Whether the earlier cause is removed, which can reveal another one, or has less effect.
-    public boolean isProgressFrom(ReplayedMiss earlier) {
-        return !cause.root().equals(earlier.cause.root())
-                || ServiceEffect.BY_IMPACT.compare(miss.trial().effect(), earlier.miss.trial().effect()) < 0;
+        return new ReplayedMiss(miss.trial().effect(), decisive.steps(), decisive.trace());
     }
 }

@@ -25,7 +25,10 @@ import org.quorate.text.Names;
 /// @param others  the number of further resources that fit nowhere
 public record MissingCapacity(Primitive resource, Node node, Map<String, Integer> amounts, boolean isMemory, int others) {
 
-    static Optional<MissingCapacity> on(Facts facts, List<Node> nodes) {
+    /// The utilization attributes that the agents of VMs set in MiB.
+    public static final Set<String> IN_MEBIBYTES = Set.of("hv_memory", "host_memory");
+
+    public static Optional<MissingCapacity> on(Facts facts, List<Node> nodes) {
         Capacity capacity = facts.capacity();
         List<Primitive> homeless = capacity.homeless(nodes, facts.locations()::allows).stream()
                 .filter(each -> nodes.stream().anyMatch(node -> facts.locations().allows(each, node))).toList();
@@ -84,7 +87,8 @@ public record MissingCapacity(Primitive resource, Node node, Map<String, Integer
                 .findFirst();
     }
 
-    static Map<String, Integer> lacking(Capacity capacity, List<Primitive> vms, Node node) {
+    /// Returns the amounts by which some resources exceed the capacity of a node.
+    public static Map<String, Integer> lacking(Capacity capacity, List<Primitive> vms, Node node) {
         return lacking(demand(capacity, vms), capacity.offer(node));
     }
 
@@ -111,10 +115,18 @@ public record MissingCapacity(Primitive resource, Node node, Map<String, Integer
                 .sum();
     }
 
+    /// Names another resource instead, if it lacks the same on this node. Which of several equal resources is left over is arbitrary.
+    public MissingCapacity preferring(Resource other, Facts facts) {
+        return other instanceof Primitive equal && facts.locations().allows(equal, node)
+                && facts.capacity().demand(equal).equals(facts.capacity().demand(resource))
+                        ? new MissingCapacity(equal, node, amounts, isMemory, others) : this;
+    }
+
     /// Returns the words after the node's name: `needs 8 GiB more memory for vm1`.
     public String text() {
         List<String> parts = new ArrayList<>();
-        amounts.forEach((name, amount) -> parts.add("%s more %s".formatted(isMemory ? new MemorySize(amount) : amount, name)));
+        amounts.forEach((name, amount) -> parts
+                .add("%s more %s".formatted(isMemory || IN_MEBIBYTES.contains(name) ? new MemorySize(amount) : amount, name)));
         String more = others == 0 ? "" : "; %s not fit".formatted(Count.of(others, "more resource does", "more resources do"));
         return "needs %s for %s%s".formatted(Names.listed(parts), resource.name(), more);
     }

@@ -15,7 +15,6 @@ import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalFailure;
 import org.quorate.simulate.goal.GoalMatrix;
-import org.quorate.simulate.goal.GoalVerdict;
 import org.quorate.simulate.goal.MissingFact;
 
 /// The assumptions that make no verdict conditional, but may require a purchase. They are shown beside a goal that is met.
@@ -23,7 +22,7 @@ public record Premises(Facts facts) {
 
     /// Returns a sentence for each one on which some cells rely.
     public List<String> of(GoalMatrix matrix, List<GoalCell> cells) {
-        List<FailureKind> kinds = cells.stream().filter(Premises::isPromise).map(GoalCell::kind).filter(kind -> kind != FailureKind.CRASH)
+        List<FailureKind> kinds = cells.stream().filter(GoalCell::isPromised).map(GoalCell::kind).filter(kind -> kind != FailureKind.CRASH)
                 .distinct().toList();
         List<GoalFailure> failures = matrix.columns().stream().filter(column -> kinds.contains(column.kind()))
                 .flatMap(column -> column.failures().stream()).toList();
@@ -31,10 +30,6 @@ public record Premises(Facts facts) {
         mirroring().filter(_ -> takesMirror(failures)).ifPresent(sentences::add);
         capacity().filter(_ -> !failures.isEmpty()).ifPresent(sentences::add);
         return sentences;
-    }
-
-    private static boolean isPromise(GoalCell cell) {
-        return cell.is(GoalVerdict.MET) || cell.is(GoalVerdict.ACCEPTED) || cell.isConditional();
     }
 
     Stream<Assumption> all() {

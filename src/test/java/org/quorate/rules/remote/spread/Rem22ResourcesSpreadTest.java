@@ -9,7 +9,7 @@ import org.quorate.Designs;
 import org.quorate.finding.Severity;
 import org.quorate.model.Design;
 import org.quorate.rules.RuleVerdict;
-import org.quorate.simulate.prevention.Pings;
+import org.quorate.simulate.eligibility.Pings;
 
 class Rem22ResourcesSpreadTest {
 

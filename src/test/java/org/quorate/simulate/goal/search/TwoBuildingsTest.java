@@ -9,21 +9,22 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
+import org.quorate.advice.Advice;
+import org.quorate.advice.Advise;
 import org.quorate.analysis.Facts;
 import org.quorate.analysis.Gap;
 import org.quorate.drawing.goals.GoalOverview;
 import org.quorate.model.Design;
 import org.quorate.model.FailureKind;
 import org.quorate.rules.Checker;
-import org.quorate.rules.GoalFixes;
 import org.quorate.rules.Rules;
 import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.ClusterRows;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.goal.MissingFact;
 import org.quorate.simulate.goal.cause.CauseChain;
-import org.quorate.simulate.prevention.GoalAdvice;
 import org.quorate.simulate.whatif.WhatIf;
 import org.quorate.simulate.whatif.event.UnclearEventException;
 
@@ -153,10 +154,10 @@ class TwoBuildingsTest {
     @Test
     void theFixMovesTheQnetdHostAndNamesTheWitness() {
         Design design = read();
-        GoalAdvice advice = new GoalFixes(CHECKER, design, Facts.of(design.topology())).meeting("lis-db", SITE).orElseThrow();
+        Advice advice = Advise.first(design);
 
-        assertThat(advice).isInstanceOfSatisfying(GoalAdvice.Found.class,
-                found -> assertThat(found.summary()).contains("only if the storage witness").doesNotContain("qnetd host"));
+        assertThat(advice.questions()).extracting(Assumption::fact).contains(MissingFact.WITNESS);
+        assertThat(advice.price().purchases()).doesNotContain("1 qnetd host");
     }
 
     @Test

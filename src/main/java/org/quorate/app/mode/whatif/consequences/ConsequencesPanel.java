@@ -25,7 +25,7 @@ public final class ConsequencesPanel implements Panel {
 
     private final Playthrough playthrough;
     private final SecondOpinion second;
-    private final Advisor advisor;
+    private final ScenarioAdvice advisor;
     private final ListView<Row> rows = new ListView<>();
     private final AssumptionFields assumptions;
     private final FlowPane foot = new FlowPane();
@@ -36,7 +36,7 @@ public final class ConsequencesPanel implements Panel {
     /// @param inspect shows an element in the inspector
     /// @param save    saves what is tried as a scenario
     /// @param commit  changes the design
-    public ConsequencesPanel(Playthrough playthrough, SecondOpinion second, Advisor advisor, Consumer<ElementId> inspect, Runnable save,
+    public ConsequencesPanel(Playthrough playthrough, SecondOpinion second, ScenarioAdvice advisor, Consumer<ElementId> inspect, Runnable save,
                              Consumer<Edit> commit, DoubtNote doubts) {
         this.playthrough = playthrough;
         this.second = second;

@@ -3,6 +3,7 @@ package org.quorate.app.mode.whatif.consequences;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.advice.Proposal;
 import org.quorate.app.widget.kind.Kind;
 import org.quorate.model.ElementId;
 import org.quorate.simulate.quorum.Tally;
@@ -107,7 +108,11 @@ sealed interface Row {
         }
 
         /// @param element to look at
-        record Hint(String sentence, Optional<ElementId> element) {
+        record Hint(List<Proposal.Line> lines, Optional<ElementId> element) {
+
+            String sentence() {
+                return String.join(" ", lines.stream().map(Proposal.Line::text).toList());
+            }
         }
 
         @Override

@@ -17,6 +17,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 import org.quorate.app.panel.quorum.VoteBlocks;
 import org.quorate.app.widget.control.Icons;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.finding.PlanLabels;
 import org.quorate.app.widget.kind.Kinds;
 import org.quorate.model.ElementId;
 
@@ -93,7 +94,7 @@ final class RowView {
         VBox words = new VBox(Labels.wrapped(Row.Prevention.TITLE, "consequence"));
         words.getStyleClass().add("consequence-words");
         for (Row.Prevention.Hint hint : prevention.hints()) {
-            words.getChildren().add(Labels.wrapped(hint.sentence(), "hint"));
+            hint.lines().forEach(line -> words.getChildren().add(PlanLabels.label(line)));
             hint.element().ifPresent(element -> {
                 Hyperlink link = new Hyperlink("Show in inspector");
                 link.setAccessibleText("Show in inspector: " + hint.sentence());

@@ -67,7 +67,15 @@ public final class Answers {
     }
 
     private List<Node> cards(List<GoalCell> cells, List<Question> general) {
-        List<Assumption> conditions = cells.stream().flatMap(cell -> cell.conditions().stream()).distinct().toList();
+        return cards(cells.stream().flatMap(cell -> cell.conditions().stream()).distinct().toList(), cells, general);
+    }
+
+    /// Asks for the facts on which advice depends.
+    public List<Node> cardsFor(List<Assumption> conditions) {
+        return conditions.isEmpty() ? List.of() : cards(conditions, List.of(), List.of());
+    }
+
+    private List<Node> cards(List<Assumption> conditions, List<GoalCell> cells, List<Question> general) {
         FactFields finder = new FactFields(forms.get(), session.design().topology(), session.facts());
         List<FactField> fields = new ArrayList<>();
         List<Assumption> withoutField = new ArrayList<>();

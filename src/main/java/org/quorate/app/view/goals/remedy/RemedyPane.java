@@ -1,46 +1,43 @@
 package org.quorate.app.view.goals.remedy;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import javafx.beans.binding.Bindings;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.layout.VBox;
-import org.quorate.analysis.Facts;
+import org.quorate.advice.Advisor;
+import org.quorate.advice.Plan;
 import org.quorate.app.document.DesignSession;
+import org.quorate.app.task.Progress;
 import org.quorate.app.task.RunningTask;
 import org.quorate.app.task.Tasks;
 import org.quorate.app.widget.control.Buttons;
 import org.quorate.app.widget.control.Labels;
+import org.quorate.app.widget.finding.PlanLabels;
 import org.quorate.model.Design;
-import org.quorate.model.FailureKind;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Checker;
-import org.quorate.rules.GoalFixes;
+import org.quorate.simulate.goal.Assumption;
 import org.quorate.simulate.goal.GoalCell;
 import org.quorate.simulate.goal.GoalMatrix;
 import org.quorate.simulate.goal.GoalVerdict;
-import org.quorate.simulate.prevention.GoalAdvice;
 
-/// Shows how to meet a missed goal. It searches in the background, and is hidden for every other cell.
+/// Shows the plan that meets all missed goals, as far as the background search has got. It is hidden for a cell that misses none.
 public final class RemedyPane extends VBox {
 
     private final DesignSession session;
     private final Tasks tasks;
     private final Function<Design, Checker> checker;
     private final BiConsumer<Edit, List<String>> preview;
+    private final VBox questions = new VBox();
     private final VBox card = new VBox();
+    private Function<List<Assumption>, List<Node>> questionCards = _ -> List.of();
     private Optional<Design> searched = Optional.empty();
-    private Optional<Question> shown = Optional.empty();
     private Optional<RunningTask> search = Optional.empty();
-
-    private record Question(String service, FailureKind kind) {}
-
-    /// The results for one design. They are kept with its facts, so that returning to a cell or undoing an edit costs nothing.
-    private record Answers(Map<Question, GoalAdvice> byQuestion) {}
 
     /// @param preview shows an edit with some remarks, and commits it if the user agrees
     public RemedyPane(DesignSession session, Tasks tasks, Function<Design, Checker> checker, BiConsumer<Edit, List<String>> preview) {
@@ -49,26 +46,33 @@ public final class RemedyPane extends VBox {
         this.checker = checker;
         this.preview = preview;
         setId("goal-fix");
+        questions.setId("goal-fix-questions");
+        questions.managedProperty().bind(Bindings.isNotEmpty(questions.getChildren()));
         getStylesheets().add(Objects.requireNonNull(RemedyPane.class.getResource("remedy.css")).toExternalForm());
-        getChildren().addAll(Labels.of("How to meet the goal", "strong"), card);
+        getChildren().addAll(Labels.of("Plan to meet the goals", "strong"), questions, card);
         managedProperty().bind(visibleProperty());
         setVisible(false);
         tasks.running().subscribe(() -> search.filter(RunningTask::isCancelled).ifPresent(_ -> showCancelled()));
     }
 
+    /// @param cards creates the fields for the facts on which the plan depends
+    public void askWith(Function<List<Assumption>, List<Node>> cards) {
+        questionCards = cards;
+    }
+
     public void show(GoalMatrix matrix, GoalCell cell) {
-        Question question = new Question(cell.service().name(), cell.kind());
-        if (matrix.cell(question.service(), question.kind()).filter(each -> each.is(GoalVerdict.NOT_MET)).isEmpty()) {
+        if (matrix.cell(cell.service().name(), cell.kind()).filter(each -> each.is(GoalVerdict.NOT_MET)).isEmpty()) {
             clear();
-        } else if (!shown.equals(Optional.of(question)) || !isCurrent()) {
-            ask(question);
+        } else if (!isCurrent()) {
+            start();
         }
     }
 
     /// Hides the pane and cancels its search.
     public void clear() {
         cancel();
-        shown = Optional.empty();
+        searched = Optional.empty();
+        questions.getChildren().clear();
         card.getChildren().clear();
         setVisible(false);
     }
@@ -82,85 +86,68 @@ public final class RemedyPane extends VBox {
         search = Optional.empty();
     }
 
-    private void ask(Question question) {
+    private void start() {
         cancel();
-        searched = Optional.of(session.design());
-        shown = Optional.of(question);
+        Design design = session.design();
+        searched = Optional.of(design);
         setVisible(true);
-        Optional.ofNullable(answers().get(question)).ifPresentOrElse(this::showAdvice, () -> start(question));
+        Advisor advisor = new Advisor(checker.apply(design), design, session.facts());
+        advisor.keptPlan().ifPresentOrElse(this::showPlan, () -> {
+            showStatus(Plan.EMPTY, "Simulating changes…", button("goal-fix-cancel", "Cancel", this::showCancelled));
+            search = Optional.of(tasks.run("Searching for a way to meet the goals",
+                    task -> advisor.forGoals(part -> tasks.foreground().execute(() -> showPart(part, task))), this::showPlan,
+                    failure -> showStatus(Plan.EMPTY, "The search failed: " + failure.getMessage(), searchAgain())));
+        });
     }
 
-    private Map<Question, GoalAdvice> answers() {
-        Design design = session.design();
-        List<Object> rest = List.of(design.info(), design.settings(), design.scenarios(), design.goals());
-        return session.facts().keep(Answers.class, rest, () -> new Answers(new HashMap<>())).byQuestion();
-    }
-
-    private void start(Question question) {
-        Design design = session.design();
-        Facts facts = session.facts();
-        Map<Question, GoalAdvice> answers = answers();
-        showStatus("Simulating changes…", button("goal-fix-cancel", "Cancel", this::showCancelled));
-        search = Optional.of(tasks.run("Searching for a way to meet the goal",
-                _ -> new GoalFixes(checker.apply(design), design, facts).meeting(question.service(), question.kind()), found -> {
-                    found.ifPresent(advice -> answers.put(question, advice));
-                    found.ifPresentOrElse(this::showAdvice, this::clear);
-                }, failure -> showStatus("The search failed: " + failure.getMessage(), searchAgain())));
+    private void showPart(Plan part, Progress task) {
+        if (!task.isCancelled()) {
+            showStatus(part, "Simulating further changes…", button("goal-fix-cancel", "Cancel", this::showCancelled));
+        }
     }
 
     private void showCancelled() {
         cancel();
-        showStatus("The search was cancelled.", searchAgain());
+        showStatus(Plan.EMPTY, "The search was cancelled.", searchAgain());
     }
 
     private Button searchAgain() {
-        return button("goal-fix-search", "Search again", () -> shown.ifPresent(this::ask));
+        return button("goal-fix-search", "Search again", this::start);
     }
 
-    private void showStatus(String text, Button action) {
-        fill(List.of(), List.of(text), "goal-fix-card");
-        card.getChildren().add(action);
+    private void showStatus(Plan part, String text, Button action) {
+        questions.getChildren().clear();
+        fill(part);
+        card.getChildren().addAll(Labels.wrapped(text), action);
     }
 
-    private void showAdvice(GoalAdvice advice) {
-        switch (advice) {
-            case GoalAdvice.Found found -> {
-                fill(found.numbered(), List.of(found.summary()), "goal-fix-card", "found");
-                addPreview(found);
+    private void showPlan(Plan plan) {
+        questions.getChildren().setAll(questionCards.apply(plan.questions()));
+        fill(plan);
+        plan.edit().ifPresent(edit -> {
+            Button open = button("goal-fix-preview", "Preview…", () -> preview(edit, plan));
+            if (!plan.isUnsafe() && plan.questions().isEmpty()) {
+                open.getStyleClass().add("accent");
             }
-            case GoalAdvice.NotFound none -> none.firstStep().ifPresentOrElse(step -> showFirstStep(step, none.details()),
-                    () -> fill(List.of(GoalAdvice.NotFound.HEADING), none.details(), "goal-fix-card"));
+            card.getChildren().add(open);
+        });
+    }
+
+    private void fill(Plan plan) {
+        card.getStyleClass().setAll("goal-fix-card");
+        if (!plan.advice().isEmpty() && !plan.isUnsafe()) {
+            card.getStyleClass().add("found");
         }
+        card.getChildren().setAll(PlanLabels.of(plan));
     }
 
-    private void showFirstStep(GoalAdvice.Found step, List<String> causes) {
-        fill(List.of(GoalAdvice.NotFound.FIRST_STEP), step.numbered(), "goal-fix-card");
-        card.getChildren().add(Labels.wrapped(step.summary()));
-        addPreview(step);
-        card.getChildren().add(Labels.wrapped("Causes", "strong"));
-        causes.forEach(text -> card.getChildren().add(Labels.wrapped(text)));
-    }
-
-    private void addPreview(GoalAdvice.Found found) {
-        Button open = button("goal-fix-preview", "Preview…", () -> preview(found));
-        open.getStyleClass().add("accent");
-        found.prices().forEach(price -> card.getChildren().add(Labels.wrapped(price.line(), "strong")));
-        card.getChildren().add(open);
-    }
-
-    /// A suggestion for an older design would overwrite the edits since then.
-    private void preview(GoalAdvice.Found found) {
+    /// A plan for an older design would overwrite the edits since then.
+    private void preview(Edit edit, Plan plan) {
         if (isCurrent()) {
-            preview.accept(found.edit(), found.details());
+            preview.accept(edit, plan.remarks());
         } else {
-            shown.ifPresent(this::ask);
+            start();
         }
-    }
-
-    private void fill(List<String> headings, List<String> paragraphs, String... styles) {
-        card.getStyleClass().setAll(styles);
-        card.getChildren().setAll(headings.stream().map(text -> Labels.wrapped(text, "strong")).toList());
-        paragraphs.forEach(text -> card.getChildren().add(Labels.wrapped(text)));
     }
 
     private static Button button(String id, String text, Runnable action) {

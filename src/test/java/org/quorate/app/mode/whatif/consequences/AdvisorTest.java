@@ -22,7 +22,7 @@ class AdvisorTest {
     private final DesignSession session = new DesignSession(FixedDesigns.named("three-node-remotes-guests"), InstantSource.system());
     private final Tasks tasks = new Tasks(background::add, Runnable::run);
     private final Playthrough playthrough = new Playthrough(session, tasks);
-    private final Advisor advisor = new Advisor(session, tasks, playthrough, _ -> new Checker(Rules.standard()));
+    private final ScenarioAdvice advisor = new ScenarioAdvice(session, tasks, playthrough, _ -> new Checker(Rules.standard()));
 
     private void play(String... events) throws UnclearEventException {
         List<Event> all = new java.util.ArrayList<>();

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.Designs;
 import org.quorate.FixedDesigns;
+import org.quorate.advice.Proposal;
 import org.quorate.analysis.CabledDesigns;
 import org.quorate.analysis.Facts;
 import org.quorate.app.mode.whatif.consequences.Row.Fold;
@@ -266,7 +267,7 @@ class ConsequencesTest {
     void theSecondOpinionAndThePreventionStandBeforeThePlaces() throws UnclearEventException {
         Facts facts = Facts.of(template("three-node-remotes-guests").topology());
         Verdict opinion = new Verdict(Sign.OK, "crm_simulate agrees", List.of());
-        Row.Prevention prevention = new Row.Prevention(List.of(new Row.Prevention.Hint("Add a watchdog.", Optional.empty())));
+        Row.Prevention prevention = new Row.Prevention(List.of(new Row.Prevention.Hint(List.of(new Proposal.Line(Proposal.Role.CHANGE, "Add a watchdog.")), Optional.empty())));
         List<Row> rows = new Consequences(Snapshot.of(facts, play(facts, "host:node3"), END), Optional.empty(), Optional.of(opinion), Optional.of(prevention), false).rows();
         assertThat(rows.indexOf(opinion)).isPositive().isLessThan(rows.indexOf(all(rows, Row.Heading.class).getFirst()));
         assertThat(rows).containsSequence(opinion, prevention);

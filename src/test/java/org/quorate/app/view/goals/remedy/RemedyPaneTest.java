@@ -8,7 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.Label;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.quorate.app.TestWindow;
@@ -79,15 +81,17 @@ class RemedyPaneTest {
     }
 
     @Test
-    void aFirstStepCanBePreviewedButIsNotShownAsASolution(TestWindow window) {
+    void aPlanAsksFirstForTheFactsThatItDependsOn(TestWindow window) {
         Design rooms = WeakDesigns.read("witness-in-room");
         GoalMatrix matrix = WeakDesigns.matrix(rooms);
         window.interact(() -> {
             RemedyPane pane = new RemedyPane(new DesignSession(rooms, InstantSource.system()), new Tasks(background::add, Runnable::run),
                     _ -> new Checker(Rules.standard()), (edit, _) -> previewed.add(edit));
+            pane.askWith(facts -> facts.stream().<Node>map(each -> new Label(each.fact().label())).toList());
             pane.show(matrix, matrix.cell("pacs", FailureKind.SITE).orElseThrow());
             background.remove().run();
-            assertThat(pane.lookup(".found")).isNull();
+            assertThat(pane.lookupAll("#goal-fix-questions .label")).extracting(label -> ((Label) label).getText())
+                    .contains("storage witness");
             fire(pane, "#goal-fix-preview");
             assertThat(previewed).extracting(Edit::label).singleElement().asString().contains("witness to gatehouse");
         });

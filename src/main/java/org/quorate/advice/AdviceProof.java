@@ -1,0 +1,88 @@
+package org.quorate.advice;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.advice.Symptom.Diagnosis;
+import org.quorate.advice.cure.Candidate;
+import org.quorate.advice.cure.Cure;
+import org.quorate.advice.cure.Cures;
+import org.quorate.advice.cure.Trouble;
+import org.quorate.analysis.Facts;
+import org.quorate.diff.Interruptions;
+import org.quorate.model.Design;
+import org.quorate.model.ElementId;
+import org.quorate.model.edit.Assumed;
+import org.quorate.model.edit.Edit;
+import org.quorate.simulate.comparison.Harm;
+import org.quorate.simulate.safety.ChangeGuard;
+import org.quorate.simulate.safety.CheckedDesign;
+import org.quorate.simulate.safety.Price;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.WhatIf;
+
+/// Checks a changed design completely, and prices it if it cures the weakness.
+record AdviceProof(Aim aim, Weakness weakness, CheckedDesign unchanged) {
+
+    sealed interface Result {}
+
+    /// @param symptoms what is left of the weakness, and what the change has made worse
+    record Open(List<Symptom> symptoms) implements Result {}
+
+    record Rejected(Price objection) implements Result {}
+
+    record Proved(Advice advice) implements Result {}
+
+    Trouble trouble(ChangedDesign design, Diagnosis diagnosis) {
+        return new Trouble(unchanged, design.design(), WhatIf.of(design.facts()), diagnosis.outcomes(), diagnosis.cause());
+    }
+
+    Result of(ChangedDesign changed) {
+        CheckedDesign after = unchanged.after(changed.design(), changed.facts());
+        List<Symptom> open = aim.symptoms(weakness, unchanged, after);
+        if (!open.isEmpty()) {
+            return new Open(open);
+        }
+        ChangeGuard guard = ChangeGuard.ofAdvice(unchanged, after);
+        Optional<Price> objection = guard.objection().or(() -> guard.prices().stream()
+                .filter(price -> price.kind() == Price.Kind.WORSE_FAILURE && !aim.allowsWorseFailures()).findFirst());
+        if (objection.isPresent()) {
+            return new Rejected(objection.get());
+        }
+        Edit edit = changed.edit();
+        Design before = unchanged.design();
+        List<String> manualWork = Stream.concat(changed.candidates().flatMap(each -> each.manualWork().stream()).distinct(),
+                Assumed.said(edit.assumed()).stream()).toList();
+        AdvicePrice price = new AdvicePrice(NeededHardware.between(before.topology(), changed.design().topology()),
+                Interruptions.ofProposal(before, edit.apply(before), unchanged.facts().observed(), false), manualWork, guard.prices(),
+                remainingHarm(changed.facts()));
+        Optional<ElementId> element = changed.candidates().flatMap(each -> each.element().stream()).findFirst();
+        return new Proved(new Advice(weakness, changed.edits().stream().map(Edit::label).toList(), edit,
+                element.filter(before.topology().elements()::contains), aim.promise(weakness, unchanged, after), price, unchanged, after));
+    }
+
+    /// Says what the weakness's own failure still does.
+    private Optional<String> remainingHarm(Facts changed) {
+        List<Outcome> original = weakness.symptoms().getFirst().explain(unchanged.facts()).outcomes();
+        WhatIf whatIf = WhatIf.of(changed);
+        Harm harm = Harm.of(whatIf, whatIf.play(original.stream().map(Outcome::events).toList()).getLast());
+        return harm.isNone() ? Optional.empty() : Optional.of(harm.text() + ".");
+    }
+
+    /// Adds a free setting to proved advice, if that leaves more time.
+    Advice withSpareTime(ChangedDesign changed, Advice advice) {
+        Promise.Recovery thin = advice.promise().tightest().orElse(null);
+        if (thin == null) {
+            return advice;
+        }
+        Cure cure = Cures.FREE_TIME_SAVER;
+        for (Candidate candidate : cure.against(trouble(changed, new GoalSymptom(thin.trial()).explain(changed.facts())))) {
+            Result result = changed.with(new ChangedDesign.Change(cure, false, List.of(candidate))).map(this::of).orElse(null);
+            if (result instanceof Proved(Advice faster) && !faster.isUnsafe() && faster.promise().isCertain()
+                    && faster.promise().tightest().filter(each -> each.secondsLeft() <= thin.secondsLeft()).isEmpty()) {
+                return faster;
+            }
+        }
+        return advice;
+    }
+}

@@ -1,0 +1,178 @@
+package org.quorate.advice;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.advice.ChangedDesign.Change;
+import org.quorate.advice.ChangedDesign.Cost;
+import org.quorate.advice.Symptom.Diagnosis;
+import org.quorate.advice.cure.Candidate;
+import org.quorate.advice.cure.Cure;
+import org.quorate.advice.cure.Cures;
+import org.quorate.advice.cure.Trouble;
+import org.quorate.analysis.LongWork;
+import org.quorate.rules.Rules;
+import org.quorate.simulate.safety.CheckedDesign;
+import org.quorate.simulate.safety.Price;
+import org.quorate.text.Groups;
+
+/// Cures one weakness. It tries the cures of the cause that the diagnosis names, and then those of each cause that appears behind it.
+///
+/// The best combinations are tried first, so the first one that is proved safe is the answer. A replay of the known symptoms screens
+/// each change. When none remains, the complete search of the [Aim] either proves the design or supplies further symptoms.
+final class AdviceSearch {
+
+    private static final int MOST_CHANGES = 6;
+    private static final int MOST_TRIALS = 250;
+    private static final int MOST_PROOFS = 16;
+    /// The complete search finds the symptoms that are not replayed.
+    private static final int MOST_REPLAYED = 60;
+
+    /// @param later the symptoms after the one that the change is for
+    private record Attempt(ChangedDesign from, Symptom symptom, Diagnosis diagnosis, List<Symptom> later, Change change, Cost cost,
+            int number) {}
+
+    private final Weakness weakness;
+    private final CheckedDesign unchanged;
+    private final AdviceProof proof;
+    private final Obstacles obstacles;
+    private final Queue<Attempt> queue =
+            new PriorityQueue<>(Comparator.comparing(Attempt::cost, Cost.ORDER).thenComparingInt(Attempt::number));
+    private final Set<Set<String>> tried = new HashSet<>();
+    /// Symptoms from failed proofs. They reject similar designs without another complete search.
+    private final List<Symptom> learned = new ArrayList<>();
+    /// The best advice so far that is unsafe, or leaves a verdict unknown.
+    private Optional<Advice> fallback = Optional.empty();
+    private int attempts;
+    private int trials;
+    private int proofs;
+
+    AdviceSearch(Aim aim, Weakness weakness, CheckedDesign unchanged, Rules rules) {
+        this.weakness = weakness;
+        this.unchanged = unchanged;
+        proof = new AdviceProof(aim, weakness, unchanged);
+        obstacles = new Obstacles(weakness, unchanged.facts(), rules);
+    }
+
+    Proposal run() {
+        enqueue(ChangedDesign.of(unchanged), weakness.symptoms());
+        while (!queue.isEmpty() && trials < MOST_TRIALS && proofs < MOST_PROOFS) {
+            Attempt next = queue.remove();
+            if (next.cost().isUnsafe() && fallback.isPresent()) {
+                break;
+            }
+            Optional<Advice> found = take(next);
+            if (found.isPresent()) {
+                return found.get();
+            }
+        }
+        return fallback.isPresent() ? fallback.get() : obstacles.noAdvice(queue.isEmpty());
+    }
+
+    /// @param symptoms found by a complete search of the design
+    private void enqueue(ChangedDesign design, List<Symptom> symptoms) {
+        List<Symptom> sample = Groups.of(symptoms, Symptom::simulation).stream().map(List::getFirst).limit(MOST_REPLAYED).toList();
+        enqueue(design, sample.getFirst(), sample.getFirst().explain(design.facts()), sample.subList(1, sample.size()));
+    }
+
+    private void enqueue(ChangedDesign design, Symptom symptom, Diagnosis diagnosis, List<Symptom> later) {
+        obstacles.add(design, diagnosis.cause());
+        if (design.changes().size() >= MOST_CHANGES) {
+            return;
+        }
+        Cures cures = Cures.of(diagnosis.cause().root().kind());
+        Trouble trouble = proof.trouble(design, diagnosis);
+        for (Cure cure : Stream.concat(cures.cures().stream(), cures.waysRound().stream()).toList()) {
+            for (Candidate candidate : cure.against(trouble)) {
+                Change change = new Change(cure, cures.waysRound().contains(cure), List.of(candidate));
+                queue.add(new Attempt(design, symptom, diagnosis, later, change, design.costWith(change, unchanged.design().topology()),
+                        attempts++));
+            }
+        }
+    }
+
+    private Optional<Advice> take(Attempt attempt) {
+        LongWork.checkpoint();
+        Set<String> labels = Stream.concat(attempt.from().candidates(), attempt.change().candidates().stream())
+                .map(each -> each.edit().label()).collect(Collectors.toSet());
+        if (tried.contains(labels)) {
+            return Optional.empty();
+        }
+        trials++;
+        ChangedDesign changed = attempt.from().with(attempt.change()).orElse(null);
+        if (changed == null) {
+            return Optional.empty();
+        }
+        Cost cost = attempt.cost();
+        if (changed.isUnsafe() && !cost.isUnsafe()) {
+            queue.add(new Attempt(attempt.from(), attempt.symptom(), attempt.diagnosis(), attempt.later(), attempt.change(),
+                    new Cost(true, cost.waysRound(), cost.weight()), attempt.number()));
+            return Optional.empty();
+        }
+        Optional<Diagnosis> left = attempt.symptom().replay(changed.facts());
+        if (left.filter(each -> !each.isProgressFrom(attempt.diagnosis())).isPresent() && !attempt.change().cure().enablesOthers()) {
+            return Optional.empty();
+        }
+        tried.add(labels);
+        left.ifPresent(diagnosis -> enqueue(changed, attempt.symptom(), diagnosis, attempt.later()));
+        return left.isPresent() ? Optional.empty() : finish(changed, attempt);
+    }
+
+    /// Continues with a design in which an attempt has removed its symptom.
+    private Optional<Advice> finish(ChangedDesign changed, Attempt attempt) {
+        ChangedDesign design = changed;
+        List<Symptom> pending = Stream.concat(attempt.later().stream(), learned.stream()).toList();
+        for (int i = 0; i < pending.size(); i++) {
+            LongWork.checkpoint();
+            Symptom symptom = pending.get(i);
+            Diagnosis open = symptom.replay(design.facts()).orElse(null);
+            Optional<ChangedDesign> cured = open == null ? Optional.of(design) : repeat(design, attempt, symptom, open);
+            if (cured.isEmpty()) {
+                enqueue(design, symptom, Objects.requireNonNull(open), pending.subList(i + 1, pending.size()));
+                return Optional.empty();
+            }
+            design = cured.get();
+        }
+        return prove(design);
+    }
+
+    /// Applies the same cure to another object with the same weakness, such as the next host with one power supply.
+    private Optional<ChangedDesign> repeat(ChangedDesign design, Attempt attempt, Symptom symptom, Diagnosis diagnosis) {
+        Change model = attempt.change();
+        if (diagnosis.cause().root().kind() != attempt.diagnosis().cause().root().kind() || !model.cure().isRepeatable()) {
+            return Optional.empty();
+        }
+        return model.cure().against(proof.trouble(design, diagnosis)).stream()
+                .map(candidate -> new Change(model.cure(), model.isWayRound(), List.of(candidate)))
+                .filter(change -> ChangedDesign.continues(model, change)).flatMap(change -> design.with(change).stream())
+                .filter(next -> next.isUnsafe() == design.isUnsafe() && symptom.replay(next.facts()).isEmpty()).findFirst();
+    }
+
+    private Optional<Advice> prove(ChangedDesign changed) {
+        proofs++;
+        switch (proof.of(changed)) {
+            case AdviceProof.Open(List<Symptom> symptoms) -> {
+                learned.add(symptoms.getFirst());
+                enqueue(changed, symptoms);
+            }
+            case AdviceProof.Rejected(Price objection) -> obstacles.reject(changed, objection);
+            case AdviceProof.Proved(Advice advice) when !advice.isUnsafe() && advice.promise().isCertain() -> {
+                return Optional.of(proof.withSpareTime(changed, advice));
+            }
+            case AdviceProof.Proved(Advice advice) -> {
+                if (fallback.filter(earlier -> !earlier.isUnsafe() || advice.isUnsafe()).isEmpty()) {
+                    fallback = Optional.of(advice);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+}

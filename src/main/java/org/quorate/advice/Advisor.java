@@ -1,0 +1,151 @@
+package org.quorate.advice;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Part;
+import org.quorate.finding.Finding;
+import org.quorate.finding.SimilarFindings;
+import org.quorate.finding.Trait;
+import org.quorate.model.Design;
+import org.quorate.model.PhysicalElement;
+import org.quorate.rules.Checker;
+import org.quorate.rules.DesignCheck;
+import org.quorate.simulate.goal.GoalMiss;
+import org.quorate.simulate.safety.CheckedDesign;
+import org.quorate.simulate.whatif.event.Event;
+
+/// Gives all of Quorate's advice about failures. A search takes seconds; `LongWork` follows and cancels it.
+///
+/// A design has one plan for its goals. A question about a failure that misses a goal gets that plan, so that all views agree.
+public final class Advisor {
+
+    private static final int MOST_PROPOSALS = 8;
+    /// Above this number of objects, only the commands that ask for advice search for it.
+    private static final int MOST_OBJECTS_UNASKED = 750;
+
+    /// The plan for the goals is kept with the facts, so that returning to a view or undoing an edit costs nothing.
+    private static final class KeptPlan {
+        private volatile Optional<Plan> plan = Optional.empty();
+    }
+
+    private final Checker checker;
+    private final Design design;
+    private final Facts facts;
+
+    /// @param facts of the design, with a cluster status if scenarios start from one
+    public Advisor(Checker checker, Design design, Facts facts) {
+        this.checker = checker;
+        this.design = design;
+        this.facts = facts;
+    }
+
+    /// Whether the design is small enough for `sweep` and the report to include advice.
+    public boolean isQuick() {
+        return design.topology().elements().size() <= MOST_OBJECTS_UNASKED;
+    }
+
+    /// Returns what to buy, cable and set, so that all goals are met.
+    public Plan forGoals() {
+        return forGoals(_ -> {});
+    }
+
+    /// @param progress gets the incomplete plan after each proposal
+    public Plan forGoals(Consumer<Plan> progress) {
+        Plan plan = keptPlan().orElseGet(() -> plan(new GoalAim(), freshStart(), List.of(), progress));
+        kept().plan = Optional.of(plan);
+        return plan;
+    }
+
+    /// Returns the plan for the goals if it needs no search.
+    public Optional<Plan> keptPlan() {
+        return kept().plan;
+    }
+
+    private KeptPlan kept() {
+        return facts.keep(KeptPlan.class, List.of(design.info(), design.settings(), design.scenarios(), design.goals()), KeptPlan::new);
+    }
+
+    /// Returns the plan without the weaknesses that the user has skipped.
+    public Plan forGoalsExcept(List<Weakness> skipped) {
+        return skipped.isEmpty() ? forGoals() : plan(new GoalAim(), freshStart(), skipped, _ -> {});
+    }
+
+    /// @param instants the events of each step
+    public Plan forScenario(List<List<Event>> instants) {
+        return forScenarios(List.of(instants), EnumSet.allOf(StepSymptom.Kind.class), DesignCheck.of(checker, design, facts));
+    }
+
+    /// Answers a finding with [Trait#ADVISED], together with those of the same rule about other racks, sites or switches.
+    ///
+    /// @param all the findings of the design
+    public Plan forFinding(Finding finding, List<Finding> all) {
+        List<List<List<Event>>> scenarios = alike(finding, all).stream().flatMap(each -> failures(each).stream()).distinct()
+                .map(part -> List.of(List.<Event>of(new Event.Fail(part)))).toList();
+        Set<StepSymptom.Kind> kinds = switch (checker.rules().check(finding.rule()).orElseThrow().coverage(facts)) {
+            case QUORUM -> Set.of(StepSymptom.Kind.NO_QUORUM);
+            case FENCING -> Set.of(StepSymptom.Kind.UNFENCED);
+            default -> Set.of(StepSymptom.Kind.SERVICE_DOWN, StepSymptom.Kind.RUNS_TWICE);
+        };
+        return forScenarios(scenarios, kinds, freshStart());
+    }
+
+    /// Returns the findings that [#forFinding] answers together.
+    public List<Finding> alike(Finding finding, List<Finding> all) {
+        List<Finding> advised = Stream.concat(Stream.of(finding), all.stream().filter(each -> !each.id().equals(finding.id())))
+                .filter(each -> each.has(Trait.ADVISED)).toList();
+        return SimilarFindings.of(advised, design.topology().elements()).getFirst().findings();
+    }
+
+    private List<Part> failures(Finding finding) {
+        return finding.subjects().stream().filter(id -> design.topology().find(id, PhysicalElement.class).isPresent()).map(Part::of)
+                .toList();
+    }
+
+    private Plan forScenarios(List<List<List<Event>>> scenarios, Set<StepSymptom.Kind> kinds, CheckedDesign start) {
+        boolean missesGoal = freshStart().goals().misses().stream().filter(GoalMiss::isOpen)
+                .anyMatch(miss -> scenarios.contains(List.of(miss.trial().failure().events())));
+        if (missesGoal && !forGoals().advice().isEmpty()) {
+            return forGoals();
+        }
+        // A service can recover from the failure, even if no change makes it fast enough for its goal.
+        Plan own = plan(new ScenarioAim(scenarios, kinds), start, List.of(), _ -> {});
+        return missesGoal && own.advice().isEmpty() ? forGoals() : own;
+    }
+
+    private CheckedDesign freshStart() {
+        return DesignCheck.of(checker, design, checker.goalSearch(design, facts).whatIf().facts());
+    }
+
+    private Plan plan(Aim aim, CheckedDesign start, List<Weakness> skipped, Consumer<Plan> progress) {
+        Set<Object> settled = new HashSet<>();
+        skipped.forEach(weakness -> settled.addAll(weakness.keys()));
+        List<Proposal> proposals = new ArrayList<>();
+        CheckedDesign current = start;
+        List<Weakness> open = aim.weaknesses(current, settled);
+        while (!open.isEmpty() && proposals.size() < MOST_PROPOSALS) {
+            Proposal proposal = new AdviceSearch(aim, open.getFirst(), current, checker.rules()).run();
+            proposals.add(proposal);
+            settled.addAll(proposal.weakness().keys());
+            if (proposal instanceof Advice advice) {
+                current = advice.after();
+                Set<Object> left =
+                        aim.weaknesses(current, Set.of()).stream().flatMap(each -> each.keys().stream()).collect(Collectors.toSet());
+                proposals.removeIf(each -> each instanceof NoAdvice && Collections.disjoint(each.weakness().keys(), left));
+            }
+            open = aim.weaknesses(current, settled);
+            if (!open.isEmpty()) {
+                progress.accept(new Plan(List.copyOf(proposals), false));
+            }
+        }
+        return new Plan(List.copyOf(proposals), open.isEmpty());
+    }
+}

@@ -1,0 +1,142 @@
+package org.quorate.advice;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.model.FailureKind;
+import org.quorate.simulate.comparison.CellChange;
+import org.quorate.simulate.comparison.ResultComparison;
+import org.quorate.simulate.goal.Assumption;
+import org.quorate.simulate.goal.GoalCell;
+import org.quorate.simulate.goal.GoalMiss;
+import org.quorate.simulate.goal.GoalTrial;
+import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.goal.Requirement;
+import org.quorate.simulate.goal.SpareTime;
+import org.quorate.simulate.goal.cause.GoalCause;
+import org.quorate.simulate.goal.search.Premises;
+import org.quorate.simulate.safety.CheckedDesign;
+import org.quorate.simulate.whatif.timeline.Downtime;
+import org.quorate.text.Groups;
+import org.quorate.text.Names;
+import org.quorate.text.Ranges;
+
+/// Asks for a design that meets all its goals.
+final class GoalAim implements Aim {
+
+    /// A cure for a site often also covers its racks, and so on. Returns and cold starts include the failures of hosts.
+    private static final List<FailureKind> WIDEST_FIRST = List.of(FailureKind.SITE, FailureKind.RACK, FailureKind.POWER,
+            FailureKind.NETWORK,
+            FailureKind.STORAGE, FailureKind.HOST, FailureKind.CRASH, FailureKind.NODES, FailureKind.RETURN, FailureKind.COLD_START);
+
+    @Override
+    public List<Weakness> weaknesses(CheckedDesign design, Set<Object> settled) {
+        List<GoalMiss> open =
+                design.goals().misses().stream().filter(miss -> miss.isOpen() && !settled.contains(new GoalSymptom(miss).key())).toList();
+        return GoalCause.of(design.facts(), open).stream().sorted(Comparator.comparingInt(GoalAim::rank))
+                .map(cause -> new Weakness(description(cause), cause.chain(), cause.misses().stream().map(GoalSymptom::new).toList()))
+                .toList();
+    }
+
+    private static String description(GoalCause cause) {
+        return cause.title() + ". " + cause.chain().summary() + cause.others().stream().map(" "::concat).collect(Collectors.joining());
+    }
+
+    /// A goal that is missed without any failure comes first.
+    private static int rank(GoalCause cause) {
+        return cause.example().trial().failure().events().isEmpty() ? -1
+                : cause.misses().stream().mapToInt(miss -> WIDEST_FIRST.indexOf(miss.kind())).min().orElseThrow();
+    }
+
+    @Override
+    public List<Symptom> symptoms(Weakness weakness, CheckedDesign before, CheckedDesign after) {
+        Set<Object> wanted = weakness.keys();
+        Set<GoalMiss> open = new LinkedHashSet<>();
+        for (CellChange change : changes(before, after)) {
+            String service = change.old().orElse(change.now()).service().name();
+            change.now().openMisses().stream().filter(miss -> wanted.contains(GoalSymptom.key(service, miss))).forEach(open::add);
+            open.addAll(change.addedMisses());
+        }
+        return open.stream().<Symptom>map(GoalSymptom::new).toList();
+    }
+
+    private static List<CellChange> changes(CheckedDesign before, CheckedDesign after) {
+        return new ResultComparison(before.facts(), after.facts()).cells(before.goals(), after.goals());
+    }
+
+    @Override
+    public Promise promise(Weakness weakness, CheckedDesign before, CheckedDesign after) {
+        List<GoalCell> cured = changes(before, after).stream().filter(change -> change.old().filter(GoalAim::isMissed).isPresent())
+                .map(CellChange::now).filter(cell -> !isMissed(cell)).distinct().toList();
+        List<GoalCell> met = cured.stream().filter(GoalCell::isPromised).toList();
+        List<GoalCell> unknown = cured.stream().filter(cell -> cell.is(GoalVerdict.UNKNOWN) && !cell.isConditional()).toList();
+        List<String> sentences = new ArrayList<>(metGoals(met));
+        if (met.isEmpty()) {
+            List<String> failures = weakness.misses().stream().map(miss -> miss.trial().failure().label()).distinct().toList();
+            sentences.add("The simulations of %s no longer miss the goal.".formatted(Ranges.sorted(failures)));
+        }
+        sentences.addAll(new Premises(after.facts()).of(after.goals(), met));
+        unknown.stream().flatMap(cell -> cell.gap().stream()).limit(1)
+                .forEach(gap -> sentences.add("The verdict is then unknown. " + gap.text()));
+        List<Assumption> conditions =
+                met.stream().flatMap(cell -> cell.conditions().stream()).filter(Assumption::isOpen).distinct().toList();
+        return new Promise(String.join(" ", sentences), met, conditions, unknown.stream().allMatch(cell -> hasOldDoubt(cell, before)),
+                met.stream().flatMap(GoalAim::thinRecoveries).min(Comparator.comparingLong(Promise.Recovery::secondsLeft)));
+    }
+
+    private static boolean isMissed(GoalCell cell) {
+        return cell.is(GoalVerdict.NOT_MET);
+    }
+
+    private static boolean hasOldDoubt(GoalCell cell, CheckedDesign before) {
+        return cell.isCutShort() || before.findings().stream()
+                .anyMatch(old -> cell.finding().filter(each -> each.id().rule().equals(old.rule())).isPresent());
+    }
+
+    /// Returns one sentence for each set of services.
+    private static List<String> metGoals(List<GoalCell> met) {
+        List<List<GoalCell>> byGoal = Groups.of(met, GoalAim::goal);
+        List<String> sentences = new ArrayList<>();
+        for (List<List<GoalCell>> sameServices : Groups.of(byGoal, GoalAim::services)) {
+            List<String> goals = sameServices.stream().map(cells -> goal(cells.getFirst())).toList();
+            boolean hasRisks = sameServices.stream().flatMap(List::stream).anyMatch(cell -> cell.is(GoalVerdict.ACCEPTED));
+            sentences.add("%s can %s%s.".formatted(services(sameServices.getFirst()), Names.listed(goals),
+                    hasRisks ? ", apart from accepted risks" : ""));
+        }
+        return sentences;
+    }
+
+    private static String goal(GoalCell cell) {
+        return cell.requirement().orElseThrow().text(cell.kind());
+    }
+
+    private static String services(List<GoalCell> cells) {
+        return Ranges.sorted(cells.stream().map(cell -> cell.service().name()).toList());
+    }
+
+    /// A database without typical times needs an unknown part of the time that is left.
+    private static Stream<Promise.Recovery> thinRecoveries(GoalCell cell) {
+        Requirement goal = cell.requirement().orElseThrow();
+        Requirement instant = new Requirement(goal.entry(), goal.mustSurvive(), Optional.of(0), goal.instances(), goal.duringMaintenance());
+        List<Promise.Recovery> thin = new ArrayList<>();
+        for (GoalTrial trial : goal.within().isPresent() ? cell.trials() : List.<GoalTrial>of()) {
+            Optional<Downtime> time = trial.effect().downtime();
+            Optional<SpareTime> spare = time.map(each -> SpareTime.of(each, goal.within().orElseThrow()));
+            if (spare.filter(each -> each.seconds() >= 0 && (!each.isAmple() || time.orElseThrow().isPartial())).isPresent()) {
+                thin.add(new Promise.Recovery(new GoalMiss(cell.service(), cell.kind(), instant, trial, Optional.empty()),
+                        spare.orElseThrow().seconds()));
+            }
+        }
+        return thin.stream();
+    }
+
+    @Override
+    public boolean allowsWorseFailures() {
+        return true;
+    }
+}

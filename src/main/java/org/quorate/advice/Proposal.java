@@ -1,0 +1,29 @@
+package org.quorate.advice;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// The advisor's answer for one weakness.
+public sealed interface Proposal permits Advice, NoAdvice {
+
+    Weakness weakness();
+
+    /// Returns the text that every front end shows, after the description of the weakness.
+    List<Line> lines();
+
+    record Line(Role role, String text) {}
+
+    enum Role {
+        /// a fact that the advice depends on, and that the design does not state
+        QUESTION,
+        /// an imperative, or the statement that there is none
+        CHANGE,
+        /// the reason why a change is unsafe
+        WARNING, DETAIL
+    }
+
+    /// Returns the description and the lines as one paragraph.
+    default String text() {
+        return weakness().description() + lines().stream().map(line -> " " + line.text()).collect(Collectors.joining());
+    }
+}

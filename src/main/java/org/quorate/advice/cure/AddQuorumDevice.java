@@ -1,0 +1,98 @@
+package org.quorate.advice.cure;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.analysis.FailureDomain;
+import org.quorate.analysis.Votes;
+import org.quorate.model.Design;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.NaturalId;
+import org.quorate.model.QuorumDevice;
+import org.quorate.model.Rack;
+import org.quorate.model.Site;
+import org.quorate.model.edit.Assumed;
+import org.quorate.model.edit.Changes;
+import org.quorate.model.edit.Edit;
+import org.quorate.simulate.fencing.QuorumDevices;
+import org.quorate.simulate.fencing.SbdSetup;
+import org.quorate.advice.cure.Candidate.Effort;
+import org.quorate.simulate.goal.cause.CauseChain;
+
+/// Adds a quorum device at a location without cluster nodes.
+///
+/// Source: corosync-qdevice(8): `ffsplit` has one vote and is for even numbers of nodes, the votes of `lms` are derived
+final class AddQuorumDevice implements Cure {
+
+    static final String INDEPENDENT = "Install qnetd in a place without cluster nodes, which each node reaches directly.";
+
+    private static final String HOST = "qnetd";
+
+    @Override
+    public List<Candidate> against(Trouble trouble) {
+        boolean isUseful = trouble.cause().root().kind() != CauseChain.Kind.FENCING || !SbdSetup.isSafeWithoutDisks(trouble.facts());
+        if (!isUseful || !fits(trouble) || trouble.topology().quorumDevice().isPresent()) {
+            return List.of();
+        }
+        List<Destination> places = independentPlaces(trouble);
+        if (!places.isEmpty()) {
+            return places.stream().map(place -> adding(trouble, Optional.of(place))).toList();
+        }
+        Optional<ElementId> onlySite = new Installation(trouble).clusterSites().stream().findFirst();
+        return List.of(adding(trouble, onlySite.map(site -> Destination.existing(site, trouble))));
+    }
+
+    /// Two nodes need a quorum device before they can use watchdog fencing.
+    @Override
+    public boolean enablesOthers() {
+        return true;
+    }
+
+    static boolean fits(Trouble trouble) {
+        Votes votes = trouble.facts().votes();
+        return votes.nodes().size() > 1 && votes.nodes().values().stream().allMatch(count -> count == 1)
+                && !trouble.topology().cluster().name().isBlank();
+    }
+
+    /// @param target empty if the design has no racks or sites
+    private static Candidate adding(Trouble trouble, Optional<Destination> target) {
+        String algorithm = trouble.facts().votes().nodes().size() % 2 == 0 ? "ffsplit" : "lms";
+        String label = "Add a quorum device (%s) in %s".formatted(algorithm, target.map(Destination::phrase).orElse("a separate location"));
+        Optional<ElementId> place = target.map(Destination::place);
+        Edit edit = Edit.put(label, target.map(Destination::added).orElse(List.of()))
+                .then(Edit.of(label, design -> added(design, algorithm, place)));
+        Optional<ElementId> shown = place.flatMap(trouble.topology()::find).map(Element::id);
+        return new Candidate(edit.assuming(List.of(Assumed.quorumHost(HOST))), shown, Effort.MACHINE).needing(INDEPENDENT);
+    }
+
+    private static Design added(Design design, String algorithm, Optional<ElementId> place) {
+        QuorumDevice device = new QuorumDevice(NaturalId.free(design.topology().elements(), QuorumDevice.class, "qnetd"), "qnetd", place, "net",
+                algorithm.equals("ffsplit") ? Map.of("votes", "1") : Map.of(), Changes.option(Map.of("host", HOST), "algorithm", Optional.of(algorithm)), Map.of());
+        return QuorumDevices.added(design, device);
+    }
+
+    /// Returns working places without cluster nodes: one that the design has, and a new one unless that is a site. A cluster in several
+    /// sites needs a site, and one in racks needs a rack.
+    static List<Destination> independentPlaces(Trouble trouble) {
+        Optional<Element> drawn = Stream.<Element>concat(trouble.topology().all(Site.class), trouble.topology().all(Rack.class))
+                .filter(place -> trouble.outage().works(place.id()) && !hasMembers(place.id(), trouble)).findFirst();
+        List<Destination> places = new ArrayList<>();
+        drawn.ifPresent(place -> places.add(Destination.existing(place.id(), trouble)));
+        List<ElementId> sites = new Installation(trouble).clusterSites();
+        boolean needsSite = sites.size() > 1 || !sites.stream().allMatch(trouble.outage()::works);
+        if (needsSite && drawn.filter(Site.class::isInstance).isEmpty()) {
+            places.add(Destination.newSite("qnetd-site", false, trouble));
+        } else if (drawn.isEmpty() && trouble.topology().all(Rack.class).findAny().isPresent()) {
+            places.add(Destination.newRack("qnetd-rack", sites.stream().findFirst(), trouble));
+        }
+        return places;
+    }
+
+    private static boolean hasMembers(ElementId place, Trouble trouble) {
+        return trouble.facts().failureDomains().find(place).map(FailureDomain::machines).stream().anyMatch(machines ->
+                trouble.facts().nodes().clusterNodes().stream().anyMatch(node -> node.machine().filter(machines::contains).isPresent()));
+    }
+}

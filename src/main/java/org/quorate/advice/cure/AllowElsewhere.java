@@ -1,0 +1,61 @@
+package org.quorate.advice.cure;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
+import org.quorate.analysis.OwnerConflicts;
+import org.quorate.analysis.ReplicaSet;
+import org.quorate.analysis.StorageUse;
+import org.quorate.model.Element;
+import org.quorate.model.LocationConstraint;
+import org.quorate.model.Resource;
+import org.quorate.simulate.eligibility.Admission;
+import org.quorate.text.Names;
+
+/// Allows a resource on one more node, where its constraints confine it to nodes that are gone.
+final class AllowElsewhere implements Cure {
+
+    private static final int MOST_NODES = 2;
+    private static final int NAMED = 3;
+
+    @Override
+    public List<Candidate> against(Trouble trouble) {
+        List<Candidate> candidates = new ArrayList<>();
+        for (Resource resource : trouble.resources()) {
+            Admission admission = new Admission(trouble.facts(), resource);
+            closed(admission, trouble).stream().flatMap(node -> allowing(admission, node).stream()).limit(MOST_NODES)
+                    .forEach(candidates::add);
+        }
+        return candidates;
+    }
+
+    /// Returns the nodes that could run a resource, but may not.
+    private static List<Node> closed(Admission admission, Trouble trouble) {
+        Facts facts = trouble.facts();
+        Resource resource = admission.resource();
+        List<Node> closed = new ArrayList<>(trouble.usable().filter(node -> !facts.locations().allows(resource, node)).toList());
+        closed.removeIf(node -> !OwnerDecisions.suits(facts, resource, node));
+        closed.removeAll(StorageUse.of(facts).withoutAccess(resource, closed));
+        closed.removeAll(OwnerConflicts.of(facts).nodes(resource));
+        // A constraint creates no replica; only a node that was banned by name may already have one.
+        if (ReplicaSet.of(facts).stream().anyMatch(set -> set.hasKnownRules() && facts.resources().isIn(set.resource().name(), resource))) {
+            closed.removeIf(node -> bansByName(admission, node).isEmpty());
+        }
+        return closed;
+    }
+
+    private static Optional<Candidate> allowing(Admission admission, Node node) {
+        List<String> bans = bansByName(admission, node).stream().map(Element::name).toList();
+        String label = "Also allow %s on %s (%s)".formatted(admission.resource().name(), node.name(),
+                bans.isEmpty() ? "add a location constraint" : "remove " + Names.listed(bans, NAMED));
+        return admission.adding(List.of(node))
+                .map(edit -> Candidate.of(label, Optional.of(admission.resource().id()), Candidate.Effort.CONFIGURATION, edit::apply)
+                        .needing("Install the software on that node, and give it access to the data."));
+    }
+
+    private static List<LocationConstraint> bansByName(Admission admission, Node node) {
+        return admission.bans(List.of(node)).stream().filter(ban -> ban.place() instanceof LocationConstraint.OnNode).toList();
+    }
+}

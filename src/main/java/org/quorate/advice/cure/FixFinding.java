@@ -1,0 +1,70 @@
+package org.quorate.advice.cure;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.finding.Finding;
+import org.quorate.finding.Fix;
+import org.quorate.finding.Severity;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.PhysicalElement;
+import org.quorate.model.Topology;
+import org.quorate.model.edit.Edit;
+
+/// Applies the fix of a finding. The findings about an object in the chain of causes come first.
+///
+/// @param includesChoices false: only the fixes that need no decision, of errors and of findings about the chain
+record FixFinding(boolean includesChoices) implements Cure {
+
+    private static final int MOST_FIXES = 6;
+
+    @Override
+    public boolean isRepeatable() {
+        return false;
+    }
+
+    @Override
+    public List<Candidate> against(Trouble trouble) {
+        Set<ElementId> involved = involved(trouble);
+        Predicate<Finding> isRelated = finding -> !Collections.disjoint(finding.subjects(), involved);
+        Severity mildest = includesChoices ? Severity.WARNING : Severity.ERROR;
+        List<Finding> findings =
+                trouble.unchanged().findings().stream().filter(isRelated.or(each -> each.severity().compareTo(mildest) <= 0))
+                        .sorted(Comparator.comparing(finding -> !isRelated.test(finding))).toList();
+        List<Candidate> candidates = new ArrayList<>();
+        for (Finding finding : findings) {
+            for (Fix fix : finding.fixes()) {
+                if (candidates.size() < MOST_FIXES && (includesChoices || !fix.choice())) {
+                    candidate(trouble, finding, fix).ifPresent(candidates::add);
+                }
+            }
+        }
+        return candidates;
+    }
+
+    private static Set<ElementId> involved(Trouble trouble) {
+        Stream<ElementId> links = trouble.cause().links().stream().flatMap(link -> link.element().stream());
+        Stream<ElementId> members = trouble.resources().stream().flatMap(trouble.facts().resources()::primitives).map(Element::id);
+        return Stream.concat(links, members).collect(Collectors.toSet());
+    }
+
+    /// A later choice that changes the hardware assumes that the drawing is wrong, which only the owner knows.
+    private static Optional<Candidate> candidate(Trouble trouble, Finding finding, Fix fix) {
+        Topology before = trouble.topology();
+        Topology after = fix.edit().apply(trouble.design()).topology();
+        boolean changesHardware = !after.all(PhysicalElement.class).toList().equals(before.all(PhysicalElement.class).toList());
+        if (after.equals(before) || (changesHardware && !fix.equals(finding.fixes().getFirst()))) {
+            return Optional.empty();
+        }
+        Edit edit = Edit.of(fix.label(), fix.edit()::apply).assuming(fix.edit().assumed());
+        return Optional.of(new Candidate(edit, finding.subjects().stream().findFirst(),
+                changesHardware ? Candidate.Effort.RECABLING : Candidate.Effort.CONFIGURATION));
+    }
+}

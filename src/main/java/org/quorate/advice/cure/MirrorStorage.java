@@ -1,0 +1,74 @@
+package org.quorate.advice.cure;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.advice.cure.Candidate.Effort;
+import org.quorate.advice.cure.Installation.Installed;
+import org.quorate.analysis.Flow;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.NaturalId;
+import org.quorate.model.SharedStorage;
+import org.quorate.model.SharedStorage.Lun;
+import org.quorate.model.edit.Edit;
+
+/// Mirrors the volumes of an unreachable array to an existing array or a new one. SBD disks are not mirrored, because each partition
+/// could then read its own copy.
+final class MirrorStorage implements Cure {
+
+    private static final int MOST_ARRAYS = 2;
+
+    @Override
+    public List<Candidate> against(Trouble trouble) {
+        List<SharedStorage> lost = trouble.cuts().map(cut -> cut.route().flow()).filter(flow -> flow.purpose() == Flow.Purpose.STORAGE)
+                .flatMap(flow -> flow.destinations().getFirst().needs().stream()).distinct()
+                .flatMap(part -> trouble.topology().find(part.element(), SharedStorage.class).stream()).toList();
+        List<Candidate> candidates = new ArrayList<>();
+        for (SharedStorage array : lost.stream().limit(MOST_ARRAYS).toList()) {
+            trouble.topology().all(SharedStorage.class).filter(other -> !lost.contains(other) && trouble.outage().works(other.id()))
+                    .filter(other -> other.luns().isEmpty() || !other.luns().stream().allMatch(lun -> isSbdDisk(lun, trouble)))
+                    .limit(MOST_ARRAYS).forEach(other -> candidates
+                            .add(mirror(array, new Installed(other, List.of()), other.name(), Effort.EQUIPMENT, trouble)));
+            places(array, new Installation(trouble)).forEach(place -> candidates.add(toNewArray(array, place, trouble)));
+        }
+        return candidates;
+    }
+
+    /// Another site comes first, because a mirror there also survives the smaller failures.
+    private static List<Optional<ElementId>> places(SharedStorage array, Installation installation) {
+        Stream<Optional<ElementId>> others = installation.otherPlaces(array).stream().filter(_ -> array.place().isPresent())
+                .map(Optional::of).sorted(Comparator.comparing(place -> !installation.hasClusterNodes(place)
+                        || installation.isSameSite(place, array.place())));
+        return Stream.concat(others, Stream.of(array.place()).filter(installation.trouble()::works)).toList();
+    }
+
+    private static Candidate toNewArray(SharedStorage array, Optional<ElementId> place, Trouble trouble) {
+        Installation installation = new Installation(trouble);
+        String name = trouble.freeName(array.name());
+        SharedStorage copy = new SharedStorage(NaturalId.free(trouble.topology().elements(), SharedStorage.class, name), name,
+                array.place(), array.protocol(), List.of(), array.supplies(), Installation.withoutAddresses(array.ports()));
+        return mirror(array, installation.installed(copy, place), "a second array" + installation.in(place), Effort.MACHINE, trouble);
+    }
+
+    private static Candidate mirror(SharedStorage array, Installed second, String target, Effort effort, Trouble trouble) {
+        List<Lun> luns = new ArrayList<>(array.luns());
+        if (luns.stream().allMatch(lun -> isSbdDisk(lun, trouble))) {
+            // VMs can use an array that lists no volume for them.
+            luns.add(new Lun("vm-disks", Optional.empty(), Optional.empty(), List.of()));
+        }
+        luns.replaceAll(lun -> isSbdDisk(lun, trouble) ? lun
+                : lun.withMirrors(Stream.concat(lun.mirrors().stream(), Stream.of(second.equipment().id())).distinct().toList()));
+        SharedStorage mirrored = array.withLuns(luns);
+        List<Element> changed = new ArrayList<>(second.elements());
+        changed.addFirst(mirrored);
+        return new Candidate(Edit.put("Mirror %s to %s".formatted(array.name(), target), changed),
+                Optional.of(array.id()), effort).needing("Set up the mirror on the arrays.");
+    }
+
+    private static boolean isSbdDisk(Lun lun, Trouble trouble) {
+        return trouble.facts().sbd().disks().value().orElse(List.of()).stream().anyMatch(lun::holds);
+    }
+}

@@ -1,0 +1,87 @@
+package org.quorate.advice.cure;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.quorate.advice.cure.Candidate.Effort;
+import org.quorate.analysis.Part;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.Equipment;
+import org.quorate.model.Host;
+import org.quorate.model.Machine;
+import org.quorate.model.SharedStorage;
+import org.quorate.model.Switch;
+import org.quorate.model.VirtualMachine;
+import org.quorate.model.edit.Edit;
+
+/// Moves a switch, storage or server from a failed rack to another one in its site, or an unmanaged VM to another host.
+final class MoveDependency implements Cure {
+
+    private static final int MOST_OBJECTS = 3;
+
+    @Override
+    public boolean isRepeatable() {
+        return false;
+    }
+
+    @Override
+    public List<Candidate> against(Trouble trouble) {
+        Stream<ElementId> destinations = trouble.cuts().flatMap(cut -> cut.route().flow().destinations().stream())
+                .flatMap(end -> end.needs().stream()).filter(part -> part.aspect() == Part.Aspect.WHOLE).map(Part::element);
+        Stream<ElementId> nodes = trouble.facts().nodes().all().stream().flatMap(node -> node.machine().stream());
+        return Stream.of(trouble.cutting(Switch.class).map(Switch::id), destinations, nodes).flatMap(ids -> ids).distinct()
+                .flatMap(id -> trouble.topology().find(id).stream()).map(element -> moves(element, trouble))
+                .filter(moves -> !moves.isEmpty()).limit(MOST_OBJECTS).flatMap(List::stream).toList();
+    }
+
+    private static List<Candidate> moves(Element element, Trouble trouble) {
+        return switch (element) {
+            case VirtualMachine vm when !trouble.works(vm.host()) && !isManaged(vm, trouble) ->
+                    toOtherHost(vm, vm.host(), trouble, vm::withHost);
+            case SharedStorage served when trouble.topology().find(served.place(), Machine.class).isPresent() ->
+                    trouble.works(served.place()) ? List.of() : toOtherHost(served, served.place(), trouble, served::withPlace);
+            case Equipment equipment when !trouble.works(equipment.place()) && nodesOn(equipment, trouble) == 0 ->
+                    new Installation(trouble).otherPlaces(equipment).stream()
+                            .filter(place -> new Installation(trouble).isSameSite(Optional.of(place), equipment.place()))
+                            .map(place -> toPlace(equipment, place, trouble)).toList();
+            default -> List.of();
+        };
+    }
+
+    private static boolean isManaged(VirtualMachine vm, Trouble trouble) {
+        return trouble.facts().endpoints().of(Part.of(vm.id())).resource().isPresent();
+    }
+
+    private static long nodesOn(Equipment host, Trouble trouble) {
+        return trouble.facts().nodes().all().stream()
+                .filter(node -> trouble.facts().endpoints().of(node).host().equals(Optional.of(host.id()))).count();
+    }
+
+    private static Candidate toPlace(Equipment equipment, ElementId target, Trouble trouble) {
+        List<Element> moved = new Installation(trouble).installed(equipment, Optional.of(target)).elements();
+        return moving(equipment, trouble.name(target), moved, Effort.MACHINE)
+                .needing("%s is off during the move.".formatted(equipment.name()));
+    }
+
+    /// Tries the working host with the fewest nodes, and a new host beside the failed one.
+    private static List<Candidate> toOtherHost(Element guest, Optional<ElementId> failed, Trouble trouble,
+            Function<Optional<ElementId>, Element> placed) {
+        List<Candidate> candidates = new ArrayList<>();
+        trouble.topology().all(Host.class).filter(host -> trouble.outage().works(host.id()))
+                .min(Comparator.comparingLong(host -> nodesOn(host, trouble))).ifPresent(host -> candidates
+                        .add(moving(guest, host.name(), List.of(placed.apply(Optional.of(host.id()))), Effort.CONFIGURATION)));
+        trouble.topology().find(failed, Host.class).filter(old -> trouble.works(old.place())).ifPresent(old -> {
+            Equipment host = new Installation(trouble).hostBeside(old, guest.name() + "-host");
+            candidates.add(moving(guest, "a separate host", List.of(host, placed.apply(Optional.of(host.id()))), Effort.MACHINE));
+        });
+        return candidates;
+    }
+
+    private static Candidate moving(Element element, String target, List<Element> changed, Effort effort) {
+        return new Candidate(Edit.put("Move %s to %s".formatted(element.name(), target), changed), Optional.of(element.id()), effort);
+    }
+}

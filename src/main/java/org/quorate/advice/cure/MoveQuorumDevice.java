@@ -1,0 +1,101 @@
+package org.quorate.advice.cure;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.quorate.advice.cure.Candidate.Effort;
+import org.quorate.analysis.Endpoints;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Part;
+import org.quorate.model.Element;
+import org.quorate.model.ElementId;
+import org.quorate.model.Equipment;
+import org.quorate.model.Host;
+import org.quorate.model.QuorumDevice;
+import org.quorate.model.Rack;
+import org.quorate.model.SharedStorage;
+import org.quorate.model.Site;
+import org.quorate.model.VirtualMachine;
+import org.quorate.model.edit.Assumed;
+import org.quorate.model.edit.Changes;
+import org.quorate.model.edit.Edit;
+
+/// Moves a qnetd host that is down because of its location. No location helps if the host itself fails.
+final class MoveQuorumDevice implements Cure {
+
+    private static final String NEW_HOST = "qnetd-host";
+
+    @Override
+    public List<Candidate> against(Trouble trouble) {
+        return trouble.topology().quorumDevice().stream()
+                .filter(device -> AddQuorumDevice.fits(trouble) && !isVmOnFailedHost(trouble))
+                .filter(device -> trouble.facts().endpoints().place(device).isPresent())
+                .filter(device -> !trouble.outage().works(device.id()) && !trouble.outage().failed().contains(Part.of(device.id())))
+                .flatMap(device -> moves(device, trouble).stream()
+                        .map(edit -> new Candidate(edit, Optional.of(device.id()), Effort.MACHINE)))
+                .map(candidate -> candidate.needing(AddQuorumDevice.INDEPENDENT)).toList();
+    }
+
+    /// Leaves a separate qnetd VM whose host fails to [MoveDependency], which keeps its address.
+    private static boolean isVmOnFailedHost(Trouble trouble) {
+        Facts facts = trouble.facts();
+        Optional<ElementId> host = facts.topology().quorumDevice()
+                .flatMap(device -> facts.topology().find(facts.endpoints().place(device), VirtualMachine.class))
+                .filter(vm -> facts.nodes().on(vm.id()).isEmpty() && !facts.endpoints().isManagedVm(Part.of(vm.id())))
+                .flatMap(VirtualMachine::host);
+        return host.map(Part::of).filter(trouble.outage().failed()::contains).isPresent();
+    }
+
+    /// A new host beside a failed one comes before a new rack or site.
+    private static List<Edit> moves(QuorumDevice device, Trouble trouble) {
+        List<Edit> moves = new ArrayList<>();
+        List<Destination> targets = AddQuorumDevice.independentPlaces(trouble);
+        targets.stream().filter(target -> isDrawn(target, trouble)).forEach(target -> moves.add(moving(device, target, trouble)));
+        Endpoints endpoints = trouble.facts().endpoints();
+        Optional<ElementId> host = endpoints.place(device).flatMap(place -> endpoints.of(Part.of(place)).host());
+        trouble.topology().find(host, Host.class).filter(old -> trouble.works(old.place())).ifPresent(old -> {
+            Equipment added = new Installation(trouble).hostBeside(old, NEW_HOST);
+            moves.add(onNewHost("Run %s on a new qnetd host".formatted(device.name()), List.of(added), device, added.name(), added.id()));
+        });
+        targets.stream().filter(target -> !isDrawn(target, trouble)).forEach(target -> moves.add(moving(device, target, trouble)));
+        return moves;
+    }
+
+    private static boolean isDrawn(Destination target, Trouble trouble) {
+        return trouble.topology().find(target.place()).isPresent();
+    }
+
+    /// The address stays with its machine, so either that machine moves or the device gets another address.
+    private static Edit moving(QuorumDevice device, Destination target, Trouble trouble) {
+        Optional<ElementId> place = Optional.of(target.place());
+        return switch (trouble.facts().endpoints().place(device).flatMap(trouble.topology()::find).orElse(null)) {
+            case Host host when isDrawn(target, trouble) && isMovable(host, trouble) ->
+                    changing("Move the qnetd host %s to %s".formatted(host.name(), target.phrase()), target.added(), device,
+                            each -> each.withPlace(each.place().map(_ -> host.id())))
+                            .then(Edit.put("", new Installation(trouble).installed(host, place).elements()));
+            case Site _, Rack _ -> changing("Run the qnetd host %s in %s".formatted(device.name(), target.phrase()), target.added(), device,
+                    each -> each.withPlace(place));
+            case null, default -> onNewHost("Run %s on a new qnetd host in %s".formatted(device.name(), target.phrase()), target.added(),
+                    device, trouble.freeName(NEW_HOST), target.place());
+        };
+    }
+
+    private static boolean isMovable(Host host, Trouble trouble) {
+        Stream<Optional<ElementId>> used = Stream.concat(trouble.topology().all(VirtualMachine.class).map(VirtualMachine::host),
+                trouble.topology().all(SharedStorage.class).map(SharedStorage::place));
+        return trouble.facts().nodes().on(host.id()).isEmpty() && used.noneMatch(Optional.of(host.id())::equals)
+                && !trouble.outage().failed().contains(Part.of(host.id()));
+    }
+
+    private static Edit onNewHost(String label, List<? extends Element> added, QuorumDevice device, String name, ElementId place) {
+        UnaryOperator<QuorumDevice> moved =
+                each -> each.withPlace(Optional.of(place)).withNet(Changes.option(each.net(), "host", Optional.of(name)));
+        return changing(label, added, device, moved).assuming(List.of(Assumed.quorumHost(name)));
+    }
+
+    private static Edit changing(String label, List<? extends Element> added, QuorumDevice device, UnaryOperator<QuorumDevice> change) {
+        return Edit.put(label, added).then(Edit.of(label, design -> Changes.element(design, device.id(), QuorumDevice.class, change)));
+    }
+}

@@ -1,0 +1,72 @@
+package org.quorate.advice.cure;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.quorate.address.IpAddress;
+import org.quorate.address.Subnet;
+import org.quorate.agents.AgentTrait;
+import org.quorate.analysis.Attachment;
+import org.quorate.analysis.Endpoint;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Flow;
+import org.quorate.analysis.Node;
+import org.quorate.model.Design;
+import org.quorate.model.ElementId;
+import org.quorate.model.Network;
+import org.quorate.model.Primitive;
+import org.quorate.model.Resource;
+import org.quorate.simulate.eligibility.Pings;
+import org.quorate.simulate.whatif.reach.MissingMonitor;
+
+/// Keeps a resource on the nodes that can ping an address on the network of a path. It reuses a ping clone that tests only that network.
+record PingRule(Facts facts, MissingMonitor missing) {
+
+    private static final int TRIED_ADDRESSES = 254;
+
+    /// Empty: the path has no known network or address.
+    Optional<Candidate> candidate() {
+        return missing.network().flatMap(network -> existingAttribute(network).map(attribute -> requiring(attribute, design -> design))
+                .or(() -> target(network).map(address -> withNewPing(network, address))));
+    }
+
+    private Optional<String> existingAttribute(Network network) {
+        Node node = facts.nodes().all().getFirst();
+        return facts.primitives(AgentTrait.PING).filter(ping -> facts.resources().cloneOf(ping.name()).isPresent())
+                .filter(ping -> facts.flows().of(ping, node).stream().map(flow -> networkOf(flow.destinations().getFirst())).distinct()
+                        .toList()
+                        .equals(List.of(Optional.of(network.id()))))
+                .flatMap(ping -> facts.agent(ping).attributes().keySet().stream()).findFirst();
+    }
+
+    private static Optional<ElementId> networkOf(Endpoint target) {
+        return target.attachments().stream().findFirst().map(Attachment::network);
+    }
+
+    /// Returns the addresses of the storage. A design has no gateways, so the first free address represents that of the network.
+    private Optional<String> target(Network network) {
+        String storage = missing.flow().destinations().stream().flatMap(copy -> copy.attachments().stream()
+                .flatMap(port -> copy.address().or(port::address).stream())).distinct().collect(Collectors.joining(" "));
+        if (missing.flow().purpose() == Flow.Purpose.STORAGE && !storage.isEmpty()) {
+            return Optional.of(storage);
+        }
+        return network.subnet().flatMap(Subnet::parse).stream()
+                .flatMap(subnet -> IntStream.rangeClosed(1, TRIED_ADDRESSES).mapToObj(subnet::host).flatMap(Optional::stream))
+                .map(IpAddress::toString).filter(address -> facts.endpoints().addressBook().owners(address).isEmpty()).findFirst();
+    }
+
+    private Candidate withNewPing(Network network, String address) {
+        String name = Pings.name(facts.topology(), network.name());
+        return requiring(name,
+                design -> design.topology().named(Primitive.class, name).isEmpty() ? Pings.withClone(design, name, address) : design)
+                .needing("The new resource %s pings %s. Set its host_list to addresses that always answer.".formatted(name, address));
+    }
+
+    private Candidate requiring(String attribute, UnaryOperator<Design> preparation) {
+        Resource service = facts.resources().outermost(missing.resource());
+        return Candidate.of(missing.fix(), Optional.of(service.id()), Candidate.Effort.CONFIGURATION,
+                design -> Pings.withRule(preparation.apply(design), service.name(), attribute));
+    }
+}

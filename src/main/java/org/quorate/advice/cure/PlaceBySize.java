@@ -1,0 +1,54 @@
+package org.quorate.advice.cure;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.analysis.Capacity;
+import org.quorate.analysis.Node;
+import org.quorate.model.ClusterNode;
+import org.quorate.model.Components;
+import org.quorate.model.Element;
+import org.quorate.model.NvSet;
+import org.quorate.model.Primitive;
+import org.quorate.model.Value;
+import org.quorate.model.edit.Edit;
+import org.quorate.rules.Remedy;
+
+/// Makes Pacemaker respect the memory of hosts and VMs. Otherwise it can start a VM on a full host, however much room the others have.
+final class PlaceBySize implements Cure {
+
+    /// The memory that a host keeps for itself, in MiB.
+    private static final int RESERVE = 4 * 1024;
+
+    /// A shortage then stops a VM instead of overloading its host, and more capacity cures that.
+    @Override
+    public boolean enablesOthers() {
+        return true;
+    }
+
+    @Override
+    public List<Candidate> against(Trouble trouble) {
+        Capacity capacity = trouble.facts().capacity();
+        if (capacity.isByUtilization() || !capacity.isKnown() || !capacity.unsized().isEmpty()) {
+            return List.of();
+        }
+        List<Element> sized = new ArrayList<>();
+        for (Node node : trouble.facts().nodes().clusterNodes()) {
+            int offered = capacity.offer(node).getOrDefault(Capacity.MEMORY, 0) - RESERVE;
+            trouble.topology().find(node.element(), ClusterNode.class)
+                    .ifPresent(each -> sized.add(each.withUtilization(withMemory(each.utilization(), offered))));
+        }
+        for (Primitive vm : capacity.vms().toList()) {
+            int needed = capacity.demand(vm).getOrDefault(Capacity.MEMORY, 0);
+            trouble.topology().find(vm.id(), Primitive.class)
+                    .ifPresent(each -> sized.add(Components.with(each, "utilization", withMemory(each.utilization(), needed))));
+        }
+        Edit edit = Edit.put("Set placement-strategy=balanced, with the memory of each VM and host (less 4 GiB) as utilization", sized)
+                .then(Remedy.setProperty("placement-strategy", "balanced"));
+        return List.of(new Candidate(edit, Optional.empty(), Candidate.Effort.CONFIGURATION));
+    }
+
+    private static List<NvSet> withMemory(List<NvSet> utilization, int mebibytes) {
+        return NvSet.with(utilization, Capacity.MEMORY, Optional.of(Value.of(Integer.toString(Math.max(0, mebibytes)))));
+    }
+}

@@ -1,0 +1,105 @@
+package org.quorate.app.mode.whatif.consequences;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.quorate.advice.Advice;
+import org.quorate.advice.Advisor;
+import org.quorate.advice.NoAdvice;
+import org.quorate.advice.Plan;
+import org.quorate.advice.Proposal;
+import org.quorate.advice.Proposal.Line;
+import org.quorate.advice.Proposal.Role;
+import org.quorate.analysis.Facts;
+import org.quorate.app.document.DesignSession;
+import org.quorate.app.mode.whatif.consequences.Row.Prevention.Hint;
+import org.quorate.app.mode.whatif.play.Playthrough;
+import org.quorate.app.task.RunningTask;
+import org.quorate.app.task.Tasks;
+import org.quorate.model.Design;
+import org.quorate.rules.Checker;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.event.Event;
+
+/// Looks in the background for what would prevent what a playthrough has come to. Belongs to the JavaFX thread.
+public final class ScenarioAdvice {
+
+    private final DesignSession session;
+    private final Tasks tasks;
+    private final Playthrough playthrough;
+    private final Function<Design, Checker> checkers;
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private List<List<Event>> asked = List.of();
+    private Optional<Row.Prevention> advice = Optional.empty();
+    private @Nullable RunningTask task;
+    private boolean silent;
+
+    public ScenarioAdvice(DesignSession session, Tasks tasks, Playthrough playthrough, Function<Design, Checker> checkers) {
+        this.checkers = checkers;
+        this.session = session;
+        this.tasks = tasks;
+        this.playthrough = playthrough;
+        playthrough.listen(this::follow);
+    }
+
+    void listen(Runnable listener) {
+        listeners.add(listener);
+    }
+
+    /// Empty: nothing is to be said, or not yet.
+    Optional<Row.Prevention> advice() {
+        return advice;
+    }
+
+    /// Lets it look for something, or keep silent from the next events on.
+    public void allow(boolean on) {
+        silent = !on;
+    }
+
+    /// Ends the search, if one is under way.
+    void forget() {
+        if (task != null) {
+            task.cancel();
+        }
+    }
+
+    private void follow() {
+        List<List<Event>> instants = playthrough.instants();
+        if (playthrough.isBusy() || instants == asked) {
+            return;
+        }
+        forget();
+        asked = instants;
+        advice = Optional.empty();
+        List<Outcome> outcomes = playthrough.outcomes();
+        if (!outcomes.isEmpty() && !silent && !playthrough.startsDegraded()) {
+            Design design = session.design();
+            Facts facts = session.facts();
+            task = tasks.run("Searching for design improvements",
+                    _ -> new Advisor(checkers.apply(design), design, facts).forScenario(instants), found -> tell(hints(found)),
+                    failed -> tell(List.of(new Hint(List.of(new Line(Role.DETAIL, String.valueOf(failed.getMessage()))), Optional.empty()))));
+        }
+    }
+
+    private void tell(List<Hint> hints) {
+        advice = hints.isEmpty() ? Optional.empty() : Optional.of(new Row.Prevention(hints));
+        listeners.forEach(Runnable::run);
+    }
+
+    /// The cause of the only proposal is already among the consequences.
+    private static List<Hint> hints(Plan plan) {
+        List<Hint> hints = new ArrayList<>();
+        for (Proposal proposal : plan.proposals()) {
+            List<Line> lines = new ArrayList<>(proposal.lines());
+            if (plan.proposals().size() > 1 || proposal instanceof NoAdvice) {
+                lines.addFirst(new Line(Role.DETAIL, proposal.weakness().description()));
+            }
+            hints.add(new Hint(lines, proposal instanceof Advice advice ? advice.element() : Optional.empty()));
+        }
+        plan.summary().ifPresent(summary -> hints.addFirst(new Hint(List.of(new Line(Role.DETAIL, summary)), Optional.empty())));
+        return hints;
+    }
+}

@@ -1,0 +1,129 @@
+package org.quorate.cli;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.quorate.advice.Advice;
+import org.quorate.advice.Advisor;
+import org.quorate.advice.Plan;
+import org.quorate.advice.Proposal;
+import org.quorate.advice.Weakness;
+import org.quorate.analysis.Facts;
+import org.quorate.cli.output.AdviceText;
+import org.quorate.cli.output.Display;
+import org.quorate.cli.output.Streams;
+import org.quorate.cli.output.Terminal;
+import org.quorate.cli.output.TextOutput;
+import org.quorate.finding.Finding;
+import org.quorate.finding.FindingId;
+import org.quorate.finding.Fix;
+import org.quorate.finding.Trait;
+import org.quorate.model.Design;
+import org.quorate.model.Settings;
+import org.quorate.rules.Checker;
+import org.quorate.rules.OutageRule;
+import org.quorate.rules.Waiving;
+import org.quorate.simulate.goal.GoalMiss;
+
+/// Offers the advisor's proposals in `quorate fix`: first the plan for the goals, and later the advice for findings about failures.
+final class AdviceQuestions {
+
+    private final Streams streams;
+    private final AskingDecision asking;
+    private final Checker checker;
+    private final TextOutput text;
+    private final List<Weakness> skipped = new ArrayList<>();
+    private final Set<FindingId> asked = new HashSet<>();
+
+    AdviceQuestions(Streams streams, AskingDecision asking, Checker checker) {
+        this.streams = streams;
+        this.asking = asking;
+        this.checker = checker;
+        text = new TextOutput(streams.err(), Display.PLAIN);
+    }
+
+    /// Asks about each weakness that has not been skipped. The rest of a plan needs its earlier advice, so it is sought again after
+    /// any other answer.
+    Design askAboutGoals(Design start) {
+        Design design = start;
+        boolean hasMore = true;
+        while (hasMore && !asking.hasEnded()) {
+            Plan plan = new Advisor(checker, design, Facts.of(design.topology())).forGoalsExcept(skipped);
+            plan.summary().filter(_ -> skipped.isEmpty()).ifPresent(text::line);
+            hasMore = !plan.isComplete();
+            for (Proposal proposal : plan.proposals()) {
+                List<Fix> choices = choices(proposal);
+                Optional<Fix> chosen = ask(GoalMiss.RULE, proposal, choices, reason -> acceptance(proposal.weakness(), reason));
+                design = applied(GoalMiss.RULE, chosen, design);
+                skipped.add(proposal.weakness());
+                if (asking.hasEnded() || (proposal instanceof Advice && chosen.filter(choices::contains).isEmpty())) {
+                    hasMore = true;
+                    break;
+                }
+            }
+        }
+        return design;
+    }
+
+    private static List<Settings.Waiver> acceptance(Weakness weakness, String reason) {
+        return weakness.misses().stream().map(miss -> miss.acceptance(reason, "", Optional.empty())).distinct().toList();
+    }
+
+    /// Treats alike findings together.
+    ///
+    /// @param wanted selects the findings by their rule
+    /// @param asks   false: safe advice is applied without a question
+    Design adviseOnFindings(Design start, Predicate<String> wanted, boolean asks) {
+        Design design = start;
+        while (!asking.hasEnded()) {
+            Facts facts = Facts.of(design.topology());
+            Advisor advisor = new Advisor(checker, design, facts);
+            List<Finding> open =
+                    checker.check(design, facts, id -> wanted.test(id) && checker.rules().check(id).orElseThrow() instanceof OutageRule)
+                            .findings().stream().filter(finding -> finding.has(Trait.ADVISED) && !asked.contains(finding.id())).toList();
+            if (open.isEmpty()) {
+                break;
+            }
+            List<Finding> alike = advisor.alike(open.getFirst(), open);
+            alike.forEach(finding -> asked.add(finding.id()));
+            String rule = alike.getFirst().rule();
+            Optional<Proposal> first = advisor.forFinding(alike.getFirst(), open).proposals().stream().findFirst()
+                    .filter(proposal -> skipped.stream().noneMatch(proposal.weakness()::overlaps));
+            if (first.isPresent()) {
+                design = applied(rule, asks ? ask(rule, first.get(), choices(first.get()), reason -> acceptance(alike, reason))
+                        : ifSafe(rule, first.get()), design);
+            }
+        }
+        return design;
+    }
+
+    private static List<Settings.Waiver> acceptance(List<Finding> findings, String reason) {
+        return findings.stream().flatMap(finding -> Waiving.waivers(finding, reason, "", Optional.empty()).stream()).toList();
+    }
+
+    private Optional<Fix> ifSafe(String rule, Proposal proposal) {
+        if (proposal instanceof Advice advice && !advice.isUnsafe()) {
+            return choices(advice).stream().findFirst();
+        }
+        text.line("%s %s%s".formatted(rule, proposal.text(), proposal instanceof Advice ? " Use --ask to apply it anyway." : ""));
+        return Optional.empty();
+    }
+
+    private static List<Fix> choices(Proposal proposal) {
+        return proposal instanceof Advice advice ? List.of(new Fix(advice.label(), advice.edit(), true)) : List.of();
+    }
+
+    private Optional<Fix> ask(String rule, Proposal proposal, List<Fix> choices, Function<String, List<Settings.Waiver>> waivers) {
+        new AdviceText(text).printChoice(rule, proposal);
+        return asking.choose(choices, waivers);
+    }
+
+    private Design applied(String rule, Optional<Fix> chosen, Design design) {
+        chosen.ifPresent(fix -> streams.notes().println(Terminal.line(rule + " " + fix.label())));
+        return chosen.map(fix -> fix.edit().apply(design)).orElse(design);
+    }
+}

@@ -1,0 +1,44 @@
+package org.quorate.report;
+
+import java.util.Optional;
+import org.quorate.advice.Advisor;
+import org.quorate.advice.Plan;
+import org.quorate.advice.Proposal;
+import org.quorate.simulate.goal.GoalMiss;
+
+/// Shows the plan that meets the missed goals, as the Goals view and `fix --ask` do.
+final class PlanSection {
+
+    private static final String TITLE = "Plan to meet the goals";
+
+    private PlanSection() {
+    }
+
+    /// Returns empty if no goal is missed.
+    static Optional<FirstPage.Section> of(Review review) {
+        if (review.goals().misses().stream().noneMatch(GoalMiss::isOpen)) {
+            return Optional.empty();
+        }
+        Table table = new Table().numbers("No.", 5).column("Cause", 30).column("Change and price", 65);
+        Advisor advisor = review.advisor();
+        if (!advisor.isQuick()) {
+            return Optional
+                    .of(new FirstPage.Section(TITLE, table, "decide", "Run quorate fix --ask to see the plan for this large design."));
+        }
+        Plan plan = advisor.forGoals();
+        for (Proposal proposal : plan.proposals()) {
+            table.row(Table.number(Integer.toString(table.size() + 1)), proposal.weakness().description(),
+                    proposal.lines().stream().map(PlanSection::html).toList());
+        }
+        return Optional.of(new FirstPage.Section(TITLE, table, "decide", plan.summary().orElse("")));
+    }
+
+    private static Html html(Proposal.Line line) {
+        return switch (line.role()) {
+            case QUESTION -> Html.of("div", Sign.UNKNOWN.html(), line.text() + " ");
+            case CHANGE -> Html.of("div", Html.of("b", line.text() + " "));
+            case WARNING -> Html.of("div", Sign.WARNING.html(), line.text() + " ");
+            case DETAIL -> Html.of("small", line.text() + " ");
+        };
+    }
+}

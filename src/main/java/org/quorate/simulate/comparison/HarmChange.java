@@ -1,0 +1,13 @@
+package org.quorate.simulate.comparison;
+
+/// The results of one failure in two designs.
+///
+/// @param old all that it does, also to services that only one design has; so is `now`
+/// @param own for a pair of failures: what it does in only one design, and neither of its parts does alone
+public record HarmChange(Harm old, Harm now, Harm own, boolean isWorse) {
+
+    /// It is no gain that a new service is lost instead of an old one.
+    boolean counts() {
+        return isWorse || now.weight() < old.weight();
+    }
+}

@@ -1,0 +1,70 @@
+package org.quorate.simulate.goal.cause;
+
+import static org.quorate.simulate.goal.search.Conditions.listed;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.FenceAgent;
+import org.quorate.analysis.FenceDevice;
+import org.quorate.model.Element;
+import org.quorate.model.Resource;
+import org.quorate.simulate.goal.cause.CauseChain.Kind;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.placement.Phrase;
+import org.quorate.simulate.whatif.timeline.Downtime;
+import org.quorate.simulate.whatif.timeline.TimelineStep;
+
+/// Ends a chain with the longest step of a recovery.
+record SlowRecovery(Facts facts, Outcome outcome, ChainBuilder chain) {
+
+    CauseChain of(Resource service, Downtime downtime) {
+        String total = "is down for %d s%s".formatted(downtime.seconds(), downtime.addition());
+        chain.add(service, total);
+        return longestStep(service, downtime).map(step -> {
+            long seconds = Downtime.toSeconds(step.typical() - step.begin());
+            String subject = step.kind() == TimelineStep.Kind.DETECTION ? "Detection" : step.lane().title();
+            boolean isElection = step.kind() == TimelineStep.Kind.PLAN && Event.ColdStart.isAmong(outcome.events());
+            String name = isElection ? "Election of the DC (dc-deadtime)" : "%s (%s)".formatted(subject, step.label());
+            String detail = failedDevices(step).map(devices -> "; %s: %s".formatted(devices, step.origin())).orElse("");
+            chain.add(name, "is the longest step and takes %d s%s".formatted(seconds, detail), step.elements().stream().findFirst());
+            return chain.end(Kind.TIME, List.of(step.kind().name()),
+                    Phrase.of("the longest step takes %s s: %s%s", "" + seconds, name, detail));
+        }).orElseGet(() -> chain.end(Kind.TIME, List.of(), Phrase.of("%s %s", service.name(), total)));
+    }
+
+    /// Names the devices if a step is a fencing that fails.
+    private Optional<String> failedDevices(TimelineStep step) {
+        if (step.kind() != TimelineStep.Kind.FENCING || step.ending() != TimelineStep.Ending.IN_VAIN) {
+            return Optional.empty();
+        }
+        List<String> devices = outcome.fenced().stream().filter(fencing -> step.elements().contains(fencing.element()))
+                .flatMap(fencing -> fencing.attempts().stream()).flatMap(attempt -> attempt.devices().stream()).distinct()
+                .map(name -> facts.fencing().device(name).map(SlowRecovery::withAgent).orElse(name)).toList();
+        return devices.isEmpty() ? Optional.empty() : Optional.of(listed(devices));
+    }
+
+    private static String withAgent(FenceDevice device) {
+        Optional<String> timeout = device.primitive().parameter("timeout").filter(_ -> device.agent() == FenceAgent.KDUMP);
+        return "%s (%s%s)".formatted(device.name(), device.primitive().agent().type(), timeout.map(", timeout="::concat).orElse(""));
+    }
+
+    /// Walks back from the end of the downtime through the steps that wait for each other, and so skips parallel recoveries.
+    private Optional<TimelineStep> longestStep(Resource service, Downtime downtime) {
+        Comparator<TimelineStep> byLength = Comparator.comparingLong(step -> step.typical() - step.begin());
+        Comparator<TimelineStep> byEnd = Comparator.comparingLong(TimelineStep::typical)
+                .thenComparing(step -> facts.resources().primitives(service).map(Element::id).anyMatch(step.elements()::contains));
+        List<TimelineStep> critical = new ArrayList<>();
+        long end = downtime.typical();
+        for (TimelineStep step : outcome.timeline().stream().sorted(byEnd.thenComparing(byLength).reversed()).toList()) {
+            if (step.typical() <= end && step.begin() < step.typical()) {
+                critical.add(step);
+                end = step.begin();
+            }
+        }
+        return critical.stream().max(byLength);
+    }
+}

@@ -1,0 +1,71 @@
+package org.quorate.simulate.goal.cause;
+
+import java.util.List;
+import java.util.Optional;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Node;
+import org.quorate.model.Numbers;
+import org.quorate.model.NvSet;
+import org.quorate.model.Resource;
+import org.quorate.simulate.goal.cause.CauseChain.Kind;
+import org.quorate.simulate.goal.search.MissingCapacity;
+import org.quorate.simulate.schedule.Reason;
+import org.quorate.simulate.whatif.Outcome;
+import org.quorate.simulate.whatif.placement.FateReason;
+import org.quorate.simulate.whatif.placement.Phrase;
+
+/// Ends a chain with the reason for which the scheduler or the agent leaves a resource stopped.
+record StopCauses(Facts facts, Outcome outcome, ChainBuilder chain) {
+
+    private static final String THRESHOLD = "migration-threshold";
+
+    CauseChain of(Resource resource, FateReason reason) {
+        Kind kind = kind(reason);
+        Optional<String> limit = threshold(resource).filter(_ -> reason.equals(new FateReason.Unplaced(Reason.FAILED)));
+        if (limit.isPresent()) {
+            String text = "has reached %s=%s on each eligible node, and needs a cleanup".formatted(THRESHOLD, limit.get());
+            chain.add(resource, text);
+            return chain.end(Kind.THRESHOLD, List.of(limit.get()), Phrase.of("%s %s", resource.name(), text));
+        }
+        String text = reason.text() + (kind == Kind.CAPACITY ? shortage(resource) : "");
+        chain.add(resource, "cannot run: " + text);
+        return chain.end(kind, kind == Kind.CAPACITY ? List.of() : List.of(resource.name(), reason.word()),
+                Phrase.of("%s cannot run: %s", resource.name(), text));
+    }
+
+    private Optional<String> threshold(Resource resource) {
+        List<NvSet> defaults = facts.topology().cluster().resourceDefaults();
+        return facts.resources().primitives(resource).flatMap(each -> facts.resources().inherited(each, THRESHOLD, defaults).stream())
+                .filter(value -> Numbers.integer(value).filter(count -> count > 0).isPresent()).findFirst();
+    }
+
+    private String shortage(Resource stopped) {
+        List<Node> remaining = facts.nodes().clusterNodes().stream().filter(node -> outcome.after().up().contains(node.name())).toList();
+        return MissingCapacity.on(facts, remaining).map(each -> each.preferring(stopped, facts))
+                .map(each -> " (%s %s)".formatted(each.node().name(), each.text())).orElse("");
+    }
+
+    private static Kind kind(FateReason reason) {
+        return switch (reason) {
+            case FateReason.Unplaced(Reason why) -> kind(why);
+            case FateReason.TimedOut _ -> Kind.TIMEOUT;
+            case FateReason.Unnoticed _, FateReason.LeftBlocked _, FateReason.LossIgnored _ -> Kind.SETTING;
+            case FateReason.StartedInVain _ -> Kind.FAULT;
+            case FateReason.NotRejoined _ -> Kind.REPLICA;
+            case FateReason.NowhereLeft _ -> Kind.CONSTRAINT;
+            default -> Kind.RESOURCE;
+        };
+    }
+
+    private static Kind kind(Reason reason) {
+        return switch (reason) {
+            case CAPACITY -> Kind.CAPACITY;
+            case COLOCATION, BANNED, NO_NODE, ORDER, GROUP, CIRCLE, DEADLOCK, HELD -> Kind.CONSTRAINT;
+            case TARGET_ROLE, UNMANAGED, STOP_ALL, TICKET, LOCKED, KEPT_DOWN -> Kind.SETTING;
+            case REFUSED, UNNOTIFIED, UNNAMED, MISCONFIGURED, NO_FENCING_DEVICE, STARTUP_FENCING, UNFENCING -> Kind.FAULT;
+            case FENCING, UNFENCED -> Kind.FENCING;
+            case QUORUM -> Kind.QUORUM;
+            case INSTANCES, FAILED, GUEST, PENDING -> Kind.RESOURCE;
+        };
+    }
+}

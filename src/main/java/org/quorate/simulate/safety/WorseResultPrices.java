@@ -1,0 +1,115 @@
+package org.quorate.simulate.safety;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.analysis.OwnerConflicts;
+import org.quorate.model.Scenario;
+import org.quorate.simulate.comparison.CellChange;
+import org.quorate.simulate.comparison.ResultComparison;
+import org.quorate.simulate.comparison.ScenarioChange;
+import org.quorate.simulate.goal.Assumption;
+import org.quorate.simulate.goal.GoalCell;
+import org.quorate.simulate.goal.GoalGap;
+import org.quorate.simulate.goal.GoalMatrix;
+import org.quorate.simulate.goal.GoalVerdict;
+import org.quorate.simulate.safety.Price.Kind;
+import org.quorate.text.Groups;
+import org.quorate.text.Names;
+
+/// Turns the results that a change makes worse into prices.
+final class WorseResultPrices {
+
+    private static final int NAMED = 4;
+
+    private final CheckedDesign before;
+    private final CheckedDesign after;
+    private final ResultComparison results;
+
+    WorseResultPrices(CheckedDesign before, CheckedDesign after) {
+        this.before = before;
+        this.after = after;
+        results = new ResultComparison(before.facts(), after.facts());
+    }
+
+    /// Finds the promised goals and met scenarios that no longer hold. A verdict that a finding puts in doubt is no promise, because
+    /// a fault can make a failure look harmless.
+    List<Price> ofPromises() {
+        GoalMatrix earlier = before.goals();
+        boolean promisesAny = earlier.cells().stream().anyMatch(GoalCell::isPromised)
+                || earlier.scenarios().stream().anyMatch(each -> each.verdict().isSatisfied());
+        if (!promisesAny) {
+            return List.of();
+        }
+        List<CellChange> cells = results.cells(earlier, after.goals());
+        List<Price> prices = brokenGoals(cells);
+        newConditions(cells).ifPresent(prices::add);
+        for (ScenarioChange change : results.scenarios(earlier, after.goals())) {
+            if (change.direction() < 0 && change.old().filter(old -> old.verdict().isSatisfied()).isPresent()) {
+                prices.add(price(change.now().scenario()));
+            }
+        }
+        return prices;
+    }
+
+    private Price price(Scenario scenario) {
+        return results.endsBetter(scenario)
+                ? new Price(Kind.OUTDATED_SCENARIO, "Update the scenario \"%s\", which expects the outage.".formatted(scenario.name()))
+                : new Price(Kind.SCENARIO,
+                        "The scenario \"%s\" expects another result. Update it first if it is outdated.".formatted(scenario.name()));
+    }
+
+    /// Finds a goal that is missed after another failure, or more gravely than before.
+    List<Price> ofMissedGoals() {
+        return results.cells(before.goals(), after.goals()).stream().flatMap(change -> change.addedMisses().stream()).limit(1)
+                .map(miss -> new Price(Kind.GOAL,
+                        "The failure of %s would have a worse impact on %s.".formatted(miss.trial().failure().name(),
+                                miss.service().name())))
+                .toList();
+    }
+
+    /// Detects a change that only moves an impact to another failure.
+    List<Price> ofSingleFailures() {
+        if (OwnerConflicts.of(after.facts()).count() > OwnerConflicts.of(before.facts()).count()) {
+            return List.of(new Price(Kind.ERROR, "Conflicting resources could run on one node after a failover."));
+        }
+        return results.singles(_ -> true).entrySet().stream().filter(each -> each.getValue().isWorse()).limit(1)
+                .map(each -> new Price(Kind.WORSE_FAILURE, "Another failure gets worse: if %s, %s."
+                        .formatted(results.after().phrase(each.getKey(), ""), each.getValue().now().text())))
+                .toList();
+    }
+
+    private static List<Price> brokenGoals(List<CellChange> cells) {
+        List<CellChange> broken = cells.stream().filter(CellChange::breaksPromise).toList();
+        List<CellChange> missed = broken.stream().filter(change -> change.now().is(GoalVerdict.NOT_MET)).toList();
+        List<Price> prices = new ArrayList<>();
+        for (List<CellChange> sameGoal : Groups.of(missed, WorseResultPrices::goal)) {
+            prices.add(new Price(Kind.GOAL, "%s could no longer %s.".formatted(services(sameGoal), goal(sameGoal.getFirst()))));
+        }
+        broken.stream().map(CellChange::now).filter(cell -> cell.is(GoalVerdict.UNKNOWN)).findFirst()
+                .ifPresent(cell -> prices.add(new Price(Kind.GOAL, "The %s verdict for %s would then be unknown. %s"
+                        .formatted(cell.kind().word(), cell.service().name(), cell.gap().map(GoalGap::text).orElse("")).strip())));
+        return prices;
+    }
+
+    private static String goal(CellChange change) {
+        return change.now().requirement().orElseThrow().text(change.now().kind());
+    }
+
+    private static String services(List<CellChange> changes) {
+        return Names.listed(changes.stream().map(change -> change.old().orElseThrow().service().name()).distinct().toList(), NAMED);
+    }
+
+    private static Optional<Price> newConditions(List<CellChange> cells) {
+        List<CellChange> weakened = cells.stream()
+                .filter(change -> change.old().flatMap(GoalCell::verdict).filter(GoalVerdict::isSatisfied).isPresent())
+                .filter(change -> !change.addedConditions().isEmpty()).toList();
+        if (weakened.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> kinds = weakened.stream().map(change -> change.now().kind().word()).distinct().toList();
+        List<Assumption> conditions = weakened.stream().flatMap(change -> change.addedConditions().stream()).toList();
+        return Optional.of(new Price(Kind.CONDITION,
+                "%s would survive %s failures %s.".formatted(services(weakened), Names.listed(kinds), Assumption.onlyIf(conditions))));
+    }
+}

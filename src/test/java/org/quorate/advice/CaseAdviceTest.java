@@ -1,0 +1,108 @@
+package org.quorate.advice;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.analysis.Facts;
+import org.quorate.cli.GoalCases;
+import org.quorate.model.Design;
+import org.quorate.simulate.goal.cause.GoalCause;
+import org.quorate.simulate.goal.search.WeakDesigns;
+import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.simulate.whatif.event.UnclearEventException;
+
+/// Ordinary designs with one fault get the advice of an expert.
+class CaseAdviceTest {
+
+    private static Design read(String name) throws IOException {
+        return GoalCases.parsed(Files.readString(Path.of("src/test/resources/cases", name + ".yaml")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            advice/guests-too-big         | Add 16 GiB of memory (hv_memory) to each of oak1 to oak3 \
+            (by size, 1 more host like oak2 would also do)
+            advice/remote-on-admin-switch | Connect to fern1 and fern2 through their bonded addresses on lan (10.71.0.21 and 10.71.0.22)
+            advice/db-async               | Replicate stock-ha synchronously, and add a synchronous standby of stock-ha on oak3
+            advice/guests-threshold       | Set migration-threshold=3 and failure-timeout=10min in the resource defaults
+            advice/fence-copied           | Change fern1 to fern2 in pcmk_host_list of fence-fern2
+            advice/shop-one-array         | Mirror san-1 to a second array in rack-2
+            verdicts/pair-lun-one-host    | Map volume stock of shelf to fern2
+            verdicts/guest-before-mount   | Start vm-moss3 after images-clone
+            """)
+    void theOnlyAdviceCuresTheCause(String name, String label) throws IOException {
+        assertThat(Advise.goals(read(name)).edit().orElseThrow().label()).isEqualTo(label);
+    }
+
+    @Test
+    void aPlacementStrategySavesMemory() throws IOException {
+        Advice advice = Advise.first(read("verdicts/guests-sized"));
+
+        assertThat(advice.changes().getFirst()).startsWith("Set placement-strategy=balanced");
+        assertThat(advice.price().purchases()).containsExactly("96 GiB of memory");
+    }
+
+    @Test
+    void aMissingFactIsAskedForFirst() throws IOException {
+        List<Proposal.Line> lines = Advise.first(read("advice/shop-one-array")).lines();
+
+        assertThat(lines.stream().takeWhile(line -> line.role() == Proposal.Role.QUESTION).map(Proposal.Line::text))
+                .anyMatch(text -> text.startsWith("First specify the volume of vm-till."));
+    }
+
+    @Test
+    void theGoalsTheFailureAndTheFindingsGetOneListWithItsPrice() throws IOException, UnclearEventException {
+        Design ship = read("window-ship/ship");
+        Advice advice = Advise.first(ship);
+
+        assertThat(advice.changes()).satisfiesExactly(
+                first -> assertThat(first).isEqualTo("Add a quorum device (ffsplit) in a separate site"),
+                second -> assertThat(second).startsWith("Enable watchdog fencing for all cluster nodes ("));
+        assertThat(advice.text()).contains("Buy: 1 site, 4 watchdogs and 1 qnetd host.",
+                "Interruption: This change stops the whole cluster.",
+                "Manual work: Install qnetd", "gw1, gw2, gw3 cannot be fenced.");
+        assertThat(List.of(Advise.scenario(ship, "engine"), Advise.finding(ship, "DOM-01")))
+                .allSatisfy(plan -> assertThat(plan.proposals()).singleElement().extracting(Proposal::text).isEqualTo(advice.text()));
+    }
+
+    @Test
+    void adviceHoldsOnEveryStepOfAScenario() throws IOException, UnclearEventException {
+        Design ship = read("window-ship/ship");
+        List<List<Event>> steps = Advise.instants(ship, "fail:engine then cold-start");
+
+        Plan plan = Advise.advisor(ship).forScenario(steps);
+
+        assertThat(plan.proposals()).isNotEmpty();
+        for (Advice advice : plan.advice()) {
+            assertThat(StepSymptom.in(WhatIf.of(advice.after().facts()), steps)).noneMatch(each -> each.subject().equals("alarm"));
+        }
+    }
+
+    @Test
+    void aRemoteWatchdogIsMarkedInEachLineThatNamesIt() throws IOException {
+        Design design = read("verdicts/pair-rack");
+
+        Plan plan = Advise.finding(design, "DOM-02");
+
+        assertThat(plan.advice()).singleElement().satisfies(advice -> assertThat(advice.lines())
+                .filteredOn(line -> line.role() == Proposal.Role.CHANGE).isNotEmpty().allMatch(line -> line.text().endsWith("(unsafe).")));
+        assertThat(plan.edit().orElseThrow().label()).contains("fern1 and fern2").endsWith("(unsafe)");
+        assertThat(Advise.CHECKER.check(design).findings()).filteredOn(each -> each.rule().equals("DOM-02")).hasSize(3)
+                .allMatch(each -> each.fixes().isEmpty());
+    }
+
+    @Test
+    void oneThresholdIsOneCause() throws IOException {
+        Design design = read("advice/guests-threshold");
+
+        assertThat(GoalCause.of(Facts.of(design.topology()), WeakDesigns.matrix(design).misses())).singleElement()
+                .extracting(cause -> cause.chain().summary()).asString().contains("migration-threshold=1");
+    }
+}

@@ -1,0 +1,120 @@
+package org.quorate.advice;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
+import org.quorate.analysis.Facts;
+import org.quorate.analysis.Part;
+import org.quorate.designfile.DesignText;
+import org.quorate.designfile.yaml.Comments;
+import org.quorate.finding.Severity;
+import org.quorate.finding.UnusableFileException;
+import org.quorate.model.Design;
+import org.quorate.model.Element;
+import org.quorate.model.FencingLevel;
+import org.quorate.model.Pdu;
+import org.quorate.model.Primitive;
+import org.quorate.model.QuorumDevice;
+import org.quorate.model.SiteLink;
+import org.quorate.model.Switch;
+import org.quorate.model.edit.Edit;
+import org.quorate.rules.Checker;
+import org.quorate.rules.Rules;
+import org.quorate.simulate.sweep.Sweep;
+import org.quorate.simulate.whatif.WhatIf;
+import org.quorate.simulate.whatif.event.Event;
+import org.quorate.template.Templates;
+
+/// What every suggestion promises, tried on random failures of the samples as they are and of the same with something missing.
+class SuggestionLawTest {
+
+    /// a word that no dictionary has: a name or an option
+    private static final Pattern NAME = Pattern.compile("(?=[\\w.:-]*[a-z])(?=\\w[\\w.:-]*[\\d_-])\\w[\\w.:=-]*\\w");
+    private static final Checker CHECKER = new Checker(Rules.standard());
+
+    @Property(tries = 8, seed = "7", shrinking = ShrinkingMode.OFF)
+    void aSuggestionKeepsWhatItPromises(@ForAll long seed) throws UnusableFileException {
+        Random random = new Random(seed);
+        List<String> small = List.of("two-node-qdevice", "three-node-remotes-guests", "stretched-two-site");
+        check(design(small.get(random.nextInt(small.size())), random), random);
+    }
+
+    @Property(tries = 120, seed = "3890912057916843277", shrinking = ShrinkingMode.OFF)
+    @Tag("full")
+    void soItIsForEverySample(@ForAll long seed) throws UnusableFileException {
+        Random random = new Random(seed);
+        check(design(Templates.all().get(random.nextInt(Templates.all().size())).name(), random), random);
+    }
+
+    private static Design design(String template, Random random) throws UnusableFileException {
+        Design design = Templates.named(template).orElseThrow().create(Map.of());
+        List<Element> spare = design.topology().elements().stream().filter(SuggestionLawTest::canBeMissing).toList();
+        for (int i = random.nextInt(7); i > 0; i--) {
+            design = Edit.remove("", List.of(spare.get(random.nextInt(spare.size())).id())).apply(design);
+        }
+        return again(design.withGoals(List.of()));
+    }
+
+    /// the same as other objects, in the order of a design file
+    private static Design again(Design design) throws UnusableFileException {
+        return DesignText.parse("again", DesignText.print(design, Comments.NONE)).design();
+    }
+
+    private static boolean canBeMissing(Element element) {
+        return element instanceof FencingLevel || element instanceof QuorumDevice || element instanceof Pdu || element instanceof Switch || element instanceof SiteLink
+                || element instanceof Primitive primitive && primitive.isFenceDevice();
+    }
+
+    private static List<List<Event>> instants(Design design, Random random) {
+        Facts facts = Facts.of(design.topology());
+        List<Part> parts = Sweep.of(facts, WhatIf.of(facts), false).candidates();
+        List<List<Event>> instants = new ArrayList<>();
+        for (int i = 1 + random.nextInt(2); i > 0; i--) {
+            instants.add(random.ints(1 + random.nextInt(2), 0, parts.size()).distinct().mapToObj(part -> (Event) new Event.Fail(parts.get(part))).toList());
+        }
+        return instants;
+    }
+
+    private static void check(Design design, Random random) throws UnusableFileException {
+        List<List<Event>> instants = instants(design, random);
+        Design before = design;
+        for (Advice advice : Advise.advisor(design).forScenario(instants).advice()) {
+            Design changed = again(advice.edit().apply(before));
+            List<StepSymptom> left = StepSymptom.in(WhatIf.of(Facts.of(advice.edit().apply(before).topology())), instants);
+
+            assertThat(errors(before)).as("%s: %s", instants, advice.text()).containsAll(errors(changed));
+            assertThat(left).as("%s: %s", instants, advice.text()).noneMatch(advice.weakness().keys()::contains);
+            speaksOfWhatExists(advice, before, changed);
+            before = advice.edit().apply(before);
+        }
+    }
+
+    private static Set<String> errors(Design design) {
+        return CHECKER.check(design).findings().stream().filter(finding -> finding.severity() == Severity.ERROR)
+                // one that names fewer nodes than before is no new one
+                .flatMap(finding -> finding.subjects().isEmpty() ? Stream.of(finding.rule()) : finding.subjects().stream().map(id -> finding.rule() + " " + id))
+                .collect(Collectors.toSet());
+    }
+
+    /// every name and every option stands in the design
+    private static void speaksOfWhatExists(Advice suggestion, Design design, Design changed) {
+        String text = DesignText.print(design, Comments.NONE) + DesignText.print(changed, Comments.NONE);
+        Predicate<String> stands = word -> text.contains(word.replaceFirst("=.*", "")) || word.matches("fence_watchdog|(pcmk|stonith|concurrent)[\\w-]*(=.*)?");
+        assertThat(NAME.matcher(suggestion.edit().label()).results().map(match -> match.group()).toList()).as(suggestion.edit().label()).allMatch(stands);
+        // what is to be removed stands in the first one only
+        suggestion.element().ifPresent(element -> assertThat(changed.topology().find(element).or(() -> design.topology().find(element)))
+                .as(suggestion.edit().label()).isPresent());
+    }
+}
