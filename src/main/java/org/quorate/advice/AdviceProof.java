@@ -7,6 +7,7 @@ import org.quorate.advice.Symptom.Diagnosis;
 import org.quorate.advice.cure.Candidate;
 import org.quorate.advice.cure.Cure;
 import org.quorate.advice.cure.Cures;
+import org.quorate.advice.cure.FixDoubt;
 import org.quorate.advice.cure.Trouble;
 import org.quorate.analysis.Facts;
 import org.quorate.diff.Interruptions;
@@ -67,6 +68,19 @@ record AdviceProof(Aim aim, Weakness weakness, CheckedDesign unchanged) {
         WhatIf whatIf = WhatIf.of(changed);
         Harm harm = Harm.of(whatIf, whatIf.play(original.stream().map(Outcome::events).toList()).getLast());
         return harm.isNone() ? Optional.empty() : Optional.of(harm.text() + ".");
+    }
+
+    /// Completes advice that leaves a verdict unknown, if automatic fixes make it certain.
+    Optional<Advice> withoutDoubt(ChangedDesign changed, Advice advice) {
+        Cure cure = new FixDoubt(advice.after());
+        for (Candidate candidate : cure.against(trouble(changed, weakness.symptoms().getFirst().explain(unchanged.facts())))) {
+            Result result = changed.with(new ChangedDesign.Change(cure, false, List.of(candidate))).map(this::of).orElse(null);
+            if (result instanceof Proved(Advice certain) && !certain.isUnsafe() && certain.promise().isCertain()
+                    && certain.promise().metGoals().size() > advice.promise().metGoals().size()) {
+                return Optional.of(certain);
+            }
+        }
+        return Optional.empty();
     }
 
     /// Adds a free setting to proved advice, if that leaves more time.

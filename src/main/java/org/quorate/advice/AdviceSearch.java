@@ -165,9 +165,13 @@ final class AdviceSearch {
             }
             case AdviceProof.Rejected(Price objection) -> obstacles.reject(changed, objection);
             case AdviceProof.Proved(Advice advice) when !advice.isUnsafe() && advice.promise().isCertain() -> {
-                return Optional.of(proof.withSpareTime(changed, advice));
+                return proof.withoutDoubt(changed, advice).or(() -> Optional.of(proof.withSpareTime(changed, advice)));
             }
             case AdviceProof.Proved(Advice advice) -> {
+                Optional<Advice> certain = advice.isUnsafe() ? Optional.empty() : proof.withoutDoubt(changed, advice);
+                if (certain.isPresent()) {
+                    return certain;
+                }
                 if (fallback.filter(earlier -> !earlier.isUnsafe() || advice.isUnsafe()).isEmpty()) {
                     fallback = Optional.of(advice);
                 }

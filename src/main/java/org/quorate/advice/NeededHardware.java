@@ -46,6 +46,7 @@ final class NeededHardware {
     private static final List<Item> ITEMS = List.of(new Item("site", "sites", 300, Site.class), new Item("rack", "racks", 40, Rack.class),
             new Item("host", "hosts", 80, Host.class), new Item("array", "arrays", 200, SharedStorage.class),
             new Item("switch", "switches", 40, Switch.class), new Item("site link", "site links", 80, SiteLink.class),
+            new Item("gateway", "gateways", 30, topology -> topology.all(Site.class).filter(site -> site.gateway().orElse(false)).count()),
             new Item("power feed", "power feeds", 80, PowerFeed.class),
             new Item("port", "ports", 3, topology -> topology.all(Equipment.class).mapToLong(each -> Ports.of(each).size()).sum()),
             new Item("uplink", "uplinks", 3, topology -> topology.all(Switch.class).mapToLong(each -> each.uplinks().size()).sum()),

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jgrapht.Graph;
 import org.jgrapht.Graphs;
 import org.jgrapht.alg.connectivity.ConnectivityInspector;
@@ -16,6 +17,7 @@ import org.jgrapht.graph.SimpleGraph;
 import org.quorate.model.ElementId;
 import org.quorate.model.Network;
 import org.quorate.model.PlaceTree;
+import org.quorate.model.Site;
 import org.quorate.model.SiteCable;
 import org.quorate.model.SiteCables;
 import org.quorate.model.Switch;
@@ -163,7 +165,8 @@ final class SwitchGraph {
             List<ElementId> uplinks = each.uplinks().stream()
                     .filter(other -> !cables.join(each.id(), other) && (!withinSites || !areApart(each.id(), other))).toList();
             Optional<ElementId> core = PlaceTree.of(topology).site(each).filter(usable::reach).or(() -> network);
-            for (ElementId other : uplinks.isEmpty() ? core.stream().toList() : uplinks) {
+            boolean endsAtCore = uplinks.isEmpty() || (hasGateway(each) && uplinks.stream().allMatch(other -> areApart(each.id(), other)));
+            for (ElementId other : Stream.concat(uplinks.stream(), core.filter(_ -> endsAtCore).stream()).toList()) {
                 if (!other.equals(each.id()) && graph.containsVertex(Part.of(other))) {
                     graph.addEdge(Part.of(each.id()), Part.of(other), new Segment.Cable(crossing(each.id(), other, network)));
                 }
@@ -221,6 +224,10 @@ final class SwitchGraph {
     private Optional<ElementId> farEnd(ElementId network, ElementId site, Trip trip) {
         Set<ElementId> joined = cablesOf(network).joinedTo(site);
         return trip.to().filter(each -> !joined.contains(each)).or(() -> trip.from().filter(each -> !joined.contains(each)));
+    }
+
+    private boolean hasGateway(Switch device) {
+        return topology.find(PlaceTree.of(topology).site(device), Site.class).flatMap(Site::gateway).orElse(false);
     }
 
     private boolean areApart(ElementId one, ElementId other) {

@@ -34,11 +34,37 @@ class CaseAdviceTest {
             advice/guests-threshold       | Set migration-threshold=3 and failure-timeout=10min in the resource defaults
             advice/fence-copied           | Change fern1 to fern2 in pcmk_host_list of fence-fern2
             advice/shop-one-array         | Mirror san-1 to a second array in rack-2
+            advice/disk-in-host           | Move the disks of erp from kvm1-ssd to netapp
+            advice/rings-on-one-switch    | Move one hb0 cable of kvm1, kvm2 and kvm3 from swa to swb
+            advice/pinned-connections     | Also allow the connections to app1 and app2 on kvm2 and kvm3
             verdicts/pair-lun-one-host    | Map volume stock of shelf to fern2
             verdicts/guest-before-mount   | Start vm-moss3 after images-clone
             """)
     void theOnlyAdviceCuresTheCause(String name, String label) throws IOException {
         assertThat(Advise.goals(read(name)).edit().orElseThrow().label()).isEqualTo(label);
+    }
+
+    @Test
+    void aSiteThatClientsReachThroughAnotherGetsAGatewayAndNoSwitch() throws IOException {
+        Advice advice = Advise.first(read("advice/clients-behind-one-site"));
+
+        assertThat(advice.label()).contains("kiel its own gateway");
+        assertThat(advice.price().purchases()).contains("1 gateway").noneMatch(each -> each.contains("switch"));
+    }
+
+    @Test
+    void aSwitchThatCarriesTheNetworkIsUsedBeforeOneIsBought() throws IOException {
+        assertThat(Advise.first(read("advice/remotes-on-one-switch")).price().purchases()).containsExactly("1 port");
+    }
+
+    @Test
+    void theFixOfAFindingThatWouldLeaveTheVerdictUnknownIsIncluded() throws IOException {
+        String text = Files.readString(Path.of("src/test/resources/cases/advice/guests-too-big.yaml"));
+
+        Advice advice = Advise.first(GoalCases.parsed(text.replace("autoset_utilization_cpu: \"false\", ", "")));
+
+        assertThat(advice.changes()).hasSize(2).last().isEqualTo("Disable automatic utilization in VirtualDomain");
+        assertThat(advice.promise().text()).contains("can survive any host failure");
     }
 
     @Test

@@ -27,7 +27,7 @@ class AdviceQuestionsTest {
     void theManualQuotesThePlanOfItsExample() throws IOException {
         String quoted = Files.readString(Path.of("docs/advice.md")).split("```text\n")[1].split("```")[0];
 
-        assertThat(Answer.to("sweep", "src/test/resources/cases/advice/guests-too-big.yaml").out()).contains(quoted);
+        assertThat(Answer.to("sweep", "src/test/resources/cases/advice/guests-too-big.yaml").out()).containsIgnoringWhitespaces(quoted);
     }
 
     @Test

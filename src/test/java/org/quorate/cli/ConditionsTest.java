@@ -32,7 +32,7 @@ class ConditionsTest {
             "array-without-place, site, arr, place", "mount-on-no-array, site, fs, volume", "array-linked-to-nothing, site, arr, volume",
             "switch-without-networks, network, n1/port1, switch", "network-without-subnet, network, lan, subnet",
             "array-without-ports, network, arr, ports", "link-without-port, network, n3, ports",
-            "vm-link-without-host-port, network, h2, ports"})
+            "vm-link-without-host-port, network, h2, ports", "array-on-cluster-switch, network, docs, volume"})
     void aMissingFactIsACondition(String name, String kind, String object, String fact) {
         JsonNode goal = goal(CheckAnswer.to(file(name)), kind);
 

@@ -72,6 +72,14 @@ class GoalImpactTest {
     }
 
     @Test
+    void utilizationThatTheAgentAddsPutsTheVmsInDoubt() throws IOException {
+        String fitting = Files.readString(Path.of("src/test/resources/cases/advice/guests-too-big.yaml")).replace("65536", "131072");
+
+        assertThat(verdicts(fitting)).contains("payroll host MET");
+        assertThat(verdicts(fitting.replace("autoset_utilization_cpu: \"false\", ", ""))).contains("payroll host UNKNOWN");
+    }
+
+    @Test
     void aVolumeThatOneHostSeesStopsItsService() throws IOException, UnclearEventException {
         String text = design("pair-lun-one-host");
 

@@ -62,6 +62,13 @@ class RemoteStatusStartTest {
     }
 
     @Test
+    void aBlockedInstanceIsNamed() throws IOException, UnusableFileException {
+        String cib = Files.readString(Path.of("src/test/resources/cases/changes/blocked-after-failed-stop.xml"));
+
+        assertThat(assumptions(cib)).extracting(Gap::option).contains("whether db works");
+    }
+
+    @Test
     void theStartIsThatOfCrmSimulate(@TempDir Path folder) throws Exception {
         RealTool.require("crm_simulate");
         for (String cib : List.of(fenced(), fenced().replace(SAVED, EXPIRED))) {

@@ -37,12 +37,17 @@ final class AddLink implements Cure {
         List<Candidate> candidates = new ArrayList<>();
         trouble.topology().all(Network.class).filter(network -> isShared(network, trouble)).map(network -> new NewLink(number, network))
                 .filter(link -> link.fits(trouble.topology())).map(link -> Candidate.of("Add Corosync link %d on network %s".formatted(number, link.network().name()),
-                        Optional.of(link.network().id()), Effort.CONFIGURATION, link::in)).forEach(candidates::add);
+                        Optional.of(link.network().id()), effort(link.network()), link::in)).forEach(candidates::add);
         Network own = new Network(NaturalId.free(trouble.topology().elements(), Network.class, "new-network"), "new-network", Network.Purpose.CLUSTER, Optional.empty(), false);
         candidates.add(Candidate.of("Add Corosync link %d on a separate network and switch".formatted(number), Optional.empty(), Effort.EQUIPMENT,
                 design -> new NewLink(number, own).in(NewLink.drawn(design, own, new Installation(trouble))))
                 .needing("Replace the proposed addresses of the new link with your own."));
         return candidates.stream();
+    }
+
+    /// Corosync is sensitive to latency, so moving a cable is better than sharing a network with clients or storage.
+    private static Effort effort(Network network) {
+        return network.purpose() == Network.Purpose.CLUSTER ? Effort.CONFIGURATION : Effort.EQUIPMENT;
     }
 
     /// every cluster node is on it, and no link uses it

@@ -10,8 +10,11 @@ import org.quorate.analysis.ReplicaSet;
 import org.quorate.analysis.StorageUse;
 import org.quorate.model.Element;
 import org.quorate.model.LocationConstraint;
+import org.quorate.model.Primitive;
 import org.quorate.model.Resource;
+import org.quorate.model.edit.Edit;
 import org.quorate.simulate.eligibility.Admission;
+import org.quorate.text.Count;
 import org.quorate.text.Names;
 
 /// Allows a resource on one more node, where its constraints confine it to nodes that are gone.
@@ -24,11 +27,35 @@ final class AllowElsewhere implements Cure {
     public List<Candidate> against(Trouble trouble) {
         List<Candidate> candidates = new ArrayList<>();
         for (Resource resource : trouble.resources()) {
+            if (resource instanceof Primitive primitive && primitive.isRemoteConnection()) {
+                freeingConnections(primitive, trouble).ifPresent(candidates::add);
+                continue;
+            }
             Admission admission = new Admission(trouble.facts(), resource);
             closed(admission, trouble).stream().flatMap(node -> allowing(admission, node).stream()).limit(MOST_NODES)
                     .forEach(candidates::add);
         }
         return candidates;
+    }
+
+    /// Any cluster node can connect to a remote node. The other connections that have lost their nodes have the same weakness.
+    private static Optional<Candidate> freeingConnections(Primitive shown, Trouble trouble) {
+        Facts facts = trouble.facts();
+        List<Node> usable = trouble.usable().filter(Node::isClusterNode).toList();
+        List<String> names = new ArrayList<>();
+        List<Edit> edits = new ArrayList<>();
+        for (Primitive connection : facts.topology().all(Primitive.class).filter(Primitive::isRemoteConnection).toList()) {
+            if (usable.stream().noneMatch(node -> facts.locations().allows(connection, node))) {
+                new Admission(facts, connection).adding(usable).ifPresent(edit -> {
+                    names.add(connection.name());
+                    edits.add(edit);
+                });
+            }
+        }
+        String label = "Also allow the %s to %s on %s".formatted(Count.form(names.size(), "connection", "connections"),
+                Names.listed(names, NAMED), Names.listed(usable.stream().map(Node::name).toList(), NAMED));
+        return edits.stream().reduce(Edit::then)
+                .map(edit -> Candidate.of(label, Optional.of(shown.id()), Candidate.Effort.CONFIGURATION, edit::apply));
     }
 
     /// Returns the nodes that could run a resource, but may not.

@@ -17,11 +17,11 @@ public record Cures(List<Cure> cures, List<Cure> waysRound) {
 
     public static Cures of(CauseChain.Kind kind) {
         return switch (kind) {
-            case DEPENDENCY -> new Cures(List.of(CERTAIN_FIX, new SecondFeed(), new MovePowerCord(), new MirrorStorage(),
+            case DEPENDENCY -> new Cures(List.of(CERTAIN_FIX, new SecondFeed(), new MovePowerCord(), new MoveData(), new MirrorStorage(),
                     new MoveDependency(), new SecondPath()), List.of(FINDING));
             case WITNESS -> only(new MoveWitness());
             case PATH -> new Cures(List.of(CERTAIN_FIX, new UseRedundantAddress(), new MoveCable(), new SecondFeed(), new MovePowerCord(),
-                    new SecondPath(), new AddLink(), new AddSiteLink(), new MonitorPath(), new MoveDependency()),
+                    new AddGateway(), new SecondPath(), new AddLink(), new AddSiteLink(), new MonitorPath(), new MoveDependency()),
                     List.of(FINDING, new AddQuorumDevice(), new MoveQuorumDevice(), new AllowElsewhere(), new FenceByWatchdog()));
             case PORT -> new Cures(List.of(CERTAIN_FIX, new UseRedundantAddress(), new SecondPath(), new AddLink(), new MonitorPath()),
                     List.of(FINDING));

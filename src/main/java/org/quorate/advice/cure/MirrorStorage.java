@@ -10,6 +10,7 @@ import org.quorate.advice.cure.Installation.Installed;
 import org.quorate.analysis.Flow;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
+import org.quorate.model.Machine;
 import org.quorate.model.NaturalId;
 import org.quorate.model.SharedStorage;
 import org.quorate.model.SharedStorage.Lun;
@@ -65,7 +66,9 @@ final class MirrorStorage implements Cure {
         List<Element> changed = new ArrayList<>(second.elements());
         changed.addFirst(mirrored);
         return new Candidate(Edit.put("Mirror %s to %s".formatted(array.name(), target), changed),
-                Optional.of(array.id()), effort).needing("Set up the mirror on the arrays.");
+                Optional.of(array.id()), effort).needing(trouble.topology().find(array.place(), Machine.class).isPresent()
+                        ? "Set up synchronous replication with automatic failover, for example with DRBD."
+                        : "Set up the mirror on the arrays.");
     }
 
     private static boolean isSbdDisk(Lun lun, Trouble trouble) {

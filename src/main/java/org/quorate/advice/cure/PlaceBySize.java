@@ -13,6 +13,7 @@ import org.quorate.model.Primitive;
 import org.quorate.model.Value;
 import org.quorate.model.edit.Edit;
 import org.quorate.rules.Remedy;
+import org.quorate.rules.capacity.AutomaticUtilization;
 
 /// Makes Pacemaker respect the memory of hosts and VMs. Otherwise it can start a VM on a full host, however much room the others have.
 final class PlaceBySize implements Cure {
@@ -45,7 +46,11 @@ final class PlaceBySize implements Cure {
         }
         Edit edit = Edit.put("Set placement-strategy=balanced, with the memory of each VM and host (less 4 GiB) as utilization", sized)
                 .then(Remedy.setProperty("placement-strategy", "balanced"));
-        return List.of(new Candidate(edit, Optional.empty(), Candidate.Effort.CONFIGURATION));
+        // The attributes that the agent adds would make every node ineligible.
+        Edit complete = AutomaticUtilization.disabling(AutomaticUtilization.writers(trouble.facts()))
+                .map(off -> Edit.of(edit.label() + ", and disable the automatic utilization of VirtualDomain", edit.then(off)::apply))
+                .orElse(edit);
+        return List.of(new Candidate(complete, Optional.empty(), Candidate.Effort.CONFIGURATION));
     }
 
     private static List<NvSet> withMemory(List<NvSet> utilization, int mebibytes) {

@@ -7,6 +7,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.advice.cure.Candidate.Effort;
 import org.quorate.advice.cure.Installation.Installed;
+import org.quorate.analysis.Flow;
 import org.quorate.analysis.Part;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
@@ -16,6 +17,7 @@ import org.quorate.model.Pdu;
 import org.quorate.model.PhysicalElement;
 import org.quorate.model.Port;
 import org.quorate.model.Ports;
+import org.quorate.model.SharedStorage;
 import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 import org.quorate.model.VirtualMachine;
@@ -26,7 +28,6 @@ final class SecondPath implements Cure {
 
     private static final int MOST_SWITCHES = 3;
     private static final int NAMED = 3;
-    private static final String BONDING = "Bond each new port with the existing one, or enter its address for multipath storage.";
 
     @Override
     public List<Candidate> against(Trouble trouble) {
@@ -54,27 +55,30 @@ final class SecondPath implements Cure {
 
     private static List<Candidate> around(Switch failed, Trouble trouble) {
         Installation installation = new Installation(trouble);
+        // While the cluster stays together, a cut Corosync link has another link beside it.
+        boolean isSplit = trouble.outcomes().stream().anyMatch(outcome -> outcome.partitions().size() > 1);
         List<ElementId> networks = trouble.cuts().filter(cut -> cut.state().cutBy().contains(Part.of(failed.id())))
+                .filter(cut -> isSplit || cut.route().flow().purpose() != Flow.Purpose.MEMBERSHIP)
                 .flatMap(cut -> cut.route().paths().stream()).flatMap(path -> Stream.of(path.from(), path.to()))
                 .flatMap(end -> end.network().stream()).distinct().filter(failed::carries).toList();
         if (networks.isEmpty()) {
             return List.of();
         }
         List<Candidate> candidates = new ArrayList<>();
-        trouble.topology().all(Switch.class).filter(other -> trouble.outage().works(other.id()) && !other.equals(failed))
-                .filter(other -> networks.stream().allMatch(other::carries) && installation.isSameSite(other.place(), failed.place()))
-                .filter(other -> !other.uplinks().contains(failed.id())).findFirst().ifPresent(other -> {
-                    List<Element> connected = connected(failed, other, networks, trouble);
-                    if (!connected.isEmpty()) {
-                        candidates.add(
-                                candidate("Also connect %s to %s".formatted(names(connected), other.name()), other, connected, trouble));
-                    }
-                });
-        candidates.add(secondSwitch(failed, networks, installation));
+        for (Switch other : trouble.topology().all(Switch.class).toList()) {
+            boolean isAlternative = trouble.outage().works(other.id()) && !other.equals(failed) && !other.uplinks().contains(failed.id())
+                    && installation.isSameSite(other.place(), failed.place());
+            List<ElementId> shared = networks.stream().filter(other::carries).toList();
+            List<Element> connected = isAlternative && !shared.isEmpty() ? connected(failed, other, shared, trouble) : List.of();
+            if (!connected.isEmpty() && candidates.size() < MOST_SWITCHES) {
+                candidates.add(candidate("Also connect %s to %s".formatted(names(connected), other.name()), other, connected, trouble));
+            }
+        }
+        secondSwitch(failed, networks, installation).ifPresent(candidates::add);
         return candidates;
     }
 
-    private static Candidate secondSwitch(Switch failed, List<ElementId> networks, Installation installation) {
+    private static Optional<Candidate> secondSwitch(Switch failed, List<ElementId> networks, Installation installation) {
         Trouble trouble = installation.trouble();
         List<ElementId> places = installation.otherPlaces(failed);
         Optional<ElementId> place = failed.place().map(own -> places.stream()
@@ -87,11 +91,15 @@ final class SecondPath implements Cure {
         boolean isBeside = installation.isSameSite(place, failed.place());
         List<Element> changed =
                 new ArrayList<>(isBeside ? connected(failed, second, networks, trouble) : local(failed, second, installation));
+        if (!isBeside && changed.stream().allMatch(Switch.class::isInstance)) {
+            return Optional.empty(); // That site has a switch of its own already.
+        }
         changed.addAll(0, installed.elements());
         String carried = Names.listed(networks.stream().map(trouble::name).toList(), NAMED);
         Candidate candidate =
                 candidate("Add a second switch for %s%s".formatted(carried, installation.in(place)), failed, changed, trouble);
-        return isBeside ? candidate : candidate.needing("Move the cables in that site from %s to %s.".formatted(failed.name(), name));
+        String recabling = "Move the cables of the devices beside %s from %s to it.".formatted(name, failed.name());
+        return Optional.of(isBeside ? candidate : candidate.needing(recabling));
     }
 
     /// Returns the objects in the site of the second switch, which use it instead of the failed switch in another site.
@@ -146,6 +154,9 @@ final class SecondPath implements Cure {
     private static Candidate candidate(String label, Element shown, List<Element> changed, Trouble trouble) {
         Effort effort = changed.stream().allMatch(VirtualMachine.class::isInstance) ? Effort.OPTION : Effort.EQUIPMENT;
         Candidate candidate = new Candidate(new Installation(trouble).putting(label, changed), Optional.of(shown.id()), effort);
-        return changed.stream().allMatch(each -> Ports.of(each).isEmpty()) ? candidate : candidate.needing(BONDING);
+        boolean hasStorage = trouble.topology().all(SharedStorage.class).findAny().isPresent();
+        String bonding =
+                "Bond each new port with the existing one%s.".formatted(hasStorage ? ", or enter its address for multipath storage" : "");
+        return changed.stream().allMatch(each -> Ports.of(each).isEmpty()) ? candidate : candidate.needing(bonding);
     }
 }

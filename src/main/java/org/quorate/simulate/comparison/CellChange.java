@@ -41,9 +41,16 @@ public record CellChange(Optional<GoalCell> old, GoalCell now) {
         return now.verdict().orElse(was).compareTo(was);
     }
 
-    private static long downtime(GoalCell missed) {
-        return missed.worst().map(GoalTrial::effect).filter(effect -> !effect.isDown()).flatMap(ServiceEffect::downtime)
+    private static long downtime(GoalCell cell) {
+        return cell.worst().map(GoalTrial::effect).filter(effect -> !effect.isDown()).flatMap(ServiceEffect::downtime)
                 .map(Downtime::seconds).orElse(Long.MAX_VALUE);
+    }
+
+    /// Returns how much longer the worst recovery takes. It is 0 if either design has none, or if the rise is at most a tenth.
+    public long addedSeconds() {
+        long earlier = old.map(CellChange::downtime).orElse(Long.MAX_VALUE);
+        long later = downtime(now);
+        return later == Long.MAX_VALUE || later - earlier <= earlier / 10 ? 0 : later - earlier;
     }
 
     /// Whether the goal was met, at least on conditions, and is now missed or unknown.

@@ -42,8 +42,10 @@ public final class ChangeGuard {
     /// Judges advice, which must also make no missed goal and no single failure worse.
     public static ChangeGuard ofAdvice(CheckedDesign before, CheckedDesign after) {
         WorseResultPrices worse = new WorseResultPrices(before, after);
-        return common(before, after, Set.of(Kind.REMOTE_WATCHDOG, Kind.WORSE_FAILURE, Kind.CONDITION, Kind.OUTDATED_SCENARIO))
-                .comparing(worse::ofPromises).comparing(worse::ofMissedGoals).comparing(worse::ofSingleFailures);
+        return common(before, after,
+                Set.of(Kind.REMOTE_WATCHDOG, Kind.WORSE_FAILURE, Kind.CONDITION, Kind.OUTDATED_SCENARIO, Kind.SLOWER_RECOVERY))
+                .comparing(worse::ofPromises).comparing(worse::ofMissedGoals).comparing(worse::ofSingleFailures)
+                .comparing(worse::ofSlowerRecovery);
     }
 
     /// Whether a change is unsafe for a reason that needs no rules or simulations.

@@ -11,7 +11,7 @@ public record Price(Kind kind, String text, Optional<Finding> finding) {
 
     public enum Kind {
         STOPPED_SERVICE, LOST_FENCING, REMOTE_WATCHDOG, WRONG_HOST, ERROR, WORSE_FAILURE, GOAL, SCENARIO, ERASED_FACT, CONDITION,
-        OUTDATED_SCENARIO
+        OUTDATED_SCENARIO, SLOWER_RECOVERY
     }
 
     Price(Kind kind, String text) {
@@ -19,11 +19,16 @@ public record Price(Kind kind, String text, Optional<Finding> finding) {
     }
 
     public boolean isUnsafe() {
-        return kind != Kind.CONDITION && kind != Kind.OUTDATED_SCENARIO;
+        return kind != Kind.CONDITION && kind != Kind.OUTDATED_SCENARIO && kind != Kind.SLOWER_RECOVERY;
     }
 
     /// Returns the line that the command and the window show.
     public String line() {
-        return (isUnsafe() ? "Unsafe: " : kind == Kind.CONDITION ? "New condition: " : "Manual work: ") + text;
+        return switch (kind) {
+            case CONDITION -> "New condition: ";
+            case OUTDATED_SCENARIO -> "Manual work: ";
+            case SLOWER_RECOVERY -> "Slower afterwards: ";
+            default -> "Unsafe: ";
+        } + text;
     }
 }

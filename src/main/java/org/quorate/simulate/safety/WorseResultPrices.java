@@ -1,11 +1,18 @@
 package org.quorate.simulate.safety;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.analysis.OwnerConflicts;
+import org.quorate.model.Machine;
 import org.quorate.model.Scenario;
+import org.quorate.model.SharedStorage;
+import org.quorate.model.Topology;
 import org.quorate.simulate.comparison.CellChange;
+import org.quorate.simulate.comparison.HarmChange;
 import org.quorate.simulate.comparison.ResultComparison;
 import org.quorate.simulate.comparison.ScenarioChange;
 import org.quorate.simulate.goal.Assumption;
@@ -68,15 +75,38 @@ final class WorseResultPrices {
                 .toList();
     }
 
+    /// Names the required recovery that loses the most time.
+    List<Price> ofSlowerRecovery() {
+        Optional<CellChange> slowest = results.cells(before.goals(), after.goals()).stream().filter(change -> change.addedSeconds() > 0)
+                .max(Comparator.comparingLong(CellChange::addedSeconds));
+        return slowest.stream().map(change -> new Price(Kind.SLOWER_RECOVERY, "%s needs %d s more to recover from the failure of %s."
+                .formatted(change.now().service().name(), change.addedSeconds(), change.now().worst().orElseThrow().failure().name())))
+                .toList();
+    }
+
     /// Detects a change that only moves an impact to another failure.
     List<Price> ofSingleFailures() {
         if (OwnerConflicts.of(after.facts()).count() > OwnerConflicts.of(before.facts()).count()) {
             return List.of(new Price(Kind.ERROR, "Conflicting resources could run on one node after a failover."));
         }
-        return results.singles(_ -> true).entrySet().stream().filter(each -> each.getValue().isWorse()).limit(1)
+        Map<String, HarmChange> singles = results.singles(_ -> true);
+        return singles.entrySet().stream().filter(each -> each.getValue().isWorse())
+                .filter(each -> !replacesLocalStorage(each.getKey(), singles)).limit(1)
                 .map(each -> new Price(Kind.WORSE_FAILURE, "Another failure gets worse: if %s, %s."
                         .formatted(results.after().phrase(each.getKey(), ""), each.getValue().now().text())))
                 .toList();
+    }
+
+    /// Data that leaves a host must then depend on an array. That is no worse than depending on the host's own disks.
+    private boolean replacesLocalStorage(String failure, Map<String, HarmChange> singles) {
+        Topology topology = before.facts().topology();
+        HarmChange array = singles.get(failure);
+        if (array == null || topology.named(SharedStorage.class, failure).isEmpty()) {
+            return false;
+        }
+        return topology.all(SharedStorage.class).filter(each -> topology.find(each.place(), Machine.class).isPresent())
+                .flatMap(local -> Stream.ofNullable(singles.get(local.name())))
+                .anyMatch(local -> array.now().without(array.old()).without(local.old()).isNone());
     }
 
     private static List<Price> brokenGoals(List<CellChange> cells) {

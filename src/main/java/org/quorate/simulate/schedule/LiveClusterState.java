@@ -23,8 +23,9 @@ import org.quorate.model.CibBoolean;
 /// @param placedAnew the resources that come to run on a node where the status does not have them
 /// @param stopped the resources that a failure keeps stopped, with their remote and guest nodes
 /// @param connecting the remote nodes and failed guest nodes that are up only if the pending actions succeed
+/// @param blocked the resources that Pacemaker neither stops nor recovers
 public record LiveClusterState(Startup start, Set<String> off, Set<String> standby, Set<String> maintenance, Set<String> granted,
-        Set<String> placedAnew, List<StoppedByFailure> stopped, List<String> connecting) {
+        Set<String> placedAnew, List<StoppedByFailure> stopped, List<String> connecting, List<String> blocked) {
 
     /// what a CIB says of itself, and not of its configuration
     private static final List<String> OF_THE_MOMENT = List.of("have-quorum", "dc-uuid", "execution-date");
@@ -56,7 +57,13 @@ public record LiveClusterState(Startup start, Set<String> off, Set<String> stand
                 set(problem, node -> known.node(node.index()).maintenance() || isSetWhileAway(known, node, "maintenance")),
                 problem.tickets.stream().map(TicketUse::ticket).filter(known::isGranted).collect(Collectors.toSet()),
                 placedAnew(known, start.assignment()), StoppedByFailure.in(known, start.assignment()),
-                names(problem, node -> isDisconnected(read, node) && start.state().node(node.index()).online()));
+                names(problem, node -> isDisconnected(read, node) && start.state().node(node.index()).online()), blocked(known));
+    }
+
+    private static List<String> blocked(ClusterState status) {
+        return status.problem().items.stream()
+                .filter(item -> item.isPrimitive() && status.activity(item).marks().contains(Activity.Mark.BLOCKED))
+                .map(item -> item.base).distinct().toList();
     }
 
     /// The scheduler may not read the attributes of a remote or guest node until it is connected.

@@ -35,7 +35,16 @@ final class StatusCaveats {
         if (!status.connecting().isEmpty()) {
             gaps.add(connecting(status.connecting()));
         }
+        if (!status.blocked().isEmpty()) {
+            gaps.add(blocked(status.blocked()));
+        }
         return gaps;
+    }
+
+    private static Gap blocked(List<String> resources) {
+        return new Gap("whether %s works".formatted(String.join(", ", resources)), "yes",
+                "%s %s blocked in the status. This prediction assumes a repair and a cleanup first, and does not hold before them"
+                        .formatted(Names.listed(resources, NAMED), Count.form(resources.size(), "is", "are")));
     }
 
     private static Optional<Gap> nodesDown(List<StoppedByFailure> stopped) {

@@ -72,7 +72,7 @@ final class ChainBuilder {
         List<String> names = parts.stream().map(words::of).sorted().toList();
         Optional<ElementId> element = parts.stream().map(Part::element).findFirst();
         List<Flow> alike = cuts.stream().filter(cut -> cut.state().cutBy().equals(cutBy)).map(cut -> cut.route().flow()).toList();
-        String ends = flow.purpose() == Flow.Purpose.MEMBERSHIP ? "between the partitions" : "from %s to %s".formatted(
+        String ends = flow.purpose() == Flow.Purpose.MEMBERSHIP ? "between the cluster nodes" : "from %s to %s".formatted(
                 sorted(alike.stream().map(each -> each.source().name()).distinct().toList()),
                 sorted(alike.stream().flatMap(each -> each.destinations().stream())
                         .filter(end -> Collections.disjoint(end.needs(), cutBy)).map(Endpoint::name).distinct().toList()));

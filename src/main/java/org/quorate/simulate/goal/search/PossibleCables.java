@@ -73,10 +73,13 @@ final class PossibleCables {
         return found.all;
     }
 
-    /// Returns the switches that carry a storage network.
+    /// Returns the switches that carry a storage network, or all ports of a storage.
     static List<ElementId> storageSwitches(Facts facts) {
         List<ElementId> networks = networks(facts.topology(), Network.Purpose.STORAGE::equals);
-        return facts.topology().all(Switch.class).filter(each -> !Collections.disjoint(each.networks(), networks)).map(Element::id)
+        Set<Set<ElementId>> ofStorages =
+                facts.topology().all(SharedStorage.class).map(each -> through(each.ports().stream())).collect(Collectors.toSet());
+        return facts.topology().all(Switch.class)
+                .filter(each -> !Collections.disjoint(each.networks(), networks) || ofStorages.contains(Set.of(each.id()))).map(Element::id)
                 .toList();
     }
 

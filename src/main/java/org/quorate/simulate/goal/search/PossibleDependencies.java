@@ -243,7 +243,7 @@ final class PossibleDependencies {
         if (use.unlinked().isEmpty()) {
             List<Part> services = Services.of(facts).units().stream().filter(Services.Unit::isService)
                     .flatMap(unit -> facts.resources().primitives(unit.resource())).map(each -> Part.of(each.id())).toList();
-            topology.all(SharedStorage.class).filter(use::isUnused).forEach(storage -> all.add(
+            topology.all(SharedStorage.class).filter(use::isUnused).filter(each -> !isLocalToNode(each)).forEach(storage -> all.add(
                     new PossibleDependency(MissingFact.VOLUME, Part.of(storage.id()), "the data of the services", List.of(storage.id()),
                             services)));
         }
@@ -257,6 +257,11 @@ final class PossibleDependencies {
                 }
             }
         }
+    }
+
+    /// A service that moves between nodes cannot keep its data on the disks of one of them without the design saying so.
+    private boolean isLocalToNode(SharedStorage storage) {
+        return topology.find(storage.place(), Host.class).flatMap(host -> facts.nodes().on(host.id())).isPresent();
     }
 
     private boolean namesServer(Primitive resource) {

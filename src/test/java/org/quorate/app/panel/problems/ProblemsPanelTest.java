@@ -27,6 +27,7 @@ import org.fxmisc.richtext.CodeArea;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.Designs;
 import org.quorate.app.Frames;
 import org.quorate.app.TestWindow;
 import org.quorate.app.WindowExtension;
@@ -57,7 +58,12 @@ class ProblemsPanelTest {
                 _ -> new Corosync(Optional.empty(), List.of(), Map.of(), Map.of("two_node", "1"), Map.of()));
     }
 
-    /// Has no PDU fencing, so moving a host is one of several fixes.
+    private static Design withIgnoredSnmpLogin() {
+        return Designs.cluster().nodes(3).fenceAt("pdu", "fence_apc_snmp", "node1").param("pdu", "username", "admin")
+                .param("pdu", "password", "x").design();
+    }
+
+    /// Has no PDU fencing, so a host can move to another rack.
     private static Design twoNodesInOneRack() {
         Design sample = TestWindow.threeNodes();
         List<ElementId> pduDevices =
@@ -142,24 +148,37 @@ class ProblemsPanelTest {
     }
 
     @Test
-    void oneOfSeveralRemediesIsChosenByKeyboard(TestWindow window) throws Exception {
+    void aFindingAboutAFailureGetsTheAdviceWithItsPrice(TestWindow window) throws Exception {
         window.open(twoNodesInOneRack());
         Frames.until(() -> window.finds("DOM-01"));
         window.settle();
         select(window, "DOM-01");
         window.run(Command.APPLY_FIX);
-        Frames.until(() -> window.stage().getScene().getFocusOwner() instanceof RadioButton);
-        press(window, KeyCode.DOWN);
-        window.run(Command.APPLY_FIX);
+        Frames.until(() -> window.lookup("#apply-remedy").tryQuery().isPresent());
+        assertThat(window.labels(".finding-choice .label")).contains("Advice").anyMatch(line -> line.startsWith("Result: "));
+        window.fire("#apply-remedy");
         Frames.until(() -> !window.finds("DOM-01"));
     }
 
     @Test
-    void choosingARemedyMovesNothing(TestWindow window) throws Exception {
-        window.open(twoNodesInOneRack());
-        Frames.until(() -> window.finds("DOM-01"));
+    void oneOfSeveralRemediesIsChosenByKeyboard(TestWindow window) throws Exception {
+        window.open(withIgnoredSnmpLogin());
+        Frames.until(() -> window.finds("FEN-65"));
         window.settle();
-        select(window, "DOM-01");
+        select(window, "FEN-65");
+        window.run(Command.APPLY_FIX);
+        Frames.until(() -> window.stage().getScene().getFocusOwner() instanceof RadioButton);
+        press(window, KeyCode.DOWN);
+        window.run(Command.APPLY_FIX);
+        Frames.until(() -> !window.finds("FEN-65"));
+    }
+
+    @Test
+    void choosingARemedyMovesNothing(TestWindow window) throws Exception {
+        window.open(withIgnoredSnmpLogin());
+        Frames.until(() -> window.finds("FEN-65"));
+        window.settle();
+        select(window, "FEN-65");
         window.run(Command.APPLY_FIX);
         Frames.until(() -> window.stage().getScene().getFocusOwner() instanceof RadioButton);
         window.settle();

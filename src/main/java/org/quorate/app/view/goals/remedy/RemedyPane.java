@@ -123,6 +123,9 @@ public final class RemedyPane extends VBox {
 
     private void showPlan(Plan plan) {
         questions.getChildren().setAll(questionCards.apply(plan.questions()));
+        if (!questions.getChildren().isEmpty()) {
+            questions.getChildren().addFirst(Labels.wrapped("The plan below depends on these missing facts.", "muted"));
+        }
         fill(plan);
         plan.edit().ifPresent(edit -> {
             Button open = button("goal-fix-preview", "Preview…", () -> preview(edit, plan));

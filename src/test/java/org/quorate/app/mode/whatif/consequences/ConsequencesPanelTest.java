@@ -67,7 +67,7 @@ class ConsequencesPanelTest {
     @Test
     void whatWouldPreventItLeadsToTheInspector(TestWindow window) throws Exception {
         window.open(TestWindow.threeNodes());
-        window.fail("rack:rack-b");
+        window.fail("sw-1");
         window.fire("#timeline-first");
         assertThat(consequences(window)).as("before anybody knows what happens").doesNotContain("How to prevent this");
         window.run(Command.WHAT_IF_END);
