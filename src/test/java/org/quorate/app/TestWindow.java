@@ -112,7 +112,10 @@ public final class TestWindow extends FxRobot implements AutoCloseable {
             window.work().store().begin(Design.EMPTY);
             ((ToggleButton) window.parts().area().panels().preview().content().lookup("#export-commands")).fire();
             dialogs.forget();
-            program.themes().use(Theme.LIGHT);
+            // Setting a theme discards JavaFX's style caches, which makes the next test much slower.
+            if (program.themes().theme() != Theme.LIGHT) {
+                program.themes().use(Theme.LIGHT);
+            }
         });
         settle();
         writer.submit(() -> {}).get(30, TimeUnit.SECONDS);
