@@ -2,6 +2,7 @@ package org.quorate.advice;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.advice.Symptom.Diagnosis;
 import org.quorate.advice.cure.Candidate;
@@ -72,15 +73,9 @@ record AdviceProof(Aim aim, Weakness weakness, CheckedDesign unchanged) {
 
     /// Completes advice that leaves a verdict unknown, if automatic fixes make it certain.
     Optional<Advice> withoutDoubt(ChangedDesign changed, Advice advice) {
-        Cure cure = new FixDoubt(advice.after());
-        for (Candidate candidate : cure.against(trouble(changed, weakness.symptoms().getFirst().explain(unchanged.facts())))) {
-            Result result = changed.with(new ChangedDesign.Change(cure, false, List.of(candidate))).map(this::of).orElse(null);
-            if (result instanceof Proved(Advice certain) && !certain.isUnsafe() && certain.promise().isCertain()
-                    && certain.promise().metGoals().size() > advice.promise().metGoals().size()) {
-                return Optional.of(certain);
-            }
-        }
-        return Optional.empty();
+        Diagnosis original = weakness.symptoms().getFirst().explain(unchanged.facts());
+        int metGoals = advice.promise().metGoals().size();
+        return extended(changed, new FixDoubt(advice.after()), original, promise -> promise.metGoals().size() > metGoals);
     }
 
     /// Adds a free setting to proved advice, if that leaves more time.
@@ -89,14 +84,20 @@ record AdviceProof(Aim aim, Weakness weakness, CheckedDesign unchanged) {
         if (thin == null) {
             return advice;
         }
-        Cure cure = Cures.FREE_TIME_SAVER;
-        for (Candidate candidate : cure.against(trouble(changed, new GoalSymptom(thin.trial()).explain(changed.facts())))) {
+        Diagnosis slow = new GoalSymptom(thin.trial()).explain(changed.facts());
+        Predicate<Promise> isFaster = promise -> promise.tightest().filter(each -> each.secondsLeft() <= thin.secondsLeft()).isEmpty();
+        return extended(changed, Cures.FREE_TIME_SAVER, slow, isFaster).orElse(advice);
+    }
+
+    /// Returns the advice with one more change, if that is proved safe and certain, and promises more.
+    private Optional<Advice> extended(ChangedDesign changed, Cure cure, Diagnosis diagnosis, Predicate<Promise> isBetter) {
+        for (Candidate candidate : cure.against(trouble(changed, diagnosis))) {
             Result result = changed.with(new ChangedDesign.Change(cure, false, List.of(candidate))).map(this::of).orElse(null);
-            if (result instanceof Proved(Advice faster) && !faster.isUnsafe() && faster.promise().isCertain()
-                    && faster.promise().tightest().filter(each -> each.secondsLeft() <= thin.secondsLeft()).isEmpty()) {
-                return faster;
+            if (result instanceof Proved(Advice longer) && !longer.isUnsafe() && longer.promise().isCertain()
+                    && isBetter.test(longer.promise())) {
+                return Optional.of(longer);
             }
         }
-        return advice;
+        return Optional.empty();
     }
 }

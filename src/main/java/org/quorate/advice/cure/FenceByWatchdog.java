@@ -29,7 +29,8 @@ final class FenceByWatchdog implements Cure {
     private static String label(List<Node> added, Trouble trouble) {
         Facts facts = trouble.unchanged().facts();
         List<Node> nodes = facts.nodes().all().stream()
-                .filter(node -> added.contains(node) || trouble.facts().fencing().isByWatchdog(node) && !facts.fencing().isByWatchdog(node)).toList();
+                .filter(node -> added.contains(node) || (trouble.facts().fencing().isByWatchdog(node) && !facts.fencing().isByWatchdog(node)))
+                .toList();
         String names = Names.listed(nodes.stream().map(Node::name).toList(), 3);
         if (!facts.fencing().isByWatchdog()) {
             Stream<String> remote = nodes.stream().filter(node -> !node.isClusterNode()).map(Node::name);

@@ -113,10 +113,6 @@ public final class Trouble {
         return Names.of(topology().elements()).of(id);
     }
 
-    boolean lacksQuorum() {
-        return !last().isQuorate();
-    }
-
     /// Returns the nodes that are lost and cannot be fenced, although there is quorum.
     List<Node> unfenced() {
         return facts().nodes().all().stream().filter(node -> last().isQuorate() && last().after().stuck().contains(node.name())).toList();
