@@ -15,6 +15,7 @@ import org.quorate.drawing.look.Badge;
 import org.quorate.drawing.look.Chips;
 import org.quorate.drawing.look.Crowns;
 import org.quorate.drawing.look.NodeShield;
+import org.quorate.drawing.scene.FeedLetter;
 import org.quorate.drawing.scene.Link;
 import org.quorate.drawing.scene.LinkKind;
 import org.quorate.drawing.scene.Overlay;
@@ -143,15 +144,16 @@ public record Legend(String title, String remark, List<Entry> entries) {
                 Map.entry(Kind.SHIELD, shield(Shield.State.WORKS, "fencing levels")),
                 Map.entry(Kind.SHIELD, shield(Shield.State.LIMITED, "fencing is limited")),
                 Map.entry(Kind.SHIELD_GAP, unknownShield()), Map.entry(Kind.SHIELD_GAP, shield(Shield.State.NONE, "no fencing")),
-                Map.entry(Kind.FEED, block(Token.POWER_A, "A", "power feed")), Map.entry(Kind.ERROR, finding(Severity.ERROR, "error")))
+                Map.entry(Kind.FEED, feed(new FeedLetter("A"), "power feed")), Map.entry(Kind.ERROR, finding(Severity.ERROR, "error")))
                 .filter(each -> isThere.test(each.getKey())).map(Map.Entry::getValue).toList());
     }
 
     public static Legend power() {
         return new Legend("Power", "power sources of each host", List.of(
-                block(Token.POWER_A, "A", "feed A"), block(Token.POWER_B, "B", "feed B; further feeds alternate"),
-                entry(pen -> pen.outlined(10, 1, 20, 15, Token.HOST_LINE, "?", 10.5, Token.MUTED), "source unknown"),
-                line(LinkKind.POWER_A, false, "connection to a PDU"), line(LinkKind.POWER_A, true, "not selected")));
+                feed(new FeedLetter("A"), "feed A"), feed(new FeedLetter("B"), "feed B; further feeds alternate"),
+                feed(FeedLetter.UNKNOWN, "source unknown"),
+                line(LinkKind.POWER_A, false, "connection to a PDU of feed A"), line(LinkKind.POWER_B, false, "of feed B"),
+                line(LinkKind.POWER_A, true, "not selected")));
     }
 
     public static Legend network() {
@@ -225,6 +227,10 @@ public record Legend(String title, String remark, List<Entry> entries) {
 
     private static Entry promoted() {
         return entry(pen -> Crowns.draw(12, 1, 16, pen), "promoted instance");
+    }
+
+    private static Entry feed(FeedLetter letter, String text) {
+        return entry(pen -> letter.draw(11, 1, 18, 16, pen), text);
     }
 
     private static Entry block(Token ground, String sign, String text) {

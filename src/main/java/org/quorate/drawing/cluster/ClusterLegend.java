@@ -41,7 +41,7 @@ final class ClusterLegend {
 
     Group draw() {
         rows.entry("Corosync links", SAMPLE, (sketch, x, y) -> {
-            sketch.add(Shape.Line.solid(x, y - 3, x + SAMPLE, y - 3, Token.CLUSTER_NET, 2));
+            sketch.add(Shape.Line.solid(x, y - 3, x + SAMPLE, y - 3, Token.NET_BLUE, 2));
             sketch.add(new Shape.Line(x, y + 3, x + SAMPLE, y + 3, LinkLines.SECOND, 2, LinkLines.DASH, 0));
         });
         connection("Guest", Node.Kind.GUEST);

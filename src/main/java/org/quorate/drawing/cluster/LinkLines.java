@@ -21,7 +21,7 @@ import org.quorate.text.Count;
 record LinkLines(List<CorosyncLink> links, ClusterLayout layout) {
 
     static final Shape.Dash DASH = new Shape.Dash(6, 3);
-    static final Ink SECOND = Ink.faded(Token.CLUSTER_NET, Token.CANVAS, 0.7);
+    static final Ink SECOND = Token.NET_VIOLET;
     private static final double JOIN_PITCH = 5;
 
     /// @param member empty for the line along a band
@@ -69,7 +69,7 @@ record LinkLines(List<CorosyncLink> links, ClusterLayout layout) {
             boolean selected =
                     selection.containsAll(line.wire().ids()) || line.member().map(Node::element).filter(selection::contains).isPresent();
             boolean solid = line.index() % 2 == 0 && link.number().isPresent();
-            Ink ink = broken || link.number().isEmpty() ? Token.DIM : solid ? Token.CLUSTER_NET : SECOND;
+            Ink ink = broken || link.number().isEmpty() ? Token.DIM : solid ? Token.NET_BLUE : SECOND;
             Sketch sketch = new Sketch();
             line.wire().draw(sketch, ink, (line.member().isEmpty() ? 2 : 1) + (selected ? 2 : 0), solid ? Shape.Dash.SOLID : DASH);
             Point start = line.wire().points().getFirst();
@@ -88,7 +88,7 @@ record LinkLines(List<CorosyncLink> links, ClusterLayout layout) {
     }
 
     private Rect label(Sketch sketch, CorosyncLink link, double y) {
-        Rect caption = ClusterDrawing.caption(sketch, y, link.name(), link.detail(), Token.CLUSTER_NET);
+        Rect caption = ClusterDrawing.caption(sketch, y, link.name(), link.detail(), Token.INK);
         String switches =
                 link.switches().size() > 2 ? Count.of(link.switches().size(), "switch", "switches") : String.join(", ", link.switches());
         String shown = Sketch.fitted(switches, Sketch.SMALL, 110);

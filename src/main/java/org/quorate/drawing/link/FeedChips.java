@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.drawing.scene.Directory;
+import org.quorate.drawing.scene.FeedLetter;
 import org.quorate.drawing.scene.Link;
 import org.quorate.drawing.scene.Scene;
 import org.quorate.drawing.shape.Font;
@@ -65,11 +66,7 @@ record FeedChips(Scene scene, Directory directory, TextMeasure measure) {
         Pen pen = new Pen(view, measure, place);
         List<String> parts = isRow ? Stream.concat(source.stream(), supply.outlet().stream()).toList() : List.of();
         pen.fill(0, 0, Math.min(pen.width(), WIDTH + 2 * GAP + pen.textWidth(String.join(" · ", parts), SOURCE)), HEIGHT, Token.HOST);
-        if (feed.isPresent()) {
-            pen.block(0, 0, WIDTH, HEIGHT, Directory.color(feed), Directory.letter(feed), 10.5, Token.HOST);
-        } else {
-            pen.outlined(0, 0, WIDTH, HEIGHT, Token.HOST_LINE, "?", 10.5, Token.MUTED);
-        }
+        FeedLetter.of(feed).draw(0, 0, WIDTH, HEIGHT, pen);
         pen.parts(WIDTH + GAP, HEIGHT / 2 + view.text(10) * 0.36, parts, SOURCE, Token.INK, pen.width());
         return new Group(box.id().part("feed " + (number + 1)),
                 "power supply %d: %s".formatted(number + 1, source.orElse("source unknown")), Group.Layer.LABELS, place, pen.shapes());

@@ -9,12 +9,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.drawing.scene.Directory;
+import org.quorate.drawing.scene.FeedLetter;
 import org.quorate.drawing.scene.Link;
 import org.quorate.drawing.scene.LinkKind;
 import org.quorate.drawing.scene.Scene;
 import org.quorate.drawing.scene.Statement;
 import org.quorate.drawing.scene.ZoomedArrangement;
-import org.quorate.drawing.shape.Token;
 import org.quorate.drawing.shape.View;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.BoxId;
@@ -70,7 +70,7 @@ final class PowerLinks {
         BoxId pdu = BoxId.of(supply.source().orElseThrow());
         List<Point> route = gutter(card).flatMap(gutter -> gutter.route(pdu, source, card.bounds(), number, equipment.supplies().size()))
                 .orElseGet(() -> new Routes(seen).beside(source, card, number));
-        LinkKind kind = Directory.color(directory.feed(supply.source())) == Token.POWER_A ? LinkKind.POWER_A : LinkKind.POWER_B;
+        LinkKind kind = FeedLetter.of(directory.feed(supply.source())).isFilled() ? LinkKind.POWER_A : LinkKind.POWER_B;
         Statement states =
                 equipment instanceof Host ? new Statement.Supply(equipment.id(), number) : new Statement.Consequence(Optional.empty());
         return Optional.of(new Link(id(card, number), kind, "power supply " + (number + 1) + " of " + equipment.name(),

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.analysis.Node;
 import org.quorate.drawing.scene.Directory;
+import org.quorate.drawing.scene.FeedLetter;
 import org.quorate.drawing.scene.NameSizes;
 import org.quorate.drawing.scene.Scene;
 import org.quorate.drawing.shape.Font;
@@ -163,13 +164,11 @@ final class HostTile {
         boolean letters = pen.view().level() == Level.OVERVIEW && pen.height() - lowest >= Pixels.SUPPLIES;
         double part = (pen.width() - 3) / supplies.size();
         for (int i = 0; i < supplies.size(); i++) {
-            Optional<org.quorate.model.PowerFeed> feed = directory.feed(supplies.get(i).source());
-            Token color = feed.isEmpty() ? Token.DIM : Directory.color(feed);
+            FeedLetter feed = FeedLetter.of(directory.feed(supplies.get(i).source()));
             if (letters) {
-                pen.block(8 + i * 19, pen.height() - Pixels.SUPPLIES, 16, Pixels.SUPPLIES - Pixels.BADGE_MARGIN, color,
-                        Directory.letter(feed), 10.5, Token.HOST);
+                feed.draw(8 + i * 19, pen.height() - Pixels.SUPPLIES, 16, Pixels.SUPPLIES - Pixels.BADGE_MARGIN, pen);
             } else if (pen.height() - lowest >= 3) {
-                pen.fill(3 + i * part, pen.height() - 3, part, 3, color);
+                pen.fill(3 + i * part, pen.height() - 3, part, 3, feed.isFilled() ? Token.POWER : Token.LINE_STRONG);
             }
         }
     }

@@ -54,7 +54,7 @@ public final class MapLook {
             case NETWORK -> Optional.of(directory.colours().of(placed.id().element()));
             case STORAGE -> Optional.of(Token.STORAGE_K);
             case QUORUM_DEVICE -> Optional.of(Token.QDEVICE);
-            case PDU -> Optional.of(Token.POWER_A);
+            case PDU -> Optional.of(Token.POWER);
             case FENCE_DEVICE -> Optional.of(Token.FENCE);
             case NOTE -> Optional.of(Token.DIM);
         };

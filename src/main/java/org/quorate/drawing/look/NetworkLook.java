@@ -123,9 +123,9 @@ public record NetworkLook(Scene scene, NetworkColours colours, BoxNames names) i
             boolean isChip =
                     i < networks.size() && pitch == CHIP_ROW && pen.textWidth(rows.get(i), NameSizes.DETAIL) + 2 * FRAMED <= pen.width();
             if (isChip) {
-                pen.pill(4, middle - 6, pen.width() - 8, 12.5, 3, colour);
+                pen.pill(4, middle - 6, pen.width() - 8, 12.5, 3, Token.RACK);
             }
-            smallRow(rows.get(i), middle + (isChip ? 3.5 : 2.8), isChip ? Token.HOST : colour, pen);
+            smallRow(rows.get(i), middle + (isChip ? 3.5 : 2.8), colour, pen);
             if (i < networks.size() && !fitsRow(rows.get(i), pen)) {
                 pen.fill(3, middle - 1, pen.width() - 6, 3, colour);
             }
@@ -143,8 +143,9 @@ public record NetworkLook(Scene scene, NetworkColours colours, BoxNames names) i
             double top = NetworkBoxes.SWITCH_HEADER + i * NetworkBoxes.SWITCH_ROW;
             double baseline = top + 8 + pen.view().text(10.5) * 0.36;
             if (i < networks.size()) {
-                pen.pill(INSET, top, pen.width() - 2 * INSET, 16, 4, colours.of(Optional.of(networks.get(i))));
-                centred(rows.get(i), baseline, Font.text(10.5, Weight.SEMI_BOLD), Token.HOST, pen);
+                Token colour = colours.of(Optional.of(networks.get(i)));
+                pen.pill(INSET, top, pen.width() - 2 * INSET, 16, 4, Token.RACK);
+                centred(rows.get(i), baseline, Font.text(10.5, Weight.SEMI_BOLD), colour, pen);
             } else {
                 centred(rows.get(i), baseline, DETAIL, Token.MUTED, pen);
             }

@@ -10,6 +10,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.drawing.scene.Directory;
+import org.quorate.drawing.scene.FeedLetter;
 import org.quorate.drawing.scene.NameSizes;
 import org.quorate.drawing.scene.Scene;
 import org.quorate.drawing.shape.Font;
@@ -80,13 +81,13 @@ public final class PduLook implements Look {
 
     private void pdu(Pdu pdu, Placed placed, Pen pen) {
         Optional<PowerFeed> feed = directory.feed(pdu.feed());
-        Token color = feed.isEmpty() ? Token.HOST_LINE : Directory.color(feed);
+        Token color = feed.isEmpty() ? Token.HOST_LINE : Token.POWER;
         if (isLine(pen)) {
             pen.fill(0, 0, pen.width(), pen.height(), feed.isEmpty() ? Token.MUTED : color);
             if (pen.height() >= LOWEST_NAMED) {
                 double baseline = pen.height() / 2 + 3;
                 double end = pen.whole(4, baseline, pdu.name(), NameSizes.NAME, Token.ON_FILL, pen.right() - 3);
-                String letter = feed.isEmpty() ? "" : Directory.letter(feed);
+                String letter = feed.isEmpty() ? "" : FeedLetter.of(feed).text();
                 pen.textEnd(pen.right() - 5, baseline, letter, NameSizes.NAME, Token.ON_FILL, end + 4);
             }
             return;
@@ -104,27 +105,27 @@ public final class PduLook implements Look {
         if (room < LEAST_ROOM) {
             pen.fill(1, 1, pen.width() - 2, pen.height() - 2, color);
             if (pen.right() >= 10) {
-                pen.textMiddle(pen.right() / 2, pen.height() / 2 + 3.8, Directory.letter(feed), Font.text(10.5, Weight.BOLD), Token.HOST);
+                pen.textMiddle(pen.right() / 2, pen.height() / 2 + 3.8, FeedLetter.of(feed).text(), Font.text(10.5, Weight.BOLD), Token.HOST);
             }
         } else if (room < 20) {
             double bar = room < 6 ? 2 : 3;
             pen.bar(bar, color);
             pen.text(Math.min(6, (bar + 1 + room) / 2), pen.height() / 2 + 3.7, written.apply(pdu.name()), font, Token.INK, pen.right());
         } else {
-            pen.block(0, 0, 16, pen.height(), color, Directory.letter(feed), 10.5, Token.HOST);
+            FeedLetter.of(feed).draw(0, 0, 16, pen.height(), pen);
             pen.text(20, pen.height() / 2 + 3.7, written.apply(pdu.name()), font, Token.INK, pen.right() - 2);
         }
     }
 
     private static void full(Pdu pdu, Optional<PowerFeed> feed, Token color, double right, Pen pen) {
-        pen.block(5, 4, 18, pen.height() - 8, color, Directory.letter(feed), 10.5, Token.HOST);
+        FeedLetter.of(feed).draw(5, 4, 18, pen.height() - 8, pen);
         double left = 30;
         if (feed.filter(PowerFeed::ups).isPresent()) {
             pen.icon(left - 2, 6, 12, Icon.PLUG, color);
             left += 14;
         }
         double x = pen.text(left, 16, pdu.name(), Font.text(10.5, Weight.SEMI_BOLD), Token.INK, right);
-        List<String> supply = new ArrayList<>(List.of(feed.map(_ -> "feed " + Directory.letter(feed)).orElse("feed unknown")));
+        List<String> supply = new ArrayList<>(List.of(feed.map(_ -> "feed " + FeedLetter.of(feed).text()).orElse("feed unknown")));
         pdu.amperes().ifPresent(amperes -> supply.add(amperes + " A"));
         pen.parts(x + 8, 16, supply, Font.text(10.5, Weight.REGULAR), Token.MUTED, right);
     }

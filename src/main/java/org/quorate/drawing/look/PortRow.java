@@ -3,8 +3,8 @@ package org.quorate.drawing.look;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.quorate.drawing.scene.Directory;
+import org.quorate.drawing.scene.FeedLetter;
 import org.quorate.drawing.scene.Scene;
 import org.quorate.drawing.shape.Font;
 import org.quorate.drawing.shape.Font.Weight;
@@ -16,7 +16,6 @@ import org.quorate.layout.Box;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Placed;
 import org.quorate.model.Host;
-import org.quorate.model.PowerFeed;
 import org.quorate.model.PowerSupply;
 import org.quorate.model.VirtualMachine;
 import org.quorate.text.MemorySize;
@@ -64,12 +63,7 @@ final class PortRow {
     private double supplies(List<PowerSupply> supplies, double top, Pen pen) {
         double x = 12;
         for (PowerSupply supply : supplies) {
-            Optional<PowerFeed> feed = directory.feed(supply.source());
-            if (supply.source().isEmpty()) {
-                pen.outlined(x, top, 20, HEIGHT, Token.HOST_LINE, "?", 10.5, Token.MUTED);
-            } else {
-                pen.block(x, top, 20, HEIGHT, Directory.color(feed), Directory.letter(feed), 10.5, Token.HOST);
-            }
+            FeedLetter.of(directory.feed(supply.source())).draw(x, top, 20, HEIGHT, pen);
             x += 24;
         }
         return x;

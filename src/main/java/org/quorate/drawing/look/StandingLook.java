@@ -29,7 +29,7 @@ public final class StandingLook {
 
     private static final double HATCH_PX = 6;
     private static final Set<Token> KINDS = EnumSet.of(Token.MEMBER, Token.REMOTE, Token.GUEST, Token.OPAQUE, Token.FENCE, Token.QDEVICE, Token.STORAGE_K, Token.SVC,
-            Token.CLUSTER_NET, Token.MGMT, Token.STORAGE, Token.POWER_A, Token.POWER_B, Token.ON_FILL, Token.MUTED, Token.OK, Token.VM_LINE,
+            Token.STORAGE, Token.POWER, Token.ON_FILL, Token.MUTED, Token.OK, Token.VM_LINE,
             Token.SERVICE_LINE);
 
     private final Prospect prospect;

@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -13,7 +12,6 @@ import org.quorate.analysis.Facts;
 import org.quorate.analysis.FencingMatrix;
 import org.quorate.analysis.MachineRole;
 import org.quorate.analysis.Node;
-import org.quorate.drawing.shape.Token;
 import org.quorate.layout.Box;
 import org.quorate.layout.Box.Kind;
 import org.quorate.model.Bundle;
@@ -176,18 +174,6 @@ public final class Directory {
     public Optional<PowerFeed> feed(Optional<ElementId> source) {
         return topology.find(source, PowerFeed.class)
                 .or(() -> topology.find(source, Pdu.class).flatMap(pdu -> topology.find(pdu.feed(), PowerFeed.class)));
-    }
-
-    /// The letter of a feed: the last one of its sign, or of its name where it has none.
-    public static String letter(Optional<PowerFeed> feed) {
-        String text = feed.map(present -> present.letter().orElse(present.name()).strip()).orElse("");
-        return text.isEmpty() ? "?" : text.substring(text.offsetByCodePoints(text.length(), -1)).toUpperCase(Locale.ROOT);
-    }
-
-    /// Feeds alternate between two colours; the letter tells them apart in any case.
-    public static Token color(Optional<PowerFeed> feed) {
-        String letter = letter(feed);
-        return letter.charAt(0) % 2 == 1 ? Token.POWER_A : Token.POWER_B;
     }
 
     public boolean isStandby(Node node) {

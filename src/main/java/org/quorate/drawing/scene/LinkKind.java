@@ -17,9 +17,9 @@ public enum LinkKind {
     UPLINK(Token.TRUNK, 3, Dash.SOLID),
     STORAGE(Token.STORAGE, 2, new Dash(6, 3)),
     QUORUM_DEVICE(Token.QDEVICE, 2, new Dash(2, 2)),
-    POWER_A(Token.POWER_A, 3, Dash.SOLID),
+    POWER_A(Token.POWER, 3, Dash.SOLID),
     /// every feed but A
-    POWER_B(Token.POWER_B, 3, new Dash(10, 2)),
+    POWER_B(Token.POWER, 3, new Dash(7, 4)),
     FENCING(Token.FENCING, 1, new Dash(8, 3)),
     ORDER(Token.ORDER, 2, Dash.SOLID),
     COLOCATION(Token.COLOC, 2, Dash.SOLID),

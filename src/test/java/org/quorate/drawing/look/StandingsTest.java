@@ -458,8 +458,8 @@ class StandingsTest {
         List<Shape> shapes = drawn(Standings.NONE, "host:node1", zoom).shapes();
         Rect inside = ((Shape.Fill) shapes.getFirst()).rect().grown(-2.5 / zoom);
         Stream<Rect> badges = shapes.stream().flatMap(shape -> switch (shape) {
-            case Shape.Fill(Rect rect, Ink ink, double _) when ink == Token.POWER_A || ink == Token.POWER_B -> Stream.of(rect);
-            case Shape.Frame frame when frame.ink() == Token.MGMT -> Stream.of(frame.rect());
+            case Shape.Fill(Rect rect, Ink ink, double _) when ink == Token.POWER -> Stream.of(rect);
+            case Shape.Frame frame when frame.ink() == Token.POWER -> Stream.of(frame.rect());
             default -> Stream.empty();
         });
 

@@ -187,7 +187,7 @@ public class LegibilityTest {
                 .map(shape -> ((Shape.Text) shape).text())).contains("pdu-a1", "pdu-a2", "pdu-b1", "pdu-b2", "pdu-c1", "pdu-c2");
         Placed narrow = Inside.at(units.getFirst(), new Rect(0, 0, 22 / 0.32, 14 / 0.32));
         assertThat(drawing.group(narrow, view).shapes()).anyMatch(shape -> shape instanceof Shape.Fill(Rect rect, Ink ink, double _)
-                && ink == Token.POWER_A && rect.width() > 0.9 * narrow.bounds().width());
+                && ink == Token.POWER && rect.width() > 0.9 * narrow.bounds().width());
     }
 
     @Test

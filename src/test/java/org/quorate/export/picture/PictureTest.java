@@ -54,7 +54,7 @@ class PictureTest {
     @Test
     void itShowsWhatTheDrawingShowsInAnySize() throws IOException {
         BufferedImage image = read(Picture.png(design, ExportOptions.DEFAULT));
-        assertThat(colours(image)).contains(of(Token.FENCING), of(Token.CLUSTER_NET), of(Token.POWER_A), of(Token.INK));
+        assertThat(colours(image)).contains(of(Token.FENCING), of(Token.MEMBER), of(Token.POWER), of(Token.INK));
         BufferedImage twice = read(Picture.png(design, ExportOptions.DEFAULT.withLook(Look.PRINT.withScale(2))));
         assertThat(twice.getWidth()).isEqualTo(2 * image.getWidth());
     }
