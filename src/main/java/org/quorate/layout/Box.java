@@ -37,6 +37,11 @@ public record Box(BoxId id, Kind kind, List<Box> children, int rows, boolean fol
         return cabling.ports().isEmpty() ? this : with(new Cabling(List.of(), cabling.links(), 0, 0, cabling.tracks()));
     }
 
+    /// Returns the width that the longest label of its ports needs.
+    public double labelWidth() {
+        return Cabling.labelWidth(cabling.ports(), id);
+    }
+
     /// Whether it is the canvas, or a site or rack that shows its contents.
     public boolean isOpenPlace() {
         return (kind == Kind.ROOT || kind == Kind.SITE || kind == Kind.RACK) && !folded;

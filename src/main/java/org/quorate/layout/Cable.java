@@ -22,13 +22,9 @@ import org.quorate.model.VirtualMachine;
 /// @param from    the port or BMC; for an uplink or site link, the whole switch or link
 /// @param network the network of a port
 /// @param to      the switch or site; the network, if it has no switch at all; empty: not stated
-/// @param label   the text beside a port
-public record Cable(Part from, Optional<ElementId> network, Optional<ElementId> to, String label) {
-
-    /// The estimated width of the label, in world units.
-    public double labelWidth() {
-        return TextWidths.of(label);
-    }
+/// @param label   names the network of a port, or its BMC
+/// @param switchName names the switch of a port; empty: not stated, or not a port
+public record Cable(Part from, Optional<ElementId> network, Optional<ElementId> to, String label, Optional<String> switchName) {
 
     /// Returns the cables of all hosts, BMCs, storage and PDUs.
     public static List<Cable> ofPorts(Topology topology) {
@@ -44,7 +40,7 @@ public record Cable(Part from, Optional<ElementId> network, Optional<ElementId> 
             case SiteLink link -> Stream.of(link.from(), link.to());
             default -> Stream.empty();
         };
-        return targets.map(to -> new Cable(Part.of(element.id()), Optional.empty(), Optional.of(to), "")).toList();
+        return targets.map(to -> new Cable(Part.of(element.id()), Optional.empty(), Optional.of(to), "", Optional.empty())).toList();
     }
 
     /// Lists the cables of the ports of hosts, storage and PDUs.
@@ -83,16 +79,17 @@ public record Cable(Part from, Optional<ElementId> network, Optional<ElementId> 
         /// The label names the network unless it is the only management network.
         private Cable ofController(Part bmc, ManagementController controller) {
             if (controller.port().isEmpty()) {
-                return new Cable(bmc, Optional.empty(), Optional.empty(), BMC);
+                return new Cable(bmc, Optional.empty(), Optional.empty(), BMC, Optional.empty());
             }
             Port port = controller.port().get();
             return cable(bmc, port, management.equals(List.of(port.network())) ? BMC : BMC + " " + networkName(port));
         }
 
         private Cable cable(Part from, Port port, String label) {
-            Optional<ElementId> stated = topology.find(port.through(), Switch.class).map(Switch::id);
+            Optional<Switch> stated = topology.find(port.through(), Switch.class);
             Optional<ElementId> network = Optional.of(port.network());
-            return new Cable(from, network, stated.or(() -> network.filter(withoutSwitch::contains)), label);
+            Optional<ElementId> to = stated.map(Switch::id).or(() -> network.filter(withoutSwitch::contains));
+            return new Cable(from, network, to, label, stated.map(Switch::name));
         }
 
         private String networkName(Port port) {

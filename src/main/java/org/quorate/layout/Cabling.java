@@ -25,6 +25,8 @@ public record Cabling(List<Lead> ports, List<Lead> links, double width, double m
     private static final double WIDEST_PITCH = 30;
     private static final double AROUND_PORTS = 15;
     private static final double FIRST_PORT = 22;
+    private static final double LABEL_PADDING = 14;
+    private static final double WIDEST_LABEL = 420;
 
     public Cabling {
         ports = List.copyOf(ports);
@@ -45,6 +47,14 @@ public record Cabling(List<Lead> ports, List<Lead> links, double width, double m
 
     private static List<Lead> withRemoved(List<Lead> leads, List<Lead> earlier, Set<Cable> removed) {
         return Stream.concat(leads.stream(), earlier.stream().filter(lead -> removed.containsAll(lead.cables()))).toList();
+    }
+
+    static double labelWidth(List<Lead> ports, BoxId card) {
+        double widest = 0;
+        for (Lead lead : ports) {
+            widest = Math.max(widest, TextWidths.of(lead.label(card)) + LABEL_PADDING);
+        }
+        return Math.min(widest, WIDEST_LABEL);
     }
 
     /// The height that a card needs for its ports.

@@ -17,8 +17,9 @@ import org.quorate.model.Topology;
 /// Gives each visible box its [Cabling]: the lines that leave it, and the space that they need.
 final class CablingPlan {
 
-    private static final double LABEL_PADDING = 14;
-    private static final double WIDEST_LABELS = 170;
+    /// The part of their labels for which a PDU and a collapsed place have room without growing.
+    private static final double FREE_IN_PDU = 70;
+    private static final double FREE_IN_PLACE = 40;
     /// The visible part of a site link on each side of its label.
     static final double SITE_LINK_LEG = 28;
 
@@ -150,7 +151,8 @@ final class CablingPlan {
             case ROOT, SITE, RACK -> {
                 double margin = (ownPorts.isEmpty() ? 0 : cardMargin) + siteMargins.getOrDefault(box.id(), 0.0);
                 Box place = box.folded() ? box : box.withChildren(cabledChildren(box));
-                yield place.with(new Cabling(ownPorts, ownLinks, 0, margin, ownTracks));
+                double width = Math.max(0, Cabling.labelWidth(ownPorts, box.id()) - FREE_IN_PLACE);
+                yield place.with(new Cabling(ownPorts, ownLinks, width, margin, ownTracks));
             }
             case VM, GROUP, SERVICE, QUORUM_DEVICE, FENCE_STRIP, FENCE_DEVICE, TRAY, NOTE -> box;
         };
@@ -158,16 +160,21 @@ final class CablingPlan {
 
     private List<Box> cabledChildren(Box place) {
         Set<BoxId> trunks = new HashSet<>();
-        Set<String> labels = new HashSet<>();
+        double labelWidth = 0;
+        boolean hasPorts = false;
         for (Box child : place.children()) {
-            for (Lead lead : ports.getOrDefault(child.id(), List.of())) {
-                lead.to().ifPresent(trunks::add);
-                boolean hasLabelColumn = child.kind() == Kind.HOST || child.kind() == Kind.STORAGE;
-                labels.add(hasLabelColumn ? lead.cables().getFirst().label() : "");
+            List<Lead> leads = ports.getOrDefault(child.id(), List.of());
+            leads.forEach(lead -> lead.to().ifPresent(trunks::add));
+            hasPorts |= !leads.isEmpty();
+            if (child.kind() != Kind.SITE && child.kind() != Kind.RACK) {
+                labelWidth = Math.max(labelWidth, Cabling.labelWidth(leads, child.id()) - (child.kind() == Kind.PDU ? FREE_IN_PDU : 0));
             }
         }
-        double labelWidth = labels.stream().mapToDouble(label -> TextWidths.of(label) + LABEL_PADDING).max().orElse(0);
-        double margin = labels.isEmpty() ? 0 : Cabling.STUB + trunks.size() * Cabling.TRACK;
-        return place.children().stream().map(child -> cabled(child, Math.min(labelWidth, WIDEST_LABELS), margin)).toList();
+        double margin = hasPorts ? Cabling.STUB + trunks.size() * Cabling.TRACK : 0;
+        List<Box> children = new ArrayList<>();
+        for (Box child : place.children()) {
+            children.add(cabled(child, labelWidth, margin));
+        }
+        return children;
     }
 }

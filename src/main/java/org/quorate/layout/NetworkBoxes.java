@@ -21,12 +21,17 @@ public final class NetworkBoxes {
     public static final double SWITCH_ROW = 19;
     /// The space for the colour of a network in the list.
     public static final double SWATCH = 38;
+    /// The space for the icon before the name of a switch.
+    public static final double ICON = 19;
     static final double SITE_LINK_HEIGHT = 40;
     static final double LIST_HEIGHT = 28;
 
     private static final double NARROWEST = 76;
     private static final double WIDEST = 280;
     private static final double PADDING = 22;
+    /// At 50 %, a name has a font of 10 pixels and 16 pixels of padding. These are their sizes in world units.
+    private static final double HALF_ZOOM_FONT = 20;
+    private static final double HALF_ZOOM_PADDING = 32;
     /// A name in the list takes this many times its width when the view is zoomed out.
     private static final double ZOOMED_OUT = 2.8;
 
@@ -71,7 +76,7 @@ public final class NetworkBoxes {
     }
 
     static double width(Box box, Element element, Topology topology) {
-        List<String> texts = new ArrayList<>(List.of(element.name()));
+        List<String> texts = new ArrayList<>();
         switch (element) {
             case Switch device -> texts.addAll(rows(device, topology));
             case SiteLink link -> texts.addAll(List.of(link.name() + "  " + roundTrip(link), carried(link, topology)));
@@ -81,7 +86,8 @@ public final class NetworkBoxes {
             }
             default -> texts.add(NO_SWITCHES);
         }
-        return Math.clamp(texts.stream().mapToDouble(TextWidths::of).max().orElse(0) + PADDING, NARROWEST, WIDEST);
+        double details = Math.clamp(texts.stream().mapToDouble(TextWidths::of).max().orElse(0) + PADDING, NARROWEST, WIDEST);
+        return Math.max(details, TextWidths.of(element.name(), HALF_ZOOM_FONT) + HALF_ZOOM_PADDING);
     }
 
     static double switchHeight(Box device) {

@@ -48,7 +48,7 @@ final class Places {
     }
 
     private static Laid collapsed(Box place, double width) {
-        return Laid.leaf(place, width + place.cabling().margin(), Math.max(Sizes.FOLDED, place.cabling().height()));
+        return Laid.leaf(place, width + place.cabling().width() + place.cabling().margin(), Math.max(Sizes.FOLDED, place.cabling().height()));
     }
 
     /// @param left where the content begins

@@ -10,7 +10,15 @@ final class TextWidths {
     }
 
     static double of(String text) {
-        return Math.ceil(text.codePoints().mapToDouble(TextWidths::ems).sum() * FONT_SIZE);
+        return of(text, FONT_SIZE);
+    }
+
+    static double of(String text, double fontSize) {
+        double ems = 0;
+        for (int i = 0; i < text.length(); i++) {
+            ems += ems(text.charAt(i));
+        }
+        return Math.ceil(ems * fontSize);
     }
 
     private static double ems(int letter) {

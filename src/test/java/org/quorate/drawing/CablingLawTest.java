@@ -157,6 +157,8 @@ class CablingLawTest {
                 reached.removeIf(id -> scene.arrangement().find(id).orElseThrow().box().isOpenPlace());
                 assertThat(reached).as("switches of a port of %s", box.id()).hasSizeLessThan(2);
                 String target = reached.stream().map(BoxId::toString).findFirst().orElse(OPEN);
+                reached.forEach(id -> topology.find(id.element(), Switch.class)
+                        .ifPresent(device -> assertThat(label(box, square)).endsWith(" → " + device.name())));
                 for (int i = 0; i < count(box, square); i++) {
                     read.add(target);
                 }
@@ -171,12 +173,18 @@ class CablingLawTest {
         }
 
         private int count(Placed box, Rect square) {
+            String label = label(box, square);
+            return label.matches("\\d+ cables?\\b.*") ? Integer.parseInt(label.split(" ")[0]) : 1;
+        }
+
+        private String label(Placed box, Rect square) {
             for (Shape shape : group(box).shapes()) {
-                if (shape instanceof Shape.Text text && text.text().endsWith(" ×") && Math.abs(text.baseline() - square.bottom()) < 4) {
-                    return Integer.parseInt(text.text().substring(0, text.text().length() - 2));
+                if (shape instanceof Shape.Text text && Math.abs(text.baseline() - square.bottom()) < 4
+                        && text.x() >= box.bounds().right() - box.box().labelWidth()) {
+                    return text.text();
                 }
             }
-            return 1;
+            return "";
         }
 
         /// The arrow of an uplink points at the switch that it leads to.

@@ -10,21 +10,19 @@ import org.quorate.drawing.shape.Pen;
 import org.quorate.drawing.shape.Token;
 import org.quorate.drawing.shape.View;
 import org.quorate.drawing.state.CableStates;
-import org.quorate.layout.Box;
 import org.quorate.layout.Cable;
 import org.quorate.layout.Lead;
 import org.quorate.layout.Placed;
 
-/// Draws the ports on the right edge of a card, each with its network. A port that stands for several cables has their number.
+/// Draws the ports on the right edge of a card, each with its network and switch. A port that stands for several cables has their number.
 public record CardPorts(NetworkColours colours, CableStates states) {
 
     private static final double SIDE = 7;
-    private static final double PDU_LABEL = 110;
-    private static final double COUNT_LABEL = 40;
 
     public void draw(Placed card, Pen pen) {
         double smallLabels = NameSizes.smallLabels(card, pen.view());
         List<Lead> leads = card.box().cabling().ports();
+        double room = room(card);
         double unit = pen.view().unit();
         double side = pen.view().isFull() ? SIDE : Math.min(SIDE, 10 * pen.view().zoom());
         for (int i = 0; i < leads.size() && !Summary.is(card); i++) {
@@ -36,7 +34,7 @@ public record CardPorts(NetworkColours colours, CableStates states) {
             if (pen.view().isFull() || smallLabels > 0) {
                 String text = leads.get(i).isBundle(card.id()) ? cables.size() + " ×" : cables.getFirst().label();
                 if (pen.view().isFull()) {
-                    label(text, y, room(card), colour, pen);
+                    label(leads.get(i).label(card.id()), y, room, colour, pen);
                 } else {
                     pen.textEnd(pen.width() - 4, y + 3.3, text, NameSizes.DETAIL, colour, pen.width() - smallLabels - 0.5);
                 }
@@ -49,12 +47,12 @@ public record CardPorts(NetworkColours colours, CableStates states) {
         return view.isFull() ? room(card) : NameSizes.smallLabels(card, view) * view.unit();
     }
 
-    /// Returns the width of the labels. PDUs and collapsed places have no column for them.
+    /// Returns the width of the labels. Those of PDUs and collapsed places are wider than their column.
     static double room(Placed card) {
         if (card.box().cabling().ports().isEmpty()) {
             return 0;
         }
-        return Math.max(card.box().cabling().width(), card.kind() == Box.Kind.PDU ? PDU_LABEL : COUNT_LABEL);
+        return Math.max(card.box().cabling().width(), card.box().labelWidth());
     }
 
     private static void label(String text, double y, double room, Token colour, Pen pen) {

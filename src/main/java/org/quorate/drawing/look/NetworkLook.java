@@ -7,6 +7,7 @@ import org.quorate.drawing.scene.NetworkColours;
 import org.quorate.drawing.scene.Scene;
 import org.quorate.drawing.shape.Font;
 import org.quorate.drawing.shape.Font.Weight;
+import org.quorate.drawing.shape.Icon;
 import org.quorate.drawing.shape.Pen;
 import org.quorate.drawing.shape.Pixels;
 import org.quorate.drawing.shape.Token;
@@ -36,7 +37,10 @@ public record NetworkLook(Scene scene, NetworkColours colours, BoxNames names) i
         Element element = scene.topology().find(placed.id().element(), Element.class).orElseThrow();
         if (element instanceof Switch device) {
             ground(Token.TRUNK, placed, pen);
-            if (pen.view().isFull() || !names.writeInTwoRows(placed, 0.5, pen.width() - 1, pen.height(), pen)) {
+            if (pen.view().isFull()) {
+                nameWithIcon(placed, pen);
+                rows(device, placed, pen);
+            } else if (!names.writeInTwoRows(placed, 0.5, pen.width() - 1, pen.height(), pen)) {
                 name(placed, pen);
                 rows(device, placed, pen);
             }
@@ -61,6 +65,12 @@ public record NetworkLook(Scene scene, NetworkColours colours, BoxNames names) i
             pen.fill(0, 0, pen.width(), 1, border);
             pen.fill(0, pen.height() - 1, pen.width(), 1, border);
         }
+    }
+
+    private void nameWithIcon(Placed placed, Pen pen) {
+        double left = Math.max(INSET, (pen.right() - NetworkBoxes.ICON - pen.textWidth(names.of(placed), NAME)) / 2);
+        pen.icon(left, 6, 15, Icon.NETWORK, Token.TRUNK);
+        names.write(placed, left + NetworkBoxes.ICON, 18, NAME, pen.right() - 2, pen);
     }
 
     private void name(Placed placed, Pen pen) {

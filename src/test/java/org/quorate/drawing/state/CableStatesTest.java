@@ -23,7 +23,7 @@ class CableStatesTest {
     void onlyTheLineOfACutCableBetweenSitesHasFailed(String from, String to, CableState expected) throws Exception {
         Topology ship = DesignFile.read(Path.of("src/test/resources/cases/window-ship/ship.yaml")).design().topology();
         CableStates states = CableStates.of(ship, Set.of(Part.cable(ElementId.of("sw-1"), 1)), CableChanges.NONE);
-        Cable line = new Cable(Part.of(ElementId.of(from)), Optional.empty(), Optional.of(ElementId.of(to)), "");
+        Cable line = new Cable(Part.of(ElementId.of(from)), Optional.empty(), Optional.of(ElementId.of(to)), "", Optional.empty());
 
         assertThat(states.of(new Lead(Optional.empty(), List.of(line)))).isEqualTo(expected);
     }
