@@ -17,13 +17,11 @@ import org.quorate.drawing.shape.DisplayList;
 import org.quorate.drawing.shape.Group;
 import org.quorate.drawing.shape.Level;
 import org.quorate.drawing.shape.View;
-import org.quorate.layout.Arrangement;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.BoxId;
 import org.quorate.layout.Containment;
 import org.quorate.layout.Excerpt;
 import org.quorate.layout.Packing;
-import org.quorate.layout.Proportions;
 import org.quorate.layout.Rect;
 import org.quorate.model.Design;
 import org.quorate.model.Diagram;
@@ -31,24 +29,14 @@ import org.quorate.model.ElementId;
 import org.quorate.simulate.Placement;
 import org.quorate.text.Count;
 
-/// Fits the Hardware view into an area. It lays the design out for the area's shape, draws it at the zoom at which the smallest text is
+/// Fits the Hardware view into an area. It draws the arrangement of the window at the zoom at which the smallest text is
 /// readable, and limits it to the framed objects or collapses the racks if that zoom would hide too much.
 final class HardwareFitting {
 
     /// These must be identifiable, or the picture is unreadable.
     private static final Set<Kind> ESSENTIAL = EnumSet.of(Kind.SITE, Kind.RACK, Kind.SWITCH, Kind.HOST);
-    /// The layouts that are tried, as multiples of the area's shape.
-    private static final List<Double> SHAPES = List.of(1.0, 1.3, 0.8, 1.7);
-    private static final List<Integer> HOSTS_PER_COLUMN = List.of(Proportions.WINDOW.cabledPerColumn(), 2);
-    /// Another layout must be this much larger than the design's own, which readers know, unless that would be folded.
-    private static final double WORTHWHILE = 1.1;
     /// Lines and marks reach beyond the boxes, so the first zoom can be too large.
     private static final int MOST_CORRECTIONS = 3;
-
-    /// Boxes are widened by at most this factor, and only if they gain at least [#WORTHWHILE].
-    private static final double MOST_WIDENING = 1.5;
-    /// The share of the width that widened boxes may take. Arrows need the rest.
-    private static final double WIDENED_SHARE = 0.95;
 
     private final HardwarePicture picture;
     private final Design design;
@@ -82,59 +70,36 @@ final class HardwareFitting {
         boolean hasExcerpt = excerpt.root().count(Kind.HOST) > 0 || (!options.select().isEmpty() && !excerpt.root().children().isEmpty());
         List<Supplier<FittedPicture>> forms = new ArrayList<>();
         if (hasExcerpt && !options.select().isEmpty()) {
-            addForms(forms, excerpt, Optional.empty());
+            addForms(forms, excerpt);
             return FittedPicture.firstReadable(forms);
         }
-        Scene all = laidOut(whole, Optional.of(own));
         boolean omitsHosts = excerpt.root().count(Kind.HOST) < whole.root().count(Kind.HOST);
-        if (hasExcerpt && omitsHosts && Level.at(zoom(all)).compareTo(Level.OVERVIEW) < 0) {
-            addForms(forms, excerpt, Optional.empty());
+        if (hasExcerpt && omitsHosts && Level.at(zoom(own)).compareTo(Level.OVERVIEW) < 0) {
+            addForms(forms, excerpt);
         } else {
-            addForms(forms, whole, Optional.of(all));
+            forms.add(() -> drawn(own));
+            // Stored positions can be too far apart for a readable picture.
+            addForms(forms, whole);
         }
         return FittedPicture.firstReadable(forms);
     }
 
-    private void addForms(List<Supplier<FittedPicture>> forms, Containment boxes, Optional<Scene> laid) {
-        forms.add(() -> drawn(laid.orElseGet(() -> laidOut(boxes, Optional.empty()))));
-        forms.add(() -> drawn(laidOut(Excerpt.withRacksCollapsed(boxes, design.topology()), Optional.empty())));
+    private void addForms(List<Supplier<FittedPicture>> forms, Containment boxes) {
+        forms.add(() -> drawn(laidOut(boxes)));
+        forms.add(() -> drawn(laidOut(Excerpt.withRacksCollapsed(boxes, design.topology()))));
     }
 
-    /// @param first is kept if it shows all details, or if no other layout is much larger
-    private Scene laidOut(Containment boxes, Optional<Scene> first) {
-        Optional<Scene> best = first;
-        double shape = free.bounds().width() / free.bounds().height();
-        for (int perColumn : HOSTS_PER_COLUMN) {
-            for (double factor : SHAPES) {
-                if (best.filter(scene -> Level.at(zoom(scene)) == Level.FULL).isPresent()) {
-                    return best.get();
-                }
-                Arrangement arrangement = Packing.arrange(boxes, new Proportions(shape * factor, perColumn));
-                Scene next = new Scene(design.withDiagram(Diagram.EMPTY), facts, arrangement, List.of());
-                boolean isKnown = best.equals(first) && best.filter(scene -> Level.at(zoom(scene)).compareTo(Level.NAMES) >= 0).isPresent();
-                double gain = isKnown ? WORTHWHILE : 1;
-                if (best.filter(scene -> zoom(scene) * gain >= zoom(next)).isEmpty()) {
-                    best = Optional.of(next);
-                }
-            }
-        }
-        return best.orElseThrow();
+    private Scene laidOut(Containment boxes) {
+        return new Scene(design.withDiagram(Diagram.EMPTY), facts, Packing.arrange(boxes, Diagram.EMPTY), List.of());
     }
 
     private double zoom(Scene scene) {
         return free.zoom(scene.arrangement().bounds());
     }
 
-    /// Gives the spare width to the boxes, unless they show all details already.
-    private Scene widened(Scene scene) {
-        Rect bounds = scene.arrangement().bounds();
-        double factor = Math.min(MOST_WIDENING, WIDENED_SHARE * free.bounds().width() / (bounds.width() * free.scale(bounds)));
-        return factor < WORTHWHILE || Level.at(zoom(scene)) == Level.FULL ? scene : scene.widened(factor);
-    }
-
     private FittedPicture drawn(Scene normal) {
         LinkSet links = HardwarePicture.links(options);
-        Drawing drawing = picture.drawing(widened(normal), options).showing(links);
+        Drawing drawing = picture.drawing(normal, options).showing(links);
         DisplayList list = drawing.list(View.at(zoom(drawing.scene())), links);
         for (int i = 0; i < MOST_CORRECTIONS && free.zoom(list.bounds()) < list.view().zoom(); i++) {
             list = drawing.list(View.at(free.zoom(list.bounds()) * (1 - 0.005 * (i + 1))), links);

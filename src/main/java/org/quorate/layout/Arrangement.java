@@ -134,7 +134,7 @@ public final class Arrangement {
 
     /// Whether a box is in the row of switches at the top of its place.
     public boolean isInSwitchRow(Placed placed) {
-        return placed.kind() == Kind.SWITCH && placed.bounds().y() < top(placed.parent());
+        return (placed.kind() == Kind.SWITCH || placed.kind() == Kind.STORAGE) && placed.bounds().y() < top(placed.parent());
     }
 
     /// The position relative to the box around it, as a [Spot] has it.

@@ -34,7 +34,7 @@ public record Box(BoxId id, Kind kind, List<Box> children, int rows, boolean fol
 
     /// The same where its cables are drawn as part of a bundle.
     public Box withoutPorts() {
-        return cabling.ports().isEmpty() ? this : with(new Cabling(List.of(), cabling.links(), 0, 0, cabling.tracks()));
+        return cabling.ports().isEmpty() ? this : with(new Cabling(List.of(), cabling.links(), 0, 0, cabling.tracks(), cabling.linkTracks(), cabling.tier()));
     }
 
     /// Returns the width that the longest label of its ports needs.

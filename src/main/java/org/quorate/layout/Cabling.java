@@ -10,11 +10,16 @@ import java.util.stream.Stream;
 /// @param links  its uplinks, or the two halves of a site link
 /// @param width  of the column of port labels; for a switch, site link or network, of the whole box
 /// @param margin the space right of the box
-/// @param tracks in a site, rack or the canvas, the number of trunks between its contents; for a switch, 1 if its trunk leaves its place
-public record Cabling(List<Lead> ports, List<Lead> links, double width, double margin, int tracks) {
+/// @param tracks in a site, rack or the canvas, the number of trunks and links between its contents; for a switch, 1 if its trunk leaves
+///               its place
+/// @param linkTracks how many tracks of a place are for uplinks and site links; for a switch, the number of uplink lines that end at it
+/// @param tier   of a switch; see [SwitchTiers]
+public record Cabling(List<Lead> ports, List<Lead> links, double width, double margin, int tracks, int linkTracks, int tier) {
 
     public static final Cabling NONE = new Cabling(List.of(), List.of(), 0, 0, 0);
 
+    /// More uplinks to one switch share a trunk.
+    public static final int MOST_SEPARATE_UPLINKS = 8;
     /// The distance between parallel trunks.
     public static final double TRACK = 14;
     /// The space between a card and its first trunk, which holds the mark of an open port.
@@ -33,6 +38,10 @@ public record Cabling(List<Lead> ports, List<Lead> links, double width, double m
         links = List.copyOf(links);
     }
 
+    public Cabling(List<Lead> ports, List<Lead> links, double width, double margin, int tracks) {
+        this(ports, links, width, margin, tracks, 0, 0);
+    }
+
     Cabling withoutLines() {
         return new Cabling(List.of(), List.of(), width, margin, 0);
     }
@@ -42,7 +51,7 @@ public record Cabling(List<Lead> ports, List<Lead> links, double width, double m
         List<Lead> allPorts = withRemoved(ports, earlier.ports, removed);
         double spare = allPorts.size() > ports.size() ? TRACK : 0;
         return new Cabling(allPorts, withRemoved(links, earlier.links, removed), Math.max(width, earlier.width),
-                Math.max(margin, earlier.margin) + spare, Math.max(tracks, earlier.tracks));
+                Math.max(margin, earlier.margin) + spare, Math.max(tracks, earlier.tracks), Math.max(linkTracks, earlier.linkTracks), tier);
     }
 
     private static List<Lead> withRemoved(List<Lead> leads, List<Lead> earlier, Set<Cable> removed) {

@@ -12,6 +12,7 @@ import org.quorate.layout.Box.Kind;
 import org.quorate.model.Element;
 import org.quorate.model.ElementId;
 import org.quorate.model.SiteLink;
+import org.quorate.model.Switch;
 import org.quorate.model.Topology;
 
 /// Gives each visible box its [Cabling]: the lines that leave it, and the space that they need.
@@ -20,22 +21,27 @@ final class CablingPlan {
     /// The part of their labels for which a PDU and a collapsed place have room without growing.
     private static final double FREE_IN_PDU = 70;
     private static final double FREE_IN_PLACE = 40;
+    /// The tracks that a switch spans besides those of its uplinks: one for its trunk, and its corners.
+    private static final int SPARE_DOORS = 3;
     /// The visible part of a site link on each side of its label.
     static final double SITE_LINK_LEG = 28;
 
     private final Topology topology;
     private final Cable.OfPorts portCables;
+    private final SwitchTiers tiers;
     private final Map<BoxId, BoxId> parents = new HashMap<>();
     /// For each box in a collapsed box, that box.
     private final Map<BoxId, BoxId> collapsedInto = new HashMap<>();
     private final Map<BoxId, List<Lead>> ports = new HashMap<>();
     private final Map<BoxId, List<Lead>> links = new HashMap<>();
     private final Map<BoxId, Integer> tracks = new HashMap<>();
+    private final Map<BoxId, Integer> linkTracks = new HashMap<>();
     private final Map<BoxId, Double> siteMargins = new HashMap<>();
 
     private CablingPlan(Topology topology) {
         this.topology = topology;
         portCables = new Cable.OfPorts(topology);
+        tiers = new SwitchTiers(topology);
     }
 
     static Box addTo(Box root, Topology topology) {
@@ -43,8 +49,11 @@ final class CablingPlan {
         List<Box> visible = new ArrayList<>();
         plan.collect(root, visible);
         visible.forEach(plan::findLeads);
-        plan.countTracks(plan.ports, true);
-        plan.countTracks(plan.links, false);
+        plan.countTrunks();
+        plan.countLinks();
+        if (SiteTrio.canCloseUp(root)) {
+            plan.siteMargins.clear();
+        }
         return plan.cabled(root, 0, 0);
     }
 
@@ -96,24 +105,44 @@ final class CablingPlan {
         return leads;
     }
 
-    /// All leads to one box share a trunk. It needs a track in each place between its ends.
-    private void countTracks(Map<BoxId, List<Lead>> leads, boolean areOfPorts) {
-        Map<BoxId, Set<BoxId>> sourcePlaces = new HashMap<>();
-        for (Map.Entry<BoxId, List<Lead>> source : leads.entrySet()) {
-            for (Lead lead : source.getValue()) {
-                lead.to().ifPresent(to -> sourcePlaces.computeIfAbsent(to, _ -> new HashSet<>()).add(parent(source.getKey())));
-            }
-        }
-        sourcePlaces.forEach((hub, places) -> {
-            Set<BoxId> passed = new HashSet<>();
-            for (BoxId place : places) {
-                passed.addAll(placesBetween(place, parent(hub)));
-            }
-            passed.forEach(place -> tracks.merge(place, 1, Integer::sum));
-            if (areOfPorts && passed.size() > 1) {
+    /// All cables to one switch share a trunk.
+    private void countTrunks() {
+        sources(ports).forEach((hub, sources) -> {
+            if (addTrack(sources, hub, tracks) > 1) {
                 tracks.put(hub, 1);
             }
         });
+    }
+
+    private void countLinks() {
+        sources(links).forEach((hub, sources) -> {
+            boolean isShared = sources.size() > Cabling.MOST_SEPARATE_UPLINKS;
+            for (List<BoxId> line : isShared ? List.of(sources) : sources.stream().map(List::of).toList()) {
+                addTrack(line, hub, linkTracks);
+                if (topology.find(hub.element(), Switch.class).isPresent()) {
+                    linkTracks.merge(hub, 1, Integer::sum);
+                }
+            }
+        });
+    }
+
+    /// For each box at which leads end, the box at which each of them begins.
+    private static Map<BoxId, List<BoxId>> sources(Map<BoxId, List<Lead>> leads) {
+        Map<BoxId, List<BoxId>> sources = new HashMap<>();
+        for (Map.Entry<BoxId, List<Lead>> source : leads.entrySet()) {
+            for (Lead lead : source.getValue()) {
+                lead.to().ifPresent(to -> sources.computeIfAbsent(to, _ -> new ArrayList<>()).add(source.getKey()));
+            }
+        }
+        return sources;
+    }
+
+    /// A line needs a track in each place between its ends. Returns the number of these places.
+    private int addTrack(List<BoxId> sources, BoxId hub, Map<BoxId, Integer> counts) {
+        Set<BoxId> passed = new HashSet<>();
+        sources.stream().map(this::parent).distinct().forEach(place -> passed.addAll(placesBetween(place, parent(hub))));
+        passed.forEach(place -> counts.merge(place, 1, Integer::sum));
+        return passed.size();
     }
 
     private Set<BoxId> placesBetween(BoxId one, BoxId other) {
@@ -142,17 +171,20 @@ final class CablingPlan {
         List<Lead> ownPorts = ports.getOrDefault(box.id(), List.of());
         List<Lead> ownLinks = links.getOrDefault(box.id(), List.of());
         int ownTracks = tracks.getOrDefault(box.id(), 0);
+        int ownLinkTracks = linkTracks.getOrDefault(box.id(), 0);
         return switch (box.kind()) {
             case HOST, STORAGE, PDU -> box.with(new Cabling(ownPorts, ownLinks, labelWidth, cardMargin, 0));
             case SWITCH, SITE_LINK, NETWORK -> {
                 double width = NetworkBoxes.width(box, topology.find(box.id().element(), Element.class).orElseThrow(), topology);
-                yield box.with(new Cabling(ownPorts, ownLinks, width, 0, ownTracks));
+                double doors = (Math.max(ownLinkTracks, ownLinks.size()) + SPARE_DOORS) * Cabling.TRACK;
+                int tier = box.id().element().map(tiers::of).orElse(0);
+                yield box.with(new Cabling(ownPorts, ownLinks, Math.max(width, doors), 0, ownTracks, ownLinkTracks, tier));
             }
             case ROOT, SITE, RACK -> {
                 double margin = (ownPorts.isEmpty() ? 0 : cardMargin) + siteMargins.getOrDefault(box.id(), 0.0);
                 Box place = box.folded() ? box : box.withChildren(cabledChildren(box));
                 double width = Math.max(0, Cabling.labelWidth(ownPorts, box.id()) - FREE_IN_PLACE);
-                yield place.with(new Cabling(ownPorts, ownLinks, width, margin, ownTracks));
+                yield place.with(new Cabling(ownPorts, ownLinks, width, margin, ownTracks + ownLinkTracks, ownLinkTracks, 0));
             }
             case VM, GROUP, SERVICE, QUORUM_DEVICE, FENCE_STRIP, FENCE_DEVICE, TRAY, NOTE -> box;
         };

@@ -32,7 +32,7 @@ public record Landing(Map<BoxId, Rect> places) {
         boolean movesSwitch = moved.stream().anyMatch(placed -> placed.kind() == Kind.SWITCH);
         List<Placed> others =
                 arrangement.children(container).stream().filter(placed -> isSolid(arrangement, placed) && !own.contains(placed.id()))
-                        .filter(placed -> movesSwitch || !arrangement.isInSwitchRow(placed))
+                        .filter(placed -> (movesSwitch && placed.kind() == Kind.SWITCH) || !arrangement.isInSwitchRow(placed))
                         .sorted(Comparator.comparingDouble(placed -> placed.footprint().y())).toList();
         Map<BoxId, Rect> places = new LinkedHashMap<>();
         others.stream().filter(placed -> CONTAINERS.contains(placed.kind()) || placed.kind() == Kind.SWITCH || firm.test(placed))

@@ -24,13 +24,7 @@ public final class Packing {
 
     /// Leaves everything where it was shown, and changes only what it must: what has grown or is new makes others give way.
     public static Arrangement arrange(Containment containment, Diagram diagram, PreviousPositions seats) {
-        return arrange(containment, new Places(diagram, seats.within(containment.root()), Proportions.WINDOW).root(containment.root()));
-    }
-
-    /// Lays out everything for a page, whatever positions are stored.
-    public static Arrangement arrange(Containment containment, Proportions proportions) {
-        Places places = new Places(Diagram.EMPTY, PreviousPositions.NONE.within(containment.root()), proportions);
-        return arrange(containment, places.root(containment.root()));
+        return arrange(containment, new Places(diagram, seats.within(containment.root())).root(containment.root()));
     }
 
     static Arrangement arrange(Containment containment, Laid root) {

@@ -14,8 +14,7 @@ import org.quorate.model.Diagram.Spot;
 /// @param room of the container, below its heading
 record Pins(Diagram diagram, PreviousPositions seats, BoxId container, Room room) {
 
-    /// width to height that a container with newcomers comes near to
-    private static final double SCREEN = 1.5;
+    /// width to height that a rack with newcomers comes near to
     private static final double TOWER = 0.5;
 
     Pins within(BoxId newContainer, Room newRoom) {
@@ -26,7 +25,7 @@ record Pins(Diagram diagram, PreviousPositions seats, BoxId container, Room room
         return box.id().isElement() ? box.id().element().flatMap(diagram::spot) : Optional.empty();
     }
 
-    private Optional<Point> decided(Laid laid) {
+    Optional<Point> decided(Laid laid) {
         return spot(laid.box()).flatMap(Spot::at).filter(at -> !seats.isLeftOver(laid.box().id(), container, at));
     }
 
@@ -88,10 +87,17 @@ record Pins(Diagram diagram, PreviousPositions seats, BoxId container, Room room
             double right = taken.stream().mapToDouble(Rect::right).max().orElse(0);
             double bottom = taken.stream().mapToDouble(Rect::bottom).max().orElse(0);
             Rect wanted = new Rect(left, top, laid.width(), laid.height());
+            List<Child> sites = children.stream().filter(child -> child.laid().box().kind() == Box.Kind.SITE).toList();
+            if (laid.box().kind() == Box.Kind.SITE && sites.size() == 1) {
+                // Two rooms are side by side.
+                Rect beside = new Child(laid, sites.getFirst().right() + room.gapX(), sites.getFirst().y()).rect();
+                put(laid, after.near(beside, taken), children);
+                continue;
+            }
             put(laid, after.free(wanted, taken, place -> {
                 double width = Math.max(inner.width(), Math.max(right, place.right())) - left;
                 double height = Math.max(inner.height(), Math.max(bottom, place.bottom())) - top;
-                return Math.max(width / (tower ? TOWER : SCREEN), height) + place.y() / 1e4 + place.x() / 1e7;
+                return Screen.heightFor(width, height, tower ? TOWER : Screen.SHAPE) + place.y() / 1e4 + place.x() / 1e7;
             }), children);
         }
         return children;

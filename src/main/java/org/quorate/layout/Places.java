@@ -1,7 +1,6 @@
 package org.quorate.layout;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,21 +18,53 @@ final class Places {
     private static final int MOST_COLUMNS = 24;
     private static final double FOOT = 10;
 
-    private final Proportions proportions;
+    /// The shapes that are tried for the sites, as multiples of the screen's.
+    private static final List<Double> SITE_SHAPES = List.of(1.0, 2.0, 0.5, 0.33, 0.2);
+    /// What a later shape of the sites must gain.
+    private static final double SHAPE_PENALTY = 1.05;
+    /// Cabled cards are easiest to read in one column. A column is full at so many cards, or at this height.
+    private static final int CABLED_PER_COLUMN = 8;
+    private static final double CABLED_HEIGHT = 700;
+    /// What each further column of cabled cards must gain.
+    private static final double COLUMN_PENALTY = 1.1;
+
     private final Pins pins;
     private final Machines machines;
     private final Map<BoxId, Laid> items = new HashMap<>();
+    private final Map<RackPlan, Laid> racks = new HashMap<>();
 
-    Places(Diagram diagram, PreviousPositions seats, Proportions proportions) {
-        this.proportions = proportions;
+    private record RackPlan(BoxId rack, int columns) {
+    }
+
+    Places(Diagram diagram, PreviousPositions seats) {
         pins = new Pins(diagram, seats, BoxId.ROOT, new Room(Double.NEGATIVE_INFINITY, Double.NEGATIVE_INFINITY, Sizes.SITE_GAP, Sizes.SITE_GAP));
         machines = new Machines(pins);
     }
 
+    /// Gives the sites the shape with which the whole drawing fits a screen best.
     Laid root(Box root) {
-        long largeSites = root.children(Kind.SITE).filter(site -> site.count(Kind.HOST) > 1).count();
-        root.children(Kind.SITE).forEach(site -> items.put(site.id(), site(site, proportions.shape() / Math.clamp(largeSites, 1, 2))));
-        return container(root, new Frame(0, 6, 0, Sizes.SITE_GAP, proportions.shape()));
+        Frame frame = new Frame(0, 6, 0, Sizes.SITE_GAP, Screen.SHAPE);
+        List<Box> sites = root.children(Kind.SITE).toList();
+        List<Laid> best = sites(sites, 1);
+        if (sites.size() > 1 && !pins.isShown()) {
+            double least = Screen.heightFor(filled(root, frame).boxes);
+            for (double shape : SITE_SHAPES.subList(1, SITE_SHAPES.size())) {
+                List<Laid> tried = sites(sites, shape);
+                double height = Screen.heightFor(filled(root, frame).boxes);
+                if (height * SHAPE_PENALTY < least) {
+                    least = height;
+                    best = tried;
+                }
+            }
+            best.forEach(site -> items.put(site.box().id(), site));
+        }
+        return container(root, frame);
+    }
+
+    private List<Laid> sites(List<Box> sites, double shape) {
+        List<Laid> laid = sites.stream().map(site -> site(site, shape * Screen.SHAPE)).toList();
+        laid.forEach(site -> items.put(site.box().id(), site));
+        return laid;
     }
 
     private Laid site(Box site, double shape) {
@@ -59,21 +90,44 @@ final class Places {
     private record Frame(double left, double top, double edge, double gap, double shape) {
     }
 
-    /// Switches on top (of the canvas, where anything can stand anywhere, above all else), then racks (or sites) side by side and what
-    /// stands beside them, then the tray, the list of networks, notes and fence devices.
-    private Laid container(Box box, Frame frame) {
-        SwitchRow row = new SwitchRow(box, pins.diagram());
-        SwitchRow.Contents contents = row.contents(frame.top, top -> blocks(box, row.elsewhere(), frame, top));
+    /// A place without what is at its foot.
+    ///
+    /// @param top   where the contents below its switches begin
+    /// @param right where these contents and their lines end
+    private record Filled(List<Child> boxes, double top, double right) {
+    }
+
+    private Filled filled(Box box, Frame frame) {
+        List<Laid> arrays = box.children(Kind.STORAGE).map(this::item).filter(array -> SwitchRow.mayHold(array, box, pins)).toList();
+        return filled(box, frame, arrays).or(() -> filled(box, frame, List.of())).orElseThrow();
+    }
+
+    /// @param arrays are put beside the switches; the result is empty if they have no room there
+    private Optional<Filled> filled(Box box, Frame frame, List<Laid> arrays) {
+        SwitchRow row = new SwitchRow(box, pins.diagram(), arrays);
+        SwitchRow.Contents contents = row.contents(frame.top, top -> blocks(box, row, frame, top));
+        if (!row.hasRoomForArrays(contents, frame.top)) {
+            return Optional.empty();
+        }
         List<Child> children = new ArrayList<>(contents.boxes());
         boolean canvas = box.kind() == Kind.ROOT;
         double top = canvas ? children.stream().mapToDouble(Child::y).min().orElse(contents.top()) : contents.top();
-        boolean hasRows = children.stream().anyMatch(child -> child.y() > top && child.laid().box().kind() == Kind.RACK);
-        double corridor = hasRows && !canvas ? box.cabling().tracks() * Cabling.TRACK : 0;
-        double contentsRight = children.stream().mapToDouble(Child::right).max().orElse(frame.left + 256) + corridor;
+        double right = children.stream().mapToDouble(Child::right).max().orElse(frame.left + 256) + (canvas ? 0 : new Corridors(box).beside(children));
         children.addAll(row.above(contents, frame.left, frame.top + top - contents.top()));
+        right = Math.max(right, row.trunksEnd(contents, children));
         children.addAll(SiteLinkLabels.of(box, children));
+        return Optional.of(new Filled(children, top, right));
+    }
+
+    /// Switches on top (of the canvas, where anything can stand anywhere, above all else), then racks (or sites) side by side and what
+    /// stands beside them, then the tray, the list of networks, notes and fence devices.
+    private Laid container(Box box, Frame frame) {
+        Filled filled = filled(box, frame);
+        List<Child> children = new ArrayList<>(filled.boxes);
+        boolean canvas = box.kind() == Kind.ROOT;
+        double top = filled.top;
         double left = canvas ? children.stream().mapToDouble(Child::x).min().orElse(frame.left) : frame.left;
-        double right = Math.max(children.stream().mapToDouble(Child::right).reduce(contentsRight, Math::max), pins.size(box, 0, 0).width() - frame.edge);
+        double right = Math.max(children.stream().mapToDouble(Child::right).reduce(filled.right, Math::max), pins.size(box, 0, 0).width() - frame.edge);
         double width = right - left;
         double bottom = children.stream().mapToDouble(Child::bottom).max().orElse(top);
         for (Box strip : box.children(Kind.TRAY).toList()) {
@@ -81,9 +135,9 @@ final class Places {
             children.add(child);
             bottom = child.bottom();
         }
-        for (Child network : NetworkList.of(box, new Rect(left, bottom + 2 * FOOT, width, 0))) {
+        for (Child network : NetworkList.of(box, new Rect(left, bottom, width, 0), children)) {
             children.add(network);
-            bottom = network.bottom();
+            bottom = Math.max(bottom, network.bottom());
         }
         bottom = addNotes(box, frame, bottom, children);
         for (Box band : box.children(Kind.FENCE_STRIP).toList()) {
@@ -108,40 +162,36 @@ final class Places {
     }
 
     /// Sites or racks, then everything that stands beside them as one more block.
-    private List<Child> blocks(Box box, List<Box> switches, Frame frame, SwitchRow.Top below) {
-        double top = below.automatic();
+    private List<Child> blocks(Box box, SwitchRow row, Frame frame, SwitchRow.Top below) {
         List<Box> containers = box.children().stream().filter(child -> child.kind() == Kind.SITE || child.kind() == Kind.RACK).toList();
-        List<Laid> loose = Stream.concat(switches.stream(), box.children().stream().filter(Places::standsBeside)).map(this::item).toList();
+        List<Laid> loose = Stream.concat(row.elsewhere().stream(), box.children().stream().filter(child -> standsBeside(child) && !row.holds(child)))
+                .map(this::item).toList();
         Pins within = box.kind() == Kind.ROOT ? pins : pins.within(box.id(), new Room(frame.left, below.least(), frame.gap, frame.gap));
-        Optional<Box> upper = upperSite(box).filter(site -> !within.isShown() && !within.free(List.of(item(site))).isEmpty());
-        List<Box> inRows = containers.stream().filter(child -> upper.filter(site -> site.id().equals(child.id())).isEmpty()).toList();
-        double labels = box.children(Kind.SITE_LINK).findAny().isPresent() ? NetworkBoxes.SITE_LINK_HEIGHT + CablingPlan.SITE_LINK_LEG : 0;
-        double rowGap = frame.gap + labels + box.cabling().tracks() * Cabling.TRACK;
-        double rowsTop = top + upper.map(site -> item(site).height() + frame.gap).orElse(0.0);
+        List<Laid> sites = box.children(Kind.SITE).map(this::item).toList();
+        boolean isTrio = SiteTrio.isOn(box) && !within.isShown() && within.free(sites).size() == sites.size();
+        List<Child> trio = isTrio ? SiteTrio.place(box, sites, below.automatic()) : List.of();
+        List<Box> inRows = containers.stream().filter(child -> !isTrio || child.kind() != Kind.SITE).toList();
+        double top = trio.stream().mapToDouble(site -> site.bottom() + rows(box, frame, 1).rowGap()).max().orElse(below.automatic());
         List<Box> unplanned = inRows.stream().filter(child -> !pins.seats().knows(child.id())).toList();
-        Plan plan = plan(unplanned, within.free(loose), frame, rowGap, width -> rowsTop + strips(box, width));
+        Plan plan = plan(box, unplanned, within.free(loose), frame, width -> top + strips(box, width));
         List<Laid> laid = inRows.stream().map(child -> block(child, plan.columns)).toList();
         List<Child> fixed = within.fixed(Stream.concat(laid.stream(), loose.stream()).toList());
         if (within.isShown()) {
             return within.join(fixed, within.free(Stream.concat(laid.stream(), loose.stream()).toList()), new Size(pins.size(box, 0, 0).width() - frame.edge, 0), false);
         }
-        List<Child> placed = new Rows(upper.isPresent() ? Math.max(2, plan.perRow) : plan.perRow, frame.gap, rowGap)
-                .place(within.free(laid), within.free(loose), columns(plan.columns), frame.left, rowsTop, fixed, this::stretched);
-        upper.ifPresent(site -> placed.add(Columns.clear(aboveTheGap(item(site), placed, top), placed)));
+        List<Child> placed = rows(box, frame, plan.perRow).place(within.free(laid), within.free(loose), columns(plan.columns), frame.left, top, fixed, this::stretched);
+        trio.forEach(site -> placed.add(Columns.clear(site, placed)));
         return placed;
     }
 
-    /// Of three linked sites, the smallest is above the two others, so that each pair faces the other.
-    private static Optional<Box> upperSite(Box place) {
-        List<Box> sites = place.children(Kind.SITE).toList();
-        return sites.size() == 3 && place.children(Kind.SITE_LINK).findAny().isPresent()
-                ? sites.reversed().stream().min(Comparator.comparingInt(site -> site.count(Kind.HOST))) : Optional.empty();
+    private static Rows rows(Box place, Frame frame, int perRow) {
+        return new Rows(perRow, frame.gap + SiteLinkLabels.missingMargin(place), frame.gap + SiteLinkLabels.betweenRows(place) + new Corridors(place).betweenRows(perRow));
     }
 
-    private static Child aboveTheGap(Laid site, List<Child> others, double top) {
-        Child first = others.stream().filter(child -> child.laid().box().kind() == Kind.SITE).findFirst().orElseThrow();
-        double gap = first.right() + (Sizes.SITE_GAP - first.laid().box().cabling().margin()) / 2;
-        return new Child(site, Math.floor(gap - (site.width() - site.box().cabling().margin()) / 2), top);
+    /// Two sites are two rooms, unless only one of them has hosts.
+    private static boolean hasTwoRooms(Box place) {
+        List<Box> sites = place.children(Kind.SITE).toList();
+        return sites.size() == 2 && (sites.getFirst().count(Kind.HOST) == 0) == (sites.getLast().count(Kind.HOST) == 0);
     }
 
     private static boolean standsBeside(Box child) {
@@ -162,12 +212,15 @@ final class Places {
     private record Plan(int columns, int perRow, double cost) {
     }
 
-    /// Tries columns of hosts and blocks in a row, and takes what comes nearest to the shape of a screen.
-    private Plan plan(List<Box> containers, List<Laid> loose, Frame frame, double rowGap, DoubleUnaryOperator extra) {
-        int most = Math.max(mostColumns(loose.stream().map(Laid::box).toList()),
-                containers.stream().filter(box -> !box.folded()).mapToInt(rack -> mostColumns(rack.children())).max().orElse(1));
-        Plan best = new Plan(1, 1, Double.POSITIVE_INFINITY);
-        for (int columns = 1; columns <= Math.clamp(most, 1, MOST_COLUMNS); columns++) {
+    /// Tries columns of hosts and blocks in a row, and takes what fits the smallest frame of the wanted shape.
+    private Plan plan(Box place, List<Box> containers, List<Laid> loose, Frame frame, DoubleUnaryOperator extra) {
+        List<List<Box>> stacks = new ArrayList<>(List.of(loose.stream().map(Laid::box).toList()));
+        containers.stream().filter(box -> box.kind() == Kind.RACK && !box.folded()).forEach(rack -> stacks.add(rack.children()));
+        int usual = stacks.stream().mapToInt(Places::usualColumns).reduce(1, Math::max);
+        int most = stacks.stream().mapToInt(this::columnsByHeight).reduce(usual, Math::max);
+        int fewest = hasTwoRooms(place) ? 2 : 1;
+        Plan best = new Plan(1, fewest, Double.POSITIVE_INFINITY);
+        for (int columns = 1; columns <= Math.min(most, MOST_COLUMNS); columns++) {
             List<Size> sizes = new ArrayList<>();
             for (Box container : containers) {
                 Laid block = block(container, columns);
@@ -176,18 +229,22 @@ final class Places {
             if (!loose.isEmpty()) {
                 sizes.add(columns(columns).size(loose));
             }
-            for (int perRow = 1; perRow <= Math.max(1, sizes.size()); perRow++) {
-                double cost = new Rows(perRow, frame.gap, rowGap).cost(sizes, extra, frame.shape);
+            double penalty = Math.pow(COLUMN_PENALTY, Math.max(0, columns - usual));
+            for (int perRow = fewest; perRow <= Math.max(fewest, sizes.size()); perRow++) {
+                double cost = rows(place, frame, perRow).cost(sizes, extra, frame.shape) * penalty;
                 best = cost < best.cost - 1e-9 ? new Plan(columns, perRow, cost) : best;
             }
         }
         return best;
     }
 
-    private int mostColumns(List<Box> boxes) {
+    private static int usualColumns(List<Box> boxes) {
         boolean isCabled = boxes.stream().anyMatch(box -> box.cabling().ports().stream().anyMatch(lead -> lead.to().isPresent()));
-        return isCabled ? Math.ceilDiv((int) boxes.stream().filter(box -> box.kind() == Kind.HOST).count(), proportions.cabledPerColumn())
-                : boxes.size();
+        return isCabled ? Math.ceilDiv((int) boxes.stream().filter(box -> box.kind() == Kind.HOST).count(), CABLED_PER_COLUMN) : boxes.size();
+    }
+
+    private int columnsByHeight(List<Box> boxes) {
+        return (int) Math.ceil(boxes.stream().filter(box -> box.kind() == Kind.HOST).mapToDouble(host -> item(host).height()).sum() / CABLED_HEIGHT);
     }
 
     private static Columns columns(int count) {
@@ -195,7 +252,7 @@ final class Places {
     }
 
     private Laid block(Box box, int columns) {
-        return box.kind() == Kind.RACK ? rack(box, columns) : item(box);
+        return box.kind() == Kind.RACK ? racks.computeIfAbsent(new RackPlan(box.id(), columns), _ -> rack(box, columns)) : item(box);
     }
 
     /// A rack made as high as its neighbours.
@@ -214,7 +271,7 @@ final class Places {
             return collapsed(rack, Sizes.RACK_WIDTH);
         }
         List<Box> feeds = rack.children(Kind.PDU).toList();
-        SwitchRow row = new SwitchRow(rack, pins.diagram());
+        SwitchRow row = new SwitchRow(rack, pins.diagram(), List.of());
         List<Laid> inside = Stream.concat(row.elsewhere().stream(),
                 rack.children().stream().filter(child -> child.kind() != Kind.PDU && child.kind() != Kind.SWITCH)).map(this::item).toList();
         double foot = feeds.isEmpty() ? Sizes.PADDING : 16 + feeds.size() * (Sizes.BAR + Sizes.BAR_GAP) - Sizes.BAR_GAP + FOOT;
@@ -232,7 +289,7 @@ final class Places {
         double bottom = children.stream().mapToDouble(Child::bottom).max().orElse(contents.top());
         double edge = feeds.isEmpty() ? 0 : Sizes.GUTTER + pduWidth;
         children.addAll(row.above(contents.withPdus(feeds, pduWidth), Sizes.GUTTER, header));
-        double right = children.stream().mapToDouble(Child::right).reduce(edge, Math::max);
+        double right = children.stream().mapToDouble(Child::right).reduce(Math.max(edge, row.trunksEnd(contents, children)), Math::max);
         Size size = pins.size(rack, Math.max(Sizes.RACK_WIDTH, right + Sizes.PADDING), Math.max(Sizes.RACK_LEAST, bottom + foot));
         double y = size.height() - foot + 16;
         for (Box feed : feeds) {

@@ -14,23 +14,22 @@ import org.quorate.model.Diagram.Size;
 /// @param rowGap between rows
 record Rows(int perRow, double gap, double rowGap) {
 
-    /// what one more row must gain
-    private static final double ROW_PENALTY = 0.1;
+    /// what several rows must gain
+    private static final double ROW_PENALTY = 1.1;
 
-    /// How far the whole is from the shape of a screen; 0 is best.
+    /// The height of the smallest frame of a shape that holds the whole; the lowest is best.
     ///
     /// @param extra what stands above and below the blocks: its height by the width that there is
     /// @param shape the wanted width to height
     double cost(List<Size> blocks, DoubleUnaryOperator extra, double shape) {
         double width = 1;
-        double height = 1;
-        int rows = 0;
-        for (int start = 0; start < blocks.size(); start += perRow, rows++) {
+        double height = -rowGap;
+        for (int start = 0; start < blocks.size(); start += perRow) {
             List<Size> row = blocks.subList(start, Math.min(blocks.size(), start + perRow));
             width = Math.max(width, row.stream().mapToDouble(Size::width).sum() + gap * (row.size() - 1));
             height += row.stream().mapToDouble(Size::height).max().orElse(0) + rowGap;
         }
-        return Math.abs(Math.log(width / (height + extra.applyAsDouble(width)) / shape)) + ROW_PENALTY * (rows - 1);
+        return Screen.heightFor(width, height + extra.applyAsDouble(width), shape) * (blocks.size() > perRow ? ROW_PENALTY : 1);
     }
 
     /// @param loose   boxes that make one block in columns, after the others

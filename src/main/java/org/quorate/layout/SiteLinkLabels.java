@@ -1,6 +1,7 @@
 package org.quorate.layout;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,19 @@ final class SiteLinkLabels {
     private SiteLinkLabels() {
     }
 
+    /// The space that labels need between rows of sites. The label of a site without hosts is beside that site instead.
+    static double betweenRows(Box root) {
+        boolean isNeeded = root.children(Kind.SITE_LINK).findAny().isPresent()
+                && root.children(Kind.SITE).filter(site -> site.count(Kind.HOST) > 0).count() > 1;
+        return isNeeded ? NetworkBoxes.SITE_LINK_HEIGHT + CablingPlan.SITE_LINK_LEG : 0;
+    }
+
+    /// The space that labels need between neighbouring sites that have no margin for them.
+    static double missingMargin(Box root) {
+        return !SiteTrio.canCloseUp(root) ? 0
+                : root.children(Kind.SITE_LINK).mapToDouble(link -> link.cabling().width()).max().orElse(0) + CablingPlan.SITE_LINK_LEG;
+    }
+
     /// @param contents everything else on the canvas
     static List<Child> of(Box root, List<Child> contents) {
         SiteLinkLabels labels = new SiteLinkLabels();
@@ -30,7 +44,11 @@ final class SiteLinkLabels {
             bySites.computeIfAbsent(sites, _ -> new ArrayList<>()).add(link);
         }
         List<Child> placed = new ArrayList<>();
-        bySites.forEach((sites, links) -> {
+        // Neighbours come first, because their labels have the least choice.
+        List<List<Child>> pairs = new ArrayList<>(bySites.keySet());
+        pairs.sort(Comparator.comparing(sites -> !sites.isEmpty() && !isTooClose(border(sites.getFirst()), border(sites.getLast()), 0)));
+        pairs.forEach(sites -> {
+            List<Box> links = bySites.getOrDefault(sites, List.of());
             for (int i = 0; i < links.size(); i++) {
                 Rect one = sites.isEmpty() ? new Rect(0, 0, 0, 0) : border(sites.getFirst());
                 placed.add(labels.place(links.get(i), one, sites.isEmpty() ? one : border(sites.getLast()), i - (links.size() - 1) / 2.0));
@@ -50,7 +68,12 @@ final class SiteLinkLabels {
         double y = middle(one.y(), one.bottom(), other.y(), other.bottom());
         boolean isSideBySide = one.y() < other.bottom() && other.y() < one.bottom();
         Rect label;
-        if (isSideBySide) {
+        if (isSideBySide && isTooClose(one, other, width)) {
+            // The line leaves the bottom of the shorter site, and enters the other one from the side.
+            Rect shorter = one.bottom() <= other.bottom() ? one : other;
+            double inwards = shorter.centerX() < x ? -1 : 1;
+            label = nearestFree(x + inwards * (CablingPlan.SITE_LINK_LEG + width / 2), shorter.bottom() + PITCH, width);
+        } else if (isSideBySide) {
             label = nearestFree(x, y + offset * PITCH, width);
         } else {
             // The line leaves the smaller site sideways, and enters the larger one from above or below.
@@ -59,12 +82,19 @@ final class SiteLinkLabels {
             boolean isLeft = large.centerX() < small.centerX();
             double beside = isLeft ? small.x() - 2 * CablingPlan.SITE_LINK_LEG - width / 2
                     : small.right() + 2 * CablingPlan.SITE_LINK_LEG + width / 2;
-            boolean isStacked = small.x() >= large.x() && small.right() <= large.right();
+            double distance = Math.max(one.y(), other.y()) - Math.min(one.bottom(), other.bottom());
+            boolean isStacked = small.x() >= large.x() && small.right() <= large.right()
+                    && distance >= NetworkBoxes.SITE_LINK_HEIGHT + 2 * CLEARANCE;
             label = isStacked ? nearestFree(x + offset * (width + PITCH / 2), y, width)
                     : nearestFree(beside, small.centerY() + offset * PITCH, width);
         }
         taken.add(label);
         return new Child(Laid.leaf(link, width, label.height()), label.x(), label.y());
+    }
+
+    /// Whether a label of some width has no room between two sites.
+    private static boolean isTooClose(Rect left, Rect right, double width) {
+        return Math.max(left.x(), right.x()) - Math.min(left.right(), right.right()) <= width + Sizes.SITE_GAP;
     }
 
     /// The middle of the overlap of two intervals, or of the gap between them.

@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.quorate.layout.Box.Kind;
 import org.quorate.layout.Laid.Child;
@@ -14,26 +16,34 @@ import org.quorate.model.Diagram.Point;
 
 /// Lays out the switches at the top of a rack, a site or the canvas, and reserves the tracks for trunks below them.
 ///
-/// Beside a single column of cards, each switch is right of the column, so that its trunk is straight. A switch that the user has moved
-/// below the row is an ordinary box of its place.
+/// Each tier of switches is above the tiers that it serves. Beside a single column of cards, each switch is right of the ports, so that its
+/// trunk is straight. Above racks, storage arrays fill the spare width of the row. A switch that the user has moved below the row is an
+/// ordinary box of its place.
 final class SwitchRow {
 
     private static final int MOST_STRAIGHT = 5;
     private static final double WIDEST = 1800;
-    /// Above racks there is space for switches that keep their names when the view is zoomed out.
-    private static final double ABOVE_RACKS = 126;
     /// One track fits between two switches.
     private static final double GAP = 26;
     /// The lowest stored position that still belongs to a row without uplinks.
     private static final double LOWEST = 48;
 
     private final Box place;
+    private final List<Laid> arrays;
     private final List<Box> automatic = new ArrayList<>();
     private final List<Child> pinned = new ArrayList<>();
     private final List<Box> elsewhere = new ArrayList<>();
 
-    SwitchRow(Box place, Diagram diagram) {
+    /// How the other contents of the place are arranged.
+    enum Form {
+        COLUMN_OF_CARDS,
+        COLUMN_OF_PLACES,
+        WIDE
+    }
+
+    SwitchRow(Box place, Diagram diagram, List<Laid> arrays) {
         this.place = place;
+        this.arrays = arrays;
         for (Box device : place.children(Kind.SWITCH).toList()) {
             Optional<Point> stored = device.id().element().filter(_ -> device.id().isElement()).flatMap(diagram::spot)
                     .flatMap(Diagram.Spot::at);
@@ -41,21 +51,45 @@ final class SwitchRow {
                 automatic.add(device);
             } else if (place.kind() != Kind.ROOT && stored.get().y() <= lowest(place)) {
                 double x = Math.max(Sizes.PADDING, stored.get().x());
-                Laid laid = Laid.leaf(device, width(device), NetworkBoxes.switchHeight(device));
-                pinned.add(new Child(laid, x, Math.max(x < Sizes.TITLE ? Sizes.HEADER : Sizes.PADDING, stored.get().y())));
+                pinned.add(new Child(laid(device), x, Math.max(x < Sizes.TITLE ? Sizes.HEADER : Sizes.PADDING, stored.get().y())));
             } else {
                 elsewhere.add(device);
             }
         }
         pinned.sort(Comparator.comparingDouble(Child::x));
         for (int i = 1; i < pinned.size(); i++) {
-            Child device = pinned.get(i);
-            pinned.set(i, new Child(device.laid(), Math.max(device.x(), pinned.get(i - 1).right()), device.y()));
+            pinned.set(i, rightOf(pinned.subList(0, i), pinned.get(i)));
         }
     }
 
-    private double width(Box device) {
-        return hasPlaces() ? Math.max(ABOVE_RACKS, device.cabling().width()) : device.cabling().width();
+    /// Moves a box to the right until it touches none of some others.
+    private static Child rightOf(List<Child> others, Child box) {
+        Child moved = box;
+        for (Child other : others.stream().sorted(Comparator.comparingDouble(Child::x)).toList()) {
+            if (moved.rect().grown(1).overlaps(other.rect())) {
+                moved = new Child(box.laid(), other.right() + GAP, box.y());
+            }
+        }
+        return moved;
+    }
+
+    /// Whether an array may be beside the switches above the racks of a site. One that was placed or shown lower down stays there.
+    static boolean mayHold(Laid array, Box place, Pins pins) {
+        Pins within = pins.within(place.id(), pins.room());
+        return place.kind() == Kind.SITE && place.children(Kind.RACK).findAny().isPresent()
+                && place.children(Kind.SWITCH).findAny().isPresent() && within.decided(array).isEmpty()
+                && within.stay(array).filter(seat -> seat.y() > lowest(place)).isEmpty();
+    }
+
+    boolean holds(Box box) {
+        return arrays.stream().anyMatch(array -> array.box().id().equals(box.id()));
+    }
+
+    /// Whether the arrays leave the place as narrow as its racks.
+    boolean hasRoomForArrays(Contents below, double header) {
+        double right = below.boxes.stream().mapToDouble(Child::right).max().orElse(0);
+        return arrays.isEmpty() || (below.form == Form.WIDE && above(below, 0, header).stream()
+                .allMatch(box -> pinned.contains(box) || (box.right() <= right && box.y() <= lowest(place))));
     }
 
     private boolean hasPlaces() {
@@ -67,7 +101,38 @@ final class SwitchRow {
     }
 
     private static double lowest(Box place) {
-        return LOWEST + headroom(place.children(Kind.SWITCH).toList());
+        List<Box> switches = place.children(Kind.SWITCH).toList();
+        List<List<Box>> tiers = tiers(switches);
+        // Releases up to 0.4.0 kept a track for each target of an uplink above the row.
+        long targets = switches.stream().flatMap(device -> device.cabling().links().stream()).map(Lead::to).distinct().count();
+        double lowest = LOWEST + (targets == 0 ? 0 : (targets + 1) * Cabling.TRACK);
+        for (int i = 1; i < tiers.size(); i++) {
+            lowest += height(tiers.get(i - 1)) + gapBelow(tiers.get(i - 1));
+        }
+        return lowest;
+    }
+
+    /// Groups switches by their tier, from the top.
+    private static List<List<Box>> tiers(List<Box> switches) {
+        Map<Integer, List<Box>> tiers = new TreeMap<>(Comparator.reverseOrder());
+        for (Box device : switches) {
+            tiers.computeIfAbsent(device.cabling().tier(), _ -> new ArrayList<>()).add(device);
+        }
+        return List.copyOf(tiers.values());
+    }
+
+    private static double height(List<Box> tier) {
+        return tier.stream().mapToDouble(NetworkBoxes::switchHeight).max().orElse(0);
+    }
+
+    private static double width(List<Box> tier) {
+        return Math.min(WIDEST, tier.stream().mapToDouble(device -> device.cabling().width() + GAP).sum() - GAP);
+    }
+
+    /// The lines that end at a tier arrive from the left and from the right, so two of them share a track.
+    private static double gapBelow(List<Box> tier) {
+        int lines = tier.stream().mapToInt(device -> device.cabling().linkTracks() + device.cabling().tracks()).sum();
+        return (lines / 2 + 2) * Cabling.TRACK;
     }
 
     /// Returns where a dropped switch lands. Above the other contents of a site or rack, it joins the row, beside the switches there.
@@ -100,15 +165,14 @@ final class SwitchRow {
 
     /// The other contents of the place.
     ///
-    /// @param top        where they begin
-    /// @param isStraight whether their cards form one column, beside which the switches are
-    record Contents(List<Child> boxes, double top, boolean isStraight) {
+    /// @param top where they begin
+    record Contents(List<Child> boxes, double top, Form form) {
 
         /// The PDUs of a rack belong to its first column.
         Contents withPdus(List<Box> pdus, double width) {
             List<Child> all = new ArrayList<>(boxes);
             pdus.forEach(pdu -> all.add(new Child(Laid.leaf(pdu, width, Sizes.BAR), Sizes.GUTTER, top)));
-            return new Contents(all, top, isStraight);
+            return new Contents(all, top, form);
         }
     }
 
@@ -123,29 +187,28 @@ final class SwitchRow {
     /// @param header where they would begin without switches and trunks
     /// @param below  lays them out from a given height
     Contents contents(double header, Function<Top, List<Child>> below) {
-        if (!hasPlaces() && automatic.size() <= MOST_STRAIGHT) {
-            Top top = top(header, true);
-            List<Child> boxes = below.apply(top);
-            if (isOneColumn(boxes)) {
-                return new Contents(boxes, top.least, true);
-            }
+        Form narrow = hasPlaces() ? Form.COLUMN_OF_PLACES : Form.COLUMN_OF_CARDS;
+        Top top = top(header, narrow);
+        Top wide = top(header, Form.WIDE);
+        List<Child> boxes = below.apply(top);
+        if (automatic.size() <= MOST_STRAIGHT && isOneColumn(boxes)) {
+            return new Contents(boxes, top.least, narrow);
         }
-        Top top = top(header, false);
-        return new Contents(below.apply(top), top.least, false);
+        return new Contents(wide.equals(top) ? boxes : below.apply(wide), wide.least, Form.WIDE);
     }
 
     private static boolean isOneColumn(List<Child> contents) {
-        List<Child> cards = contents.stream().filter(child -> child.laid().box().cabling().margin() > 0).toList();
+        List<Child> cards = contents.stream()
+                .filter(child -> child.laid().box().cabling().margin() > 0 || child.laid().box().isOpenPlace()).toList();
         return cards.stream().allMatch(card -> card.x() < cards.getFirst().right() && cards.getFirst().x() < card.right());
     }
 
-    private Top top(double header, boolean isStraight) {
-        int tracks =
-                isStraight ? place.children(Kind.SWITCH).mapToInt(device -> device.cabling().tracks()).sum() : place.cabling().tracks();
-        double band = tracks == 0 ? 0 : (tracks + 1) * Cabling.TRACK;
+    private Top top(double header, Form form) {
+        Corridors corridors = new Corridors(place);
+        double band = form == Form.WIDE ? corridors.above() : corridors.aboveColumn();
         double belowTrunks = header + band;
         double least = belowTrunks;
-        for (Child device : arranged(0, rowTop(header, isStraight), false)) {
+        for (Child device : arranged(new Rect(0, header, 0, 0), form)) {
             double below = device.bottom() + Cabling.TRACK + Sizes.PADDING + band;
             belowTrunks = Math.max(belowTrunks, below);
             least = Math.max(least, pinned.contains(device) ? device.bottom() + Sizes.PADDING : below);
@@ -153,67 +216,100 @@ final class SwitchRow {
         return new Top(belowTrunks, least);
     }
 
-    /// Returns the switches of the row.
+    /// Returns the boxes of the row.
     ///
     /// @param top where the contents would begin without switches and trunks
     List<Child> above(Contents below, double left, double top) {
-        List<Child> contents = below.boxes;
-        double start = contents.stream().mapToDouble(Child::x).min().orElse(left);
-        if (below.isStraight) {
-            return arranged(besideColumn(contents, left), rowTop(top, true), true);
+        double start = below.boxes.stream().mapToDouble(Child::x).min().orElse(left);
+        double end = start;
+        for (Child child : below.boxes) {
+            end = Math.max(end, child.right() - (below.form == Form.COLUMN_OF_CARDS ? child.laid().box().cabling().margin() : 0));
         }
-        double room = contents.stream().mapToDouble(Child::right).max().orElse(start) - start;
-        double width = automatic.stream().mapToDouble(device -> width(device) + GAP).sum() - GAP;
-        return arranged(start + Math.floor(Math.max(0, room - Math.min(width, WIDEST)) / 2), rowTop(top, false), true);
+        return arranged(new Rect(start, top, end - start, 0), below.form);
     }
 
-    /// The trunks of other places' switches pass between the cards and the row.
-    private double besideColumn(List<Child> contents, double left) {
+    /// Returns the right edge of the trunks beside a column of cards. Those of other places' switches pass right of the row.
+    ///
+    /// @param all the boxes of the place, with those of the row
+    double trunksEnd(Contents below, List<Child> all) {
         Set<BoxId> passing = new HashSet<>();
-        double edge = place.kind() != Kind.ROOT ? Sizes.TITLE : contents.stream().mapToDouble(Child::x).min().orElse(left);
-        for (Child child : contents) {
-            Cabling cabling = child.laid().box().cabling();
-            cabling.ports().forEach(lead -> lead.to().ifPresent(passing::add));
-            edge = Math.max(edge, child.right() - cabling.margin());
+        double edge = 0;
+        for (Child child : all) {
+            for (Lead lead : child.laid().box().cabling().ports()) {
+                lead.to().ifPresent(passing::add);
+            }
+            edge = automatic.contains(child.laid().box()) ? Math.max(edge, child.right()) : edge;
         }
         automatic.forEach(device -> passing.remove(device.id()));
-        return edge + (passing.isEmpty() ? Sizes.PADDING : Cabling.STUB + (passing.size() + 1) * Cabling.TRACK);
+        return below.form != Form.COLUMN_OF_CARDS || passing.isEmpty() ? 0 : edge + (passing.size() + 1) * Cabling.TRACK;
     }
 
-    private double rowTop(double top, boolean isStraight) {
-        boolean isBesideTitle = isStraight && place.kind() != Kind.ROOT;
-        return (isBesideTitle ? Sizes.PADDING : top) + headroom(automatic);
-    }
-
-    /// Uplinks between the switches of the row pass above it.
-    private static double headroom(List<Box> switches) {
-        Set<BoxId> targets = new HashSet<>();
-        for (Box device : switches) {
-            device.cabling().links().forEach(lead -> lead.to().ifPresent(targets::add));
-        }
-        return targets.isEmpty() ? 0 : (targets.size() + 1) * Cabling.TRACK;
-    }
-
-    private List<Child> arranged(double left, double top, boolean avoidsPinned) {
+    /// @param span the width of the other contents, and where they would begin without switches and trunks
+    private List<Child> arranged(Rect span, Form form) {
         List<Child> row = new ArrayList<>(pinned);
-        double height = automatic.stream().mapToDouble(NetworkBoxes::switchHeight).max().orElse(0);
+        List<List<Box>> tiers = tiers(automatic);
+        boolean isBesideTitle = place.kind() != Kind.ROOT && (form == Form.COLUMN_OF_CARDS || tiers.size() > 1);
+        double y = isBesideTitle ? Sizes.PADDING : span.y();
+        for (int i = 0; i < tiers.size(); i++) {
+            List<Box> tier = tiers.get(i);
+            double x = left(tiers, i, span, form);
+            if (isBesideTitle && i == 0) {
+                x = Math.max(x, Sizes.TITLE);
+            }
+            if (i == tiers.size() - 1) {
+                x = Math.max(x, addArrays(span.x(), y, row));
+            }
+            y = addTier(tier, x, y, row) + gapBelow(tier);
+        }
+        if (tiers.isEmpty()) {
+            addArrays(span.x(), y, row);
+        }
+        return row;
+    }
+
+    private double left(List<List<Box>> tiers, int index, Rect span, Form form) {
+        if (form != Form.COLUMN_OF_CARDS) {
+            return span.x() + Math.floor(Math.max(0, span.width() - width(tiers.get(index))) / 2);
+        }
+        // The lowest tier is nearest to the ports. Each higher one is further right, so that its trunks pass the lower ones.
+        double firstTrunk = span.right() + Cabling.STUB + Cabling.TRACK / 2;
+        double x = Math.ceil(firstTrunk - tiers.getLast().getFirst().cabling().width() / 2);
+        x = Math.max(x, place.kind() == Kind.ROOT ? span.x() : Sizes.TITLE);
+        for (List<Box> lower : tiers.subList(index + 1, tiers.size())) {
+            x += width(lower) + GAP;
+        }
+        return x;
+    }
+
+    /// Returns where the space right of the arrays begins.
+    private double addArrays(double left, double y, List<Child> row) {
+        double x = left;
+        for (Laid array : arrays) {
+            Child placed = rightOf(pinned, new Child(array, x, y));
+            row.add(placed);
+            x = placed.right() + GAP;
+        }
+        return x;
+    }
+
+    /// Returns the lower edge of the tier.
+    private double addTier(List<Box> tier, double left, double top, List<Child> row) {
+        double height = height(tier);
         double x = left;
         double y = top;
         double used = 0;
-        for (Box device : automatic) {
-            double width = width(device);
+        for (Box device : tier) {
+            double width = device.cabling().width();
             if (used > 0 && used + width > WIDEST) {
                 x = left;
                 y += height + (place.cabling().tracks() + 2) * Cabling.TRACK;
                 used = 0;
             }
-            for (Child other : avoidsPinned ? pinned : List.<Child>of()) {
-                x = new Rect(x, y, width, height).overlaps(other.rect()) ? other.right() + GAP : x;
-            }
-            row.add(new Child(Laid.leaf(device, width, height), x, y));
-            x += width + GAP;
+            Child placed = rightOf(pinned, new Child(Laid.leaf(device, width, height), x, y));
+            row.add(placed);
+            x = placed.right() + GAP;
             used += width + GAP;
         }
-        return row;
+        return y + height;
     }
 }

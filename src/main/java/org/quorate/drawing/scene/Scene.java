@@ -23,7 +23,6 @@ import org.quorate.layout.BoxId;
 import org.quorate.layout.Containment;
 import org.quorate.layout.Packing;
 import org.quorate.layout.Placed;
-import org.quorate.layout.Widening;
 import org.quorate.model.Design;
 import org.quorate.model.Topology;
 import org.quorate.simulate.Placement;
@@ -91,11 +90,6 @@ public final class Scene {
     /// The same with each resource on the node that it has at a what-if step.
     public Scene at(Snapshot step) {
         return new Scene(design, facts, whole.next(InstanceBoxes.relocated(whole(), step), topology(), facts), List.of());
-    }
-
-    /// The same with all boxes wider by a factor.
-    public Scene widened(double factor) {
-        return new Scene(design, facts, Widening.of(whole(), factor), marked);
     }
 
     /// The same with what was found marked.

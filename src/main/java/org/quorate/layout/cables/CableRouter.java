@@ -43,6 +43,13 @@ public final class CableRouter {
 
     private record PortEnd(Placed card, Lead lead, Point at) {}
 
+    private record LinkEnds(Placed from, Lead lead, Placed to) {
+
+        double length() {
+            return Math.abs(from.bounds().centerX() - to.bounds().centerX()) + Math.abs(from.bounds().centerY() - to.bounds().centerY());
+        }
+    }
+
     /// @param ports from the top
     /// @param key   reserves the riser's track until it is connected
     private record Riser(Placed target, int column, int firstRow, int lastRow, List<PortEnd> ports, int key) {}
@@ -135,7 +142,7 @@ public final class CableRouter {
             grid.at(column, below.porch().row + 1).users[TrackGrid.VERTICAL] = trunks;
             List<Door> doors = new ArrayList<>(List.of(below));
             for (Door door : Door.around(target.bounds(), true, grid)) {
-                doors.add(new Door(door.at(), door.porch(), door.axis(), door.toll() + 3 * WRONG_SIDE));
+                doors.add(door.withToll(3 * WRONG_SIDE));
             }
             return new Trunk(trunks, target, doors, grid);
         });
@@ -178,6 +185,7 @@ public final class CableRouter {
         BoxId place = cards.cards().getFirst().parent();
         targets.sort(Comparator.comparing((Placed target) -> isTight && !target.parent().equals(place))
                 .thenComparingDouble(target -> target.bounds().centerX()));
+        List<Placed> straight = new ArrayList<>(targets);
         int firstColumn = grid.atOrAfter(cards.bounds().right() + (isTight ? TIGHT_STUB : STUB) * grid.pitch());
         targets.removeIf(target -> {
             int column = grid.nearest(target.bounds().centerX());
@@ -185,13 +193,27 @@ public final class CableRouter {
                     && target.parent().equals(place) && !isRackBetween(target, cards)
                     && cards.isFreeUpTo((column + 1) * grid.pitch()) && tryRiser(cards, target, column, byTarget, false);
         });
-        int column = firstColumn;
+        straight.removeIf(target -> targets.stream().anyMatch(other -> other.id().equals(target.id())));
+        int start = isTight || targets.isEmpty() ? firstColumn : firstPassingColumn(cards, straight, firstColumn, targets.size());
+        int column = start;
         for (Placed target : targets) {
-            while (!tryRiser(cards, target, column, byTarget, column > firstColumn + 2 * byTarget.size())) {
+            while (!tryRiser(cards, target, column, byTarget, column > start + 2 * byTarget.size())) {
                 column++;
             }
             column++;
         }
+    }
+
+    /// Risers that would run into a switch above the cards are right of the switches, if the place has room there.
+    private int firstPassingColumn(CardColumn cards, List<Placed> switches, int firstColumn, int count) {
+        Rect row = switches.stream().map(Placed::bounds).reduce(Rect::union).orElse(null);
+        if (row == null || row.x() - grid.clearance() > (firstColumn + count - 1) * grid.pitch()) {
+            return firstColumn;
+        }
+        int column = grid.atOrAfter(row.right() + grid.pitch());
+        double end = (column + count - 1) * grid.pitch() + grid.clearance();
+        Placed place = boxes.get(cards.cards().getFirst().parent());
+        return (place == null || end <= place.bounds().right()) && cards.isFreeUpTo(end) ? column : firstColumn;
     }
 
     private boolean isRackBetween(Placed target, CardColumn cards) {
@@ -294,27 +316,49 @@ public final class CableRouter {
         }
     }
 
-    /// The uplinks to one switch share a trunk of their own. Each half of a site link is a separate line.
+    /// Each uplink and each half of a site link is a separate line. The shortest are routed first, so that the others go around them.
     private void addLinks() {
-        Map<BoxId, Trunk> uplinkTrunks = new HashMap<>();
+        List<LinkEnds> links = new ArrayList<>();
+        Map<BoxId, Integer> arriving = new HashMap<>();
         for (Placed box : boxes.values()) {
             for (Lead lead : box.box().cabling().links()) {
-                Placed target = target(lead).orElse(null);
-                Map<Door, List<Point>> approach = new LinkedHashMap<>();
-                if (target != null) {
-                    Door.around(box.bounds(), true, grid).forEach(door -> approach.put(door, List.of()));
-                }
-                if (target == null || approach.isEmpty()) {
-                    continue;
-                }
-                boolean isSiteLink = box.kind() == Kind.SITE_LINK;
-                Trunk trunk = isSiteLink ? linkTrunk(target) : uplinkTrunks.computeIfAbsent(target.id(), _ -> linkTrunk(target));
-                add(trunk, isSiteLink ? CableLine.Kind.SITE_LINK : CableLine.Kind.UPLINK, box.id(), lead, approach).ifPresent(lines::add);
+                target(lead).ifPresent(target -> links.add(new LinkEnds(box, lead, target)));
             }
+        }
+        links.forEach(link -> arriving.merge(link.to.id(), 1, Integer::sum));
+        links.sort(Comparator.comparingDouble(link -> isShared(link, arriving) ? 0 : link.length()));
+        Map<BoxId, Trunk> uplinkTrunks = new HashMap<>();
+        for (LinkEnds link : links) {
+            Map<Door, List<Point>> approach = new LinkedHashMap<>();
+            Door.around(link.from.bounds(), true, grid).forEach(door -> approach.put(door, List.of()));
+            if (approach.isEmpty()) {
+                continue;
+            }
+            if (link.from.kind() == Kind.SITE_LINK) {
+                add(linkTrunk(link), CableLine.Kind.SITE_LINK, link.from.id(), link.lead, approach).ifPresent(lines::add);
+                continue;
+            }
+            Trunk own = linkTrunk(link);
+            Trunk first = uplinkTrunks.computeIfAbsent(link.to.id(), _ -> own);
+            // An uplink that finds no track of its own joins the first one to the same switch.
+            Optional<CableLine> separate = first == own || isShared(link, arriving) ? Optional.empty()
+                    : own.add(CableLine.Kind.UPLINK, link.from.id(), link.lead, approach, search);
+            separate.or(() -> add(first, CableLine.Kind.UPLINK, link.from.id(), link.lead, approach)).ifPresent(lines::add);
         }
     }
 
-    private Trunk linkTrunk(Placed target) {
-        return new Trunk(++trunks, target, Door.around(target.bounds(), target.kind() != Kind.SITE, grid), grid);
+    private static boolean isShared(LinkEnds link, Map<BoxId, Integer> arriving) {
+        return arriving.getOrDefault(link.to.id(), 0) > Cabling.MOST_SEPARATE_UPLINKS;
+    }
+
+    /// An uplink from below or from the side avoids the top of its switch.
+    private Trunk linkTrunk(LinkEnds link) {
+        Placed target = link.to;
+        boolean avoidsTop = target.kind() == Kind.SWITCH && link.from.bounds().y() > target.bounds().y();
+        List<Door> doors = new ArrayList<>();
+        for (Door door : Door.around(target.bounds(), target.kind() != Kind.SITE, grid)) {
+            doors.add(avoidsTop && door.at().y() == target.bounds().y() ? door.withToll(3 * WRONG_SIDE) : door);
+        }
+        return new Trunk(++trunks, target, doors, grid);
     }
 }

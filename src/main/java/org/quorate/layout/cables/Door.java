@@ -17,6 +17,10 @@ record Door(Point at, Crossing porch, int axis, double toll) {
     /// A longer side has doors only at intervals.
     private static final int MOST_PER_SIDE = 400;
 
+    Door withToll(double more) {
+        return new Door(at, porch, axis, toll + more);
+    }
+
     static Door above(Rect box, int column, double toll, TrackGrid grid) {
         Crossing porch = grid.at(column, grid.atOrBefore(box.y() - grid.clearance()));
         return new Door(new Point(grid.point(porch).x(), box.y()), porch, TrackGrid.VERTICAL, toll);

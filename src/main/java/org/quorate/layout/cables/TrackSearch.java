@@ -60,7 +60,7 @@ final class TrackSearch {
         for (Crossing candidate : ends.isEmpty() ? lines : ends.stream().map(Door::porch).toList()) {
             Door door = ends.isEmpty() ? null : doors.get(candidate);
             double cost = start.distanceTo(candidate) + (door == null ? 0 : door.toll());
-            if (cost < least && isOpen(candidate, places)) {
+            if (cost < least && isOpen(candidate, places) && (door == null || candidate.admits(door.axis(), trunk))) {
                 aim = candidate;
                 least = cost;
             }
